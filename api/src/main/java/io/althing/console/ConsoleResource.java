@@ -62,7 +62,7 @@ public final class ConsoleResource implements Resource {
     private static final Map<String, String> SAFE = Map.of("Content-Security-Policy",
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self';"
                     + " form-action 'self'; base-uri 'none'; frame-ancestors 'none'",
-            "X-Content-Type-Options", "nosniff", "Referrer-Policy", "no-referrer", "Cache-Control", "no-store");
+            "X-Content-Type-Options", "nosniff", "Referrer-Policy", "same-origin", "Cache-Control", "no-store");
 
     /** Browsers take {@code //name} and {@code /\\name} for other sites, and pass over white space. */
     private static final Pattern OWN_PAGE = Pattern.compile("/([!-~&&[^/\\\\]][!-~]*)?");

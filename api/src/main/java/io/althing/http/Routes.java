@@ -150,7 +150,16 @@ public final class Routes {
     private static boolean fromAnotherSite(HttpServerRequest request) {
         String site = request.getHeader("Sec-Fetch-Site");
         boolean reads = request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
-        return !reads && site != null && !site.equals("same-origin") && !site.equals("none");
+        return !reads && (site == null ? foreignForm(request) : !site.equals("same-origin") && !site.equals("none"));
+    }
+
+    /** Over plain HTTP a browser names only the origin. A page of another one can send neither JSON nor a bearer token. */
+    private static boolean foreignForm(HttpServerRequest request) {
+        String origin = request.getHeader("Origin");
+        return origin != null && request.method().equals(HttpMethod.POST)
+                && !origin.endsWith("://" + request.getHeader("Host"))
+                && !Accepting.isJson(String.valueOf(request.getHeader("Content-Type")))
+                && !String.valueOf(request.getHeader("Authorization")).startsWith("Bearer ");
     }
 
     /** The caller with the person it says it acts for: recorded with what it does, never a reason to permit it. */
@@ -218,7 +227,8 @@ public final class Routes {
     }
 
     private void denied(RoutingContext context, Problem problem) {
-        String who = context.request().remoteAddress().hostAddress();
+        String who = context.request().remoteAddress().hostAddress()
+                + (judge(context.request()) instanceof Judgement.Known known ? " (" + known.actor().id() + ")" : "");
         if (denials.says(who + " " + problem.kind())) {
             LOG.warn("denied {} from {}: {}; more of the same from there is not logged for a minute",
                     context.request().method() + " " + context.request().path(), who, problem.detail());

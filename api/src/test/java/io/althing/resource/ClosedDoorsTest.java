@@ -133,4 +133,17 @@ class ClosedDoorsTest {
             assertThat(page.get("/v1/models").status()).as("a link").isEqualTo(200);
         }
     }
+
+    @Test
+    void a_foreign_form_is_refused_where_the_browser_names_only_its_origin(@TempDir Path data) {
+        try (TestRegion region = region(data, Anonymous.NOTHING)) {
+            String abort = "/v1/rollouts/01JAAAAAAAAAAAAAAAAAAAAA00/abort";
+            for (String origin : List.of("http://example.com", "null")) {
+                assertThat(region.anyone().with("Origin", origin).send("POST", abort, BodyPublishers.noBody()).body())
+                        .contains("another site");
+            }
+            assertThat(region.anyone().with("Origin", region.base().toString())
+                    .send("POST", abort, BodyPublishers.noBody()).status()).isEqualTo(401);
+        }
+    }
 }
