@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** What an emergency rollback came to: who is rid of the version, and who is not and why. */
+/** What an emergency rollback or an abort came to: who is rid of the version, and who is not and why. */
 final class RollbackNews {
     /** Regions confirm within a second; one that takes so long needs a look. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);

@@ -153,7 +153,7 @@ final class RolloutCommands {
     @Command(description = "Stop a rollout where it is.")
     int pause(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
             @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason) {
-        return stop(cluster, rollout, "pause", reason);
+        return cluster.print(stop(cluster, rollout, "pause", reason), Views::rolloutHead);
     }
 
     @Command(description = "Let a paused rollout go on.")
@@ -170,8 +170,17 @@ final class RolloutCommands {
 
     @Command(description = "End a rollout and return to the stable version.")
     int abort(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
-            @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason) {
-        return stop(cluster, rollout, "abort", reason);
+            @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason)
+            throws InterruptedException {
+        JsonNode aborted = stop(cluster, rollout, "abort", reason);
+        int exit = cluster.print(aborted, Views::rolloutHead);
+        if (!cluster.json()) {
+            new RollbackNews(cluster.client("operator"), Views.text(aborted, "model")).printLate(JsonNodes.object()
+                    .put("version", Views.text(aborted, "version")).set("regions", aborted.path("scope")),
+                    cluster.out());
+            cluster.out().flush();
+        }
+        return exit;
     }
 
     private static int act(ClusterOptions cluster, ApiClient client, RolloutId rollout, String verb, JsonNode body) {
@@ -181,9 +190,9 @@ final class RolloutCommands {
     }
 
     /** Stopping takes effect whatever has happened meanwhile. */
-    private static int stop(ClusterOptions cluster, RolloutId rollout, String verb, String reason) {
+    private static JsonNode stop(ClusterOptions cluster, RolloutId rollout, String verb, String reason) {
         ApiRequest call = verb(rollout, verb, JsonNodes.object().put("reason", reason));
-        return cluster.print(cluster.client("operator").need(call), Views::rolloutHead);
+        return cluster.client("operator").need(call).json();
     }
 
     private static ApiRequest verb(RolloutId rollout, String verb, JsonNode body) {
