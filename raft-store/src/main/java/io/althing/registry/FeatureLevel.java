@@ -21,7 +21,10 @@ public final class FeatureLevel {
      */
     public static final int RULES = 2;
 
-    private static final int OF_BUILD = Math.max(RULES, CommandRules.newest(Command.class));
+    /** From this level on, a vote does not depend on the order of its votes, and no tag spares a rollout its approvals. */
+    public static final int REGIONS = 3;
+
+    private static final int OF_BUILD = Math.max(REGIONS, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

@@ -430,4 +430,13 @@ class EmergencyStoryTest {
         assertThat(both.target(Town.AP).words()).isEqualTo("v1 and v3 at 98 %");
         assertThat(both.rollout(id).state()).isEqualTo(Rollout.State.PAUSED);
     }
+
+    @Test
+    void an_abort_names_the_region_that_tried_the_version_first_and_keeps_it() {
+        Town tried = Town.serving();
+        tried.promote(tried.rollout(Town.V2, Town.AP), Town.AP);
+        RolloutId all = tried.rollout(Town.V2);
+        tried.does(Town.OPERATOR, new Command.AbortRollout(all, "doubts"));
+        assertThat(tried.rollout(all).why()).contains("brought v2 to ap-south", "althing rollback digits v2");
+    }
 }

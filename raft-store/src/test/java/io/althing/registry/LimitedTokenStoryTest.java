@@ -83,4 +83,15 @@ class LimitedTokenStoryTest {
         return new Command.IssueToken(Sha256.of(models), "emil", Actor.Kind.PERSON, List.of(Actor.Role.OPERATOR),
                 Optional.of(new Actor.Limits(List.of(models), List.of())), Optional.empty());
     }
+
+    @Test
+    void only_an_admin_changes_a_tag_so_that_fewer_approvals_are_needed() {
+        Town town = Town.serving(p -> p.with(List.of(gold(Papers.approvedBy(2, p)))), g -> g);
+        town.does(Town.OPERATOR, new Command.SetTag(Town.DIGITS, "tier", "gold"));
+        for (Command laxer : List.of(new Command.DeleteTag(Town.DIGITS, "tier"),
+                new Command.SetTag(Town.DIGITS, "tier", "tin"))) {
+            assertThat(town.refused(Town.OPERATOR, laxer).detail()).contains("less approval", "ask an admin");
+        }
+        town.does(Town.ADMIN, new Command.DeleteTag(Town.DIGITS, "tier"));
+    }
 }

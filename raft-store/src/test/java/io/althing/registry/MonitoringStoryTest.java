@@ -249,4 +249,16 @@ class MonitoringStoryTest {
         assertThat(town.stored(Town.V3).quarantine()).isPresent();
         assertThat(state(id)).isEqualTo(Rollout.State.MONITORING);
     }
+
+    @Test
+    void a_comparison_that_breaks_while_regions_monitor_asks_a_person() {
+        Town monitoring = Town.serving(p -> p.with(new RegionPolicy.Monitoring(2_000, 60_000)), g -> g);
+        RolloutId v2 = monitoring.live(Town.V2);
+        var without = new ServingTarget.Actual(monitoring.target(Town.AP).index(), Optional.of(Town.V1),
+                Optional.empty(), 0, Town.NOON);
+        monitoring.does(Town.agent(Town.AP),
+                new Command.ReportActual(Town.DIGITS, Town.AP, without, "labels are uneven", Town.signed(Town.AP)));
+        assertThat(monitoring.rollout(v2).state()).isEqualTo(Rollout.State.PAUSED);
+        assertThat(monitoring.rollout(v2).why()).contains("labels are uneven", "a person");
+    }
 }

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.evidence.Dependence;
 import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.VoteCounting;
+import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -327,5 +330,19 @@ class RollbackVoteStoryTest {
         town.does(Town.agent(Town.EU), Papers.vote(rollbackVote, Town.EU, Vote.Choice.ROLLBACK, RegionEvidence.none()));
         assertThat(town.rollbackVote(rollbackVote).result()).isEqualTo(RollbackVote.Result.ROLLBACK);
         assertThat(town.target(Town.US).stable()).contains(Town.V1);
+    }
+
+    @Test
+    void where_one_vote_decides_a_rollback_an_earlier_vote_to_keep_does_not_prevent_it() {
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, rollbackVote, rollout, Town.AP));
+        var any = new GlobalPolicy.RollbackVoteRules(GlobalPolicy.QuorumRule.ANY, new TreeMap<>(), List.of(),
+                new BigDecimal("0.001"), new BigDecimal("0.1"), 30_000, GlobalPolicy.OnSilence.ABSTAIN, 0);
+        List<Vote> keep = List.of(new Vote(rollbackVote, Town.US, Vote.Choice.KEEP, RegionEvidence.none(), "",
+                Town.signed(Town.US), Town.NOON));
+        RollbackVote open = town.rollbackVote(rollbackVote);
+        assertThat(VoteCounting.count(FeatureLevel.ofBuild(), any, open, keep).result())
+                .isEqualTo(RollbackVote.Result.OPEN);
+        assertThat(VoteCounting.atDeadline(FeatureLevel.ofBuild(), any, open, keep).result())
+                .isEqualTo(RollbackVote.Result.KEEP);
     }
 }

@@ -143,7 +143,7 @@ class WaitingStoryTest {
         town.does(Town.OPERATOR, new Command.SetTag(Town.DIGITS, "tier", "gold"));
         var id = new RolloutId(town.ulid());
         town.does(Town.OPERATOR, new Command.RequestRollout(id, Town.DIGITS, Town.V2, List.of(), ""));
-        town.does(Town.OPERATOR, new Command.DeleteTag(Town.DIGITS, "tier"));
+        town.does(Town.ADMIN, new Command.DeleteTag(Town.DIGITS, "tier"));
         town.doesAt(Town.APPROVER, town.rollout(id).revision(),
                 new Command.ApproveRollout(id, Command.ApprovalMeaning.APPROVE, ""));
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.AWAITING_APPROVAL);

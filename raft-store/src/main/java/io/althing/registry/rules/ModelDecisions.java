@@ -1,8 +1,11 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.Actor;
 import io.althing.registry.Alias;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
+import io.althing.registry.FeatureLevel;
+import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Outcome;
 import io.althing.registry.Rejection;
@@ -63,16 +66,33 @@ final class ModelDecisions {
         Optional<Outcome> stale = asked.proposal().expectedRevision().isEmpty()
                 ? Optional.empty()
                 : asked.stale("tag", key, asked.state().get(Table.TAGS, key).map(Tag::revision).orElse(0L));
-        return stale.orElseGet(
-                () -> DecisionContext.accept(new Event.TagSet(command.model(), command.key(), command.value())));
+        return stale.or(() -> sparesApprovals(asked, command.model(), command.key(), Optional.of(command.value())))
+                .orElseGet(
+                        () -> DecisionContext
+                                .accept(new Event.TagSet(command.model(), command.key(), command.value())));
     }
 
     static Outcome deleteTag(DecisionContext asked, Command.DeleteTag command) {
         String key = Table.key(command.model(), command.key());
         return asked.state().get(Table.TAGS, key)
                 .map(tag -> asked.stale("tag", key, tag.revision())
+                        .or(() -> sparesApprovals(asked, command.model(), command.key(), Optional.empty()))
                         .orElseGet(() -> DecisionContext.accept(new Event.TagDeleted(command.model(), command.key()))))
                 .orElseGet(() -> DecisionContext.noSuch("tag", key));
+    }
+
+    /** An operator must not be able to choose a policy under which nobody else has to agree. */
+    private static Optional<Outcome> sparesApprovals(DecisionContext asked, ModelName model, String key,
+            Optional<String> value) {
+        if (asked.actor().has(Actor.Role.ADMIN) || !asked.follows(FeatureLevel.REGIONS)) {
+            return Optional.empty();
+        }
+        return Optional.of(ModelPolicies.laxer(asked.state(), model, key, value)).filter(regions -> !regions.isEmpty())
+                .map(regions -> DecisionContext.refuse(new Rejection.NotPermitted(asked.actor().id(),
+                        asked.proposal().command().getClass().getSimpleName(),
+                        "with this change of the tag " + key + ", rollouts of " + model
+                                + " would need less approval in " + RolloutEnd.names(regions)
+                                + "; ask an admin to make it")));
     }
 
     static Outcome register(DecisionContext asked, Command.RegisterVersion command) {

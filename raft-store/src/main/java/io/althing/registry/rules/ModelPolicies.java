@@ -1,5 +1,6 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.Actor;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
@@ -36,13 +37,35 @@ public final class ModelPolicies {
         return at(Policies.region(state, rollout.policySet(), part.region()), part.policy());
     }
 
+    /**
+     * The regions that would want fewer approvals for the model's rollouts, or those of a lesser role, if the tag had this value.
+     *
+     * @param value empty without the tag
+     */
+    static List<Region> laxer(RegistryState state, ModelName model, String key, Optional<String> value) {
+        return ActivePolicies.of(state).regions().stream().filter(all -> !all.forModels().isEmpty()).filter(all -> {
+            RegionPolicy.Gates now = at(all, choice(state, all, model)).gates();
+            RegionPolicy.Gates then = at(all,
+                    choice(all, model, other -> other.equals(key) ? value : tag(state, model, other))).gates();
+            return then.approvals() < now.approvals() || admins(then) < admins(now);
+        }).map(RegionPolicy::region).toList();
+    }
+
+    private static int admins(RegionPolicy.Gates gates) {
+        return gates.approverRole() == Actor.Role.ADMIN ? gates.approvals() : 0;
+    }
+
+    private static Optional<String> tag(RegistryState state, ModelName model, String key) {
+        return state.get(Table.TAGS, Table.key(model, key)).map(Tag::value);
+    }
+
     private static RegionPolicy at(RegionPolicy all, int choice) {
         return choice == 0 || choice > all.forModels().size() ? all : all.forModels().get(choice - 1);
     }
 
     /** Its number: 0 for the one for all models, others from 1 in the order of the file. */
     static int choice(RegistryState state, RegionPolicy all, ModelName model) {
-        return choice(all, model, key -> state.get(Table.TAGS, Table.key(model, key)).map(Tag::value));
+        return choice(all, model, key -> tag(state, model, key));
     }
 
     private static int choice(RegionPolicy all, ModelName model, Function<String, Optional<String>> tags) {

@@ -1,6 +1,5 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.RollbackVote;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
@@ -11,7 +10,9 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
+import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import java.util.Comparator;
@@ -95,8 +96,21 @@ final class Rollbacks {
             }
         }
         story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.ABORTED,
-                stuck.isEmpty() ? why : why + "; " + keeping(rollout, stuck)));
+                (stuck.isEmpty() ? why : why + "; " + keeping(rollout, stuck))
+                        + earlier(asked.in(story.state()), rollout, stuck)));
         return story.accepted();
+    }
+
+    /** Names the regions that keep the aborted version because an earlier rollout brought it. */
+    private static String earlier(DecisionContext after, Rollout rollout, List<Region> stuck) {
+        List<Region> regions = after.state().all(Table.TARGETS, rollout.model() + "/").stream()
+                .filter(t -> t.names(rollout.version()) && !stuck.contains(t.region())).map(ServingTarget::region)
+                .toList();
+        return regions.isEmpty() || !after.follows(FeatureLevel.REGIONS)
+                ? ""
+                : "; an earlier rollout brought " + rollout.version() + " to " + RolloutEnd.names(regions)
+                        + ", where it is still served. To roll it back there: "
+                        + command(rollout.model(), rollout.version());
     }
 
     /** Whether the version leaves the region in steps and still has some of its users. */

@@ -59,8 +59,11 @@ final class ServingReports {
                 WayBack.Harm.NONE, why));
         boolean others = Rollbacks.parts(story.state(), rollout).stream()
                 .anyMatch(part -> part.phase() != RegionRollout.Phase.ROLLED_BACK);
-        boolean goesOn = rollout.state() == Rollout.State.RUNNING || (rollout.state() == Rollout.State.PAUSED
-                && FeatureLevel.agreed(story.state()) >= FeatureLevel.RULES);
+        boolean goesOn = rollout.state() == Rollout.State.RUNNING
+                || (rollout.state() == Rollout.State.MONITORING
+                        && FeatureLevel.agreed(story.state()) >= FeatureLevel.REGIONS)
+                || (rollout.state() == Rollout.State.PAUSED
+                        && FeatureLevel.agreed(story.state()) >= FeatureLevel.RULES);
         if (!command.concern().isEmpty() && goesOn && others) {
             story.add(RolloutSteps.paused(story.state(), rollout.id(),
                     why + "; a person must look into this, then resume or abort the rollout"));

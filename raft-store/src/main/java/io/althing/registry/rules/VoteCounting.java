@@ -24,7 +24,7 @@ import java.util.Optional;
  *
  * <p>Rollback wins by the quorum of votes, or by the regions' combined evidence reaching {@code 1/alpha}, once every region with
  * a veto has voted and, if it abstained by checks of its own, has made up its mind; after the deadline none is waited for. Where each region goes
- * back by its own vote, every one is asked before anything is settled. Keep wins by the quorum, or by the vote of a region with a veto; silence
+ * back by its own vote, every one is asked before anything is settled. Keep wins by the quorum once the other votes cannot decide a rollback any more, or by the vote of a region with a veto; silence
  * is never a veto. Where {@code untrustedRegions} is f, a quorum needs the votes of more than f regions, whatever they weigh
  * and whatever silence counts as, and evidence must suffice without any f regions: f regions never decide alone, unless one
  * of them has a veto. The combination follows {@link EvidenceCombination}: per metric over the regions that judge it with the
@@ -94,7 +94,8 @@ public final class VoteCounting {
         } else if (combined.filter(c -> c.atLeast(bound(rules.alpha()))).isPresent()) {
             result = RollbackVote.Result.ROLLBACK;
             rule = "combined evidence reached " + PolicyRules.odds(rules.alpha());
-        } else if (keep >= needed && enough(rules, votes, Vote.Choice.KEEP)) {
+        } else if (keep >= needed && enough(rules, votes, Vote.Choice.KEEP)
+                && (last || total - keep < needed || level < FeatureLevel.REGIONS)) {
             result = RollbackVote.Result.KEEP;
             rule = keep + " of " + total + " votes to keep, " + needed + " needed";
         } else {
