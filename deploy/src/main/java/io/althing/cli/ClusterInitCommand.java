@@ -62,7 +62,8 @@ final class ClusterInitCommand implements Callable<Integer> {
                       %1$s/keys/, ca/      keep them off the nodes and out of reach""" + (ownPki ? """
 
                 give each node a certificate with the one URI name althing://%2$s/REGION/NODE, for both ends of TLS;
-                its files are `tls/node.pem`, `node.key` and `authorities.pem` beside its configuration""" : ""))
+                its files are `tls/node.pem`, `node.key` and `authorities.pem` beside its configuration;
+                commands need the authorities too: copy them to %1$s/ca/authorities.pem""" : ""))
                 .formatted(directory, clusterId));
         spec.commandLine().getOut().flush();
         return ExitCode.OK;

@@ -24,9 +24,11 @@ public final class GitIgnore {
 
     private static void line(Path directory, String line) throws IOException {
         Path ignore = directory.resolve(NAME);
-        List<String> known = Files.exists(ignore) ? Files.readAllLines(ignore) : List.of();
+        String text = Files.exists(ignore) ? Files.readString(ignore) : "";
+        List<String> known = text.lines().toList();
         if (!known.contains(line) && !known.contains("*")) {
-            Files.writeString(ignore, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            String gap = text.isEmpty() || text.endsWith("\n") ? "" : "\n";
+            Files.writeString(ignore, gap + line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         }
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.client.Endpoints;
 import io.althing.client.Endpoints.RegionEndpoint;
+import io.althing.client.GitIgnore;
 import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
 import io.althing.registry.Genesis;
@@ -104,7 +105,7 @@ public record MachineFiles(Path home, Genesis genesis) {
         if (Files.isDirectory(certificate)) {
             List<Path> files;
             try (Stream<Path> all = Files.list(certificate)) {
-                files = all.toList();
+                files = all.filter(file -> !file.endsWith(".gitignore")).toList();
             }
             for (Path file : files) {
                 copy(home.relativize(file).toString(), machine.resolve("tls").resolve(file.getFileName()));
@@ -112,10 +113,13 @@ public record MachineFiles(Path home, Genesis genesis) {
         }
     }
 
-    /** Secrets keep their permissions. */
+    /** Secrets keep their permissions, and stay out of Git. */
     private void copy(String from, Path to) throws IOException {
         Files.createDirectories(to.getParent());
         Files.copy(home.resolve(from), to, java.nio.file.StandardCopyOption.COPY_ATTRIBUTES);
+        if (from.endsWith(".key")) {
+            GitIgnore.file(to);
+        }
     }
 
     private ObjectNode node(Member member) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
+import io.althing.client.GitIgnore;
 import io.althing.client.Tokens;
 import io.althing.node.AgentConfig;
 import io.althing.node.GenesisFiles;
@@ -92,5 +93,27 @@ class ClusterInitTest {
         assertThat(Tokens.read(town.resolve("tokens.json")).all()).containsKeys("admin", "operator", "approver-1");
         assertThat(PolicyFile.read(town.resolve("global.yaml"))).isInstanceOf(PolicyFile.Result.ForAll.class);
         assertThat(out.toString()).contains("machines/NODE/", "policy propose");
+    }
+
+    @Test
+    void the_keys_that_are_copied_for_a_machine_stay_out_of_git_too(@TempDir Path directory) throws Exception {
+        init(directory, "us-1.us-east@10.0.0.1:7700");
+        assertThat(directory.resolve("machines/us-1/keys/.gitignore")).content().contains("/log.key", "/region.key",
+                "/cosigner.key");
+    }
+
+    @Test
+    void an_ignore_file_without_a_last_line_end_keeps_its_last_rule_too(@TempDir Path directory) throws Exception {
+        Path ignore = Files.writeString(directory.resolve(".gitignore"), ".env");
+        GitIgnore.file(directory.resolve("new.key"));
+        assertThat(Files.readAllLines(ignore)).containsExactly(".env", "/new.key");
+    }
+
+    @Test
+    void who_has_an_own_pki_is_told_where_commands_need_its_authorities_too(@TempDir Path directory) throws Exception {
+        Althing.commandLine(List.of(), "cluster").setOut(new PrintWriter(out)).execute("cluster", "init",
+                directory.toString(), "--cluster-id", "town", "--seed", "us-1.us-east@10.0.0.1:7700", "--own-pki");
+        assertThat(out.toString()).contains("\ngive each node",
+                Endpoints.read(directory.resolve("endpoints.json")).authorities().orElseThrow());
     }
 }
