@@ -1,6 +1,7 @@
 package io.althing.checkpoint;
 
 import io.althing.audit.witness.WitnessAnswer;
+import io.althing.web.Http;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,7 +20,7 @@ record HttpWitness(HttpClient client, URI prefix, Duration patience) implements 
     public WitnessAnswer addCheckpoint(byte[] body) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(below(prefix, "add-checkpoint")).timeout(patience)
                 .POST(HttpRequest.BodyPublishers.ofByteArray(body)).build();
-        HttpResponse<String> answer = client.send(request, BodyHandlers.ofString());
+        HttpResponse<String> answer = Http.send(client, request, BodyHandlers.ofString());
         return new WitnessAnswer(answer.statusCode(), answer.headers().firstValue("Content-Type").orElse(""),
                 answer.body());
     }

@@ -2,6 +2,7 @@ package io.althing.checkpoint;
 
 import io.althing.audit.json.MalformedException;
 import io.althing.audit.note.SignedNote;
+import io.althing.web.Http;
 import io.althing.web.Peers;
 import java.io.IOException;
 import java.net.URI;
@@ -43,7 +44,7 @@ record PeerNode(HttpClient client, Peers peers, URI base, Duration patience) {
 
     private Optional<HttpResponse<byte[]>> get(String path) throws InterruptedException {
         try {
-            return Optional.of(client.send(peers.request(base.resolve(path)).timeout(patience).build(),
+            return Optional.of(Http.send(client, peers.request(base.resolve(path)).timeout(patience).build(),
                     BodyHandlers.ofByteArray()));
         } catch (IOException unreachable) {
             return Optional.empty();

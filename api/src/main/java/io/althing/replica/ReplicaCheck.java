@@ -5,6 +5,7 @@ import io.althing.replica.DigestVote.Verdict;
 import io.althing.store.DigestMark;
 import io.althing.store.RegistryStore;
 import io.althing.store.StoreStatus;
+import io.althing.web.Http;
 import io.althing.web.Peers;
 import io.althing.web.Rarely;
 import java.io.IOException;
@@ -127,7 +128,7 @@ public final class ReplicaCheck implements AutoCloseable {
 
     private Optional<Digests> ask(URI peer) throws InterruptedException {
         try {
-            HttpResponse<byte[]> answer = client.send(
+            HttpResponse<byte[]> answer = Http.send(client,
                     peers.request(peer.resolve(PATH)).timeout(PATIENCE).build(), BodyHandlers.ofByteArray());
             if (answer.statusCode() == 401 && refusals.says(peer.toString())) {
                 LOG.error(

@@ -32,8 +32,8 @@ public final class ApiClient {
     private static final Duration PAUSE = Duration.ofMinutes(2);
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(500);
     private static final int HTTP_OK = 200;
-    /** No quorum, or no answer from it in time: another region may have one. */
-    private static final Set<Integer> UNAVAILABLE = Set.of(503, 504);
+    /** A proxy without its node, no quorum, or no answer from it in time: another region may do better. */
+    private static final Set<Integer> UNAVAILABLE = Set.of(502, 503, 504);
 
     private final HttpClient http;
     private final List<Place> places;
@@ -187,7 +187,7 @@ public final class ApiClient {
         try {
             HttpResponse<byte[]> answer = call.isUpload()
                     ? new Sending(http, PAUSE).send(request, call)
-                    : http.send(request.timeout(call.deadline()).method(call.method(), call.publisher()).build(),
+                    : Http.send(http, request.timeout(call.deadline()).method(call.method(), call.publisher()).build(),
                             BodyHandlers.ofByteArray());
             return new ApiResponse(place.region(), answer.statusCode(), answer.headers(), answer.body());
         } catch (InterruptedException e) {
@@ -209,7 +209,7 @@ public final class ApiClient {
                     .timeout(ApiRequest.patience(size));
             token.ifPresent(secret -> request.header("Authorization", "Bearer " + secret.shown()));
             try {
-                HttpResponse<Path> answer = http.send(request.build(), BodyHandlers.ofFile(into));
+                HttpResponse<Path> answer = Http.send(http, request.build(), BodyHandlers.ofFile(into));
                 if (answer.statusCode() == HTTP_OK) {
                     return;
                 }

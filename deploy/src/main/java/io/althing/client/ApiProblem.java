@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param rule the rule that says not now, empty if none
  */
 public record ApiProblem(int status, String type, String title, String detail, String field, String rule) {
+    private static final int BAD_GATEWAY = 502;
     private static final int GATEWAY_TIMEOUT = 504;
 
     static ApiProblem of(int status, Optional<JsonNode> body) {
@@ -23,7 +24,7 @@ public record ApiProblem(int status, String type, String title, String detail, S
 
     /** Whether the change may or may not have been made. */
     public boolean outcomeUnknown() {
-        return status == GATEWAY_TIMEOUT || "outcome-unknown".equals(type);
+        return status == BAD_GATEWAY || status == GATEWAY_TIMEOUT || "outcome-unknown".equals(type);
     }
 
     /** Whether the region could not act because it reaches no majority; nothing was changed. */

@@ -2,6 +2,7 @@ package io.althing.node;
 
 import io.althing.registry.Sha256;
 import io.althing.serving.ArtifactSource;
+import io.althing.web.Http;
 import io.althing.web.Peers;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,7 +31,7 @@ final class RegionArtifacts implements ArtifactSource {
     public InputStream open(Sha256 digest) throws IOException {
         URI address = node.addresses().getFirst().resolve("/v1/artifacts/" + digest);
         try {
-            HttpResponse<InputStream> answer = http.send(node.request(address).timeout(PATIENCE).build(),
+            HttpResponse<InputStream> answer = Http.send(http, node.request(address).timeout(PATIENCE).build(),
                     BodyHandlers.ofInputStream());
             if (answer.statusCode() != OK) {
                 answer.body().close();

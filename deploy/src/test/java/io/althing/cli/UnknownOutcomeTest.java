@@ -88,4 +88,12 @@ class UnknownOutcomeTest {
         assertThatThrownBy(() -> client.events(Optional.empty())).hasMessageContainingAll("us-east at",
                 "eu-west at", "nobody listens");
     }
+
+    @Test
+    void a_proxy_that_lost_its_node_has_not_refused_the_change() throws Exception {
+        us.answer(START, 502, "{}");
+        eu.answer(START, 201, "{}");
+        assertThat(client.need(CALL).region()).isEqualTo("eu-west");
+        assertThat(client.only("us-east").send(CALL).problem().outcomeUnknown()).isTrue();
+    }
 }

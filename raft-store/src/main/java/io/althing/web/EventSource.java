@@ -8,10 +8,18 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Reads server-sent events (WHATWG HTML, section 9.2), one at a time. Not thread-safe, but {@link #close} may come from any thread. */
 public final class EventSource implements AutoCloseable {
+    /** Four of a node's heartbeats. */
+    private static final Duration SILENCE = Duration.ofMinutes(1);
+
     private final InputStream stream;
     private final BufferedReader lines;
 
@@ -30,7 +38,7 @@ public final class EventSource implements AutoCloseable {
     }
 
     /**
-     * Opens a stream.
+     * Opens a stream, which breaks when not even a heartbeat comes for a minute.
      *
      * @param lastId the last event that was read of an earlier one
      * @throws IOException if it cannot be reached or answers anything but 200
@@ -39,13 +47,29 @@ public final class EventSource implements AutoCloseable {
             throws IOException, InterruptedException {
         request.header("Accept", "text/event-stream");
         lastId.ifPresent(id -> request.header("Last-Event-ID", id));
-        HttpResponse<InputStream> answer = client.send(request.GET().build(),
-                HttpResponse.BodyHandlers.ofInputStream());
+        HttpResponse<InputStream> answer = head(client, request.GET().build());
         if (answer.statusCode() != 200) {
             answer.body().close();
             throw new IOException("the event stream answered with HTTP " + answer.statusCode());
         }
         return new EventSource(answer.body());
+    }
+
+    private static HttpResponse<InputStream> head(HttpClient client, HttpRequest request)
+            throws IOException, InterruptedException {
+        Future<HttpResponse<InputStream>> answer = client.sendAsync(request,
+                head -> new WatchedBody<>(HttpResponse.BodySubscribers.ofInputStream(), SILENCE));
+        try {
+            return answer.get(SILENCE.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException broken ? broken : new IOException(e.getCause());
+        } catch (TimeoutException e) {
+            throw new IOException("no answer in time", e);
+        } finally {
+            if (!answer.isDone()) {
+                answer.cancel(true);
+            }
+        }
     }
 
     /** Waits for the next event; empty when the stream ended. */

@@ -1,8 +1,12 @@
 package io.althing.web;
 
+import java.io.IOException;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLContext;
 
 /** The clients of this project's processes. Each keeps connections and a thread; close what is not kept for the process's life. */
@@ -32,5 +36,26 @@ public final class Http {
                 .connectTimeout(connecting);
         tls.ifPresent(client::sslContext);
         return client.build();
+    }
+
+    /**
+     * Sends a request whose timeout also limits each silence within the answer's body; the client by itself stops counting at the head.
+     *
+     * @throws IOException also after such a silence; a body that is a stream throws it when it is read
+     */
+    public static <T> HttpResponse<T> send(HttpClient client, HttpRequest request, HttpResponse.BodyHandler<T> body)
+            throws IOException, InterruptedException {
+        return client.send(request, watched(request, body));
+    }
+
+    /** As {@link #send}, without waiting. */
+    public static <T> CompletableFuture<HttpResponse<T>> sendAsync(HttpClient client, HttpRequest request,
+            HttpResponse.BodyHandler<T> body) {
+        return client.sendAsync(request, watched(request, body));
+    }
+
+    private static <T> HttpResponse.BodyHandler<T> watched(HttpRequest request, HttpResponse.BodyHandler<T> body) {
+        Optional<Duration> silence = request.timeout();
+        return silence.isEmpty() ? body : head -> new WatchedBody<>(body.apply(head), silence.get());
     }
 }

@@ -114,7 +114,7 @@ public final class HttpRouter implements TrafficRouter {
 
     private ActualWeights send(ModelName model, HttpRequest.Builder request, long index) {
         try {
-            HttpResponse<byte[]> answer = http.send(request.timeout(timeout).build(),
+            HttpResponse<byte[]> answer = Http.send(http, request.timeout(timeout).build(),
                     HttpResponse.BodyHandlers.ofByteArray());
             if (answer.statusCode() != 200) {
                 throw new RouterUnavailableException("the traffic service at " + url + " answers "

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
+import io.althing.web.Http;
 import io.althing.web.Rarely;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -258,7 +259,7 @@ public final class PrometheusSource implements MetricSource {
 
     private JsonNode fetch(HttpRequest request, String query) {
         try {
-            HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> response = Http.send(http, request, HttpResponse.BodyHandlers.ofString());
             return json(response, query);
         } catch (IOException e) {
             throw new UncheckedIOException(

@@ -10,6 +10,7 @@ import io.althing.registry.Sha256;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.RegionView;
 import io.althing.web.EventSource;
+import io.althing.web.Http;
 import io.althing.web.Peers;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -78,7 +79,7 @@ public final class HttpRegistryLink implements RegistryLink {
 
     private <T> CompletableFuture<RegistryAnswer<T>> get(String path, Function<byte[], T> read) {
         HttpRequest request = request(path).GET().build();
-        return client.sendAsync(request, BodyHandlers.ofByteArray())
+        return Http.sendAsync(client, request, BodyHandlers.ofByteArray())
                 .handle((response, failure) -> failure == null
                         ? HttpAnswers.of(response, read)
                         : HttpAnswers.unheard(failure));
@@ -90,7 +91,7 @@ public final class HttpRegistryLink implements RegistryLink {
         HttpRequest request = request(route.path()).header("Content-Type", "application/json")
                 .header("Idempotency-Key", requestId)
                 .method(route.method(), HttpRequest.BodyPublishers.ofByteArray(route.body().bytes())).build();
-        return client.sendAsync(request, BodyHandlers.ofByteArray())
+        return Http.sendAsync(client, request, BodyHandlers.ofByteArray())
                 .handle((response, failure) -> failure == null
                         ? HttpAnswers.of(response, body -> HttpAnswers.index(response))
                         : HttpAnswers.lost(failure));
@@ -101,7 +102,7 @@ public final class HttpRegistryLink implements RegistryLink {
         HttpRequest request = request("/v1/regions/" + settings.region() + "/agent")
                 .header("Content-Type", "application/json").PUT(HttpRequest.BodyPublishers.ofString(status.get()))
                 .build();
-        client.sendAsync(request, BodyHandlers.discarding()).exceptionally(lost -> {
+        Http.sendAsync(client, request, BodyHandlers.discarding()).exceptionally(lost -> {
             LOG.debug("nobody saw how the agent stands", lost);
             return null;
         });
