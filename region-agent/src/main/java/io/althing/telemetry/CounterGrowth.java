@@ -3,6 +3,8 @@ package io.althing.telemetry;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -20,13 +22,14 @@ import java.util.stream.Collectors;
  *
  * @param growth by labels, not below 0
  * @param standing what the next reading is compared with
- * @param restarted whether any series restarted
+ * @param restarted the series that restarted
  * @param appeared whether any series was seen for the first time
  */
-record CounterGrowth(Map<JsonNode, Double> growth, Map<JsonNode, Standing> standing, boolean restarted,
+record CounterGrowth(Map<JsonNode, Double> growth, Map<JsonNode, Standing> standing, Set<JsonNode> restarted,
         boolean appeared) {
     private static final int LOWER = 3;
     private static final double RESTARTED = 0.1;
+    private static final List<String> PROCESS = List.of("job", "instance", "pod");
 
     /**
      * Where a series stands.
@@ -37,13 +40,19 @@ record CounterGrowth(Map<JsonNode, Double> growth, Map<JsonNode, Standing> stand
     record Standing(double value, int lower) {}
 
     /**
-     * What is known of the process behind the series.
+     * What is known of the processes behind the series.
      *
-     * @param restarted whether it began anew, so that whatever fell counts from zero
+     * @param restarted series of those that began anew, so that whatever fell of theirs counts from zero
      * @param born the most that a series seen for the first time may have and still count as begun since the last reading
      */
-    record Known(boolean restarted, double born) {
-        static final Known NOTHING = new Known(false, 0);
+    record Known(Set<JsonNode> restarted, double born) {
+        static final Known NOTHING = new Known(Set.of(), 0);
+
+        /** A label that one of the expressions sums away tells no processes apart. */
+        boolean beganAnew(JsonNode series) {
+            return restarted.stream().anyMatch(process -> PROCESS.stream().filter(process::has).filter(series::has)
+                    .allMatch(label -> process.path(label).equals(series.path(label))));
+        }
     }
 
     static Map<JsonNode, Standing> begin(Map<JsonNode, Double> first) {
@@ -54,15 +63,17 @@ record CounterGrowth(Map<JsonNode, Double> growth, Map<JsonNode, Standing> stand
     static CounterGrowth of(Map<JsonNode, Standing> before, Map<JsonNode, Double> now, Known known) {
         Map<JsonNode, Double> growth = new HashMap<>();
         Map<JsonNode, Standing> standing = new HashMap<>(before);
-        boolean restarted = false;
+        Set<JsonNode> restarted = new HashSet<>();
         boolean appeared = false;
         for (Map.Entry<JsonNode, Double> series : now.entrySet()) {
             double value = series.getValue();
             Standing old = before.get(series.getKey());
             appeared |= old == null;
             boolean fell = old != null && value < old.value();
-            boolean anew = fell && old != null && (known.restarted() || value < RESTARTED * old.value());
-            restarted |= anew;
+            boolean anew = fell && old != null && (known.beganAnew(series.getKey()) || value < RESTARTED * old.value());
+            if (anew) {
+                restarted.add(series.getKey());
+            }
             if (old == null) {
                 growth.put(series.getKey(), value <= known.born() ? value : 0.0);
             } else {

@@ -9,6 +9,7 @@ import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.telemetry.ArmWindow.LatencyCount;
 import io.althing.telemetry.RealPrometheus.Counters;
+import io.althing.web.Http;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,6 +19,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -139,5 +142,56 @@ class PrometheusSourceTest {
             sum = new ArmWindows(sum.stable().plus(check.stable()), sum.canary().plus(check.canary()));
         }
         return sum;
+    }
+
+    @Test
+    void a_process_that_freezes_within_its_answer_holds_up_no_check() throws Exception {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(':');
+            exchange.getResponseBody().flush();
+        });
+        server.start();
+        try {
+            URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+            var source = new PrometheusSource(
+                    new PrometheusSource.Settings(address, "$arm", "$arm", "$arm", Duration.ofSeconds(1)),
+                    Http.client(), InstantSource.system());
+            assertThat(CompletableFuture.supplyAsync(() -> source.drain(MODEL, ROLLOUT)))
+                    .failsWithin(Duration.ofSeconds(10)).withThrowableThat()
+                    .withCauseInstanceOf(UncheckedIOException.class);
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
+    void a_process_that_restarts_does_not_make_the_old_errors_of_another_count() throws Exception {
+        var later = new AtomicBoolean();
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            String query = exchange.getRequestURI().getQuery();
+            String both = """
+                    {"metric":{"instance":"a"},"value":[1,"%d"]},{"metric":{"instance":"b"},"value":[1,"%d"]}""";
+            String errors = later.get() ? both.formatted(2, 499) : both.formatted(5, 500);
+            String requests = later.get() ? both.formatted(600, 89_990) : both.formatted(90_000, 90_000);
+            String series = query.contains("bucket") ? "" : query.contains("errors") ? errors : requests;
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody()
+                    .write(("{\"status\":\"success\",\"data\":{\"resultType\":\"vector\",\"result\":[" + series + "]}}")
+                            .getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        server.start();
+        try {
+            URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+            PrometheusSource source = source(address);
+            source.drainStable(MODEL);
+            later.set(true);
+            assertThat(source.drainStable(MODEL).errors()).isEqualTo(2);
+        } finally {
+            server.stop(0);
+        }
     }
 }
