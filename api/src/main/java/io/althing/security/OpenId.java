@@ -9,6 +9,8 @@ import io.althing.security.IdentityProvider.Word;
 import io.althing.security.TokenClaims.Holder;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,6 +66,11 @@ public final class OpenId implements Authenticator {
 
     /** A token that was good once. */
     private record Session(String token, Holder holder, Instant used, Instant asked, boolean revoked) {
+        boolean verified(String shown) {
+            return MessageDigest.isEqual(shown.getBytes(StandardCharsets.UTF_8),
+                    token.getBytes(StandardCharsets.UTF_8));
+        }
+
         Session usedAt(Instant now) {
             return new Session(token, holder, now, asked, revoked);
         }
@@ -100,9 +107,12 @@ public final class OpenId implements Authenticator {
             return Judgement.Refused.UNKNOWN;
         }
         Instant now = clock.instant();
-        Sha256 digest = TokenEntry.digest(token.get());
+        // one token has many valid signatures: base64 may be padded, and ECDSA has two for each
+        Sha256 digest = TokenEntry.digest(token.get().substring(0, token.get().lastIndexOf('.')));
         Session known = sessions.computeIfPresent(digest, (key, session) -> session.usedAt(now));
-        return known == null ? first(digest, token.get(), now) : judge(known, now);
+        return known != null && (known.revoked() || known.verified(token.get()))
+                ? judge(known, now)
+                : first(digest, token.get(), now);
     }
 
     private static Judgement judge(Session session, Instant now) {

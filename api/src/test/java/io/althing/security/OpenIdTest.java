@@ -241,4 +241,16 @@ class OpenIdTest {
             assertThat(judge(openId, tokens.get(i % 40))).isInstanceOf(Judgement.Known.class);
         }
     }
+
+    @Test
+    void a_token_that_is_shut_out_stays_so_however_its_signature_is_written() throws Exception {
+        OpenId openId = start();
+        String token = used(openId, "ada");
+        assertThat(refusal(openId, token.substring(0, token.lastIndexOf('.')) + ".AAAA"))
+                .as("a wrong signature of a token in use").isNotEmpty();
+        other = Optional.of(new Other("/userinfo", 401, ""));
+        assertThat(refusal(openId, token)).isEmpty();
+        asked(openId);
+        assertThat(refusal(openId, token + "=")).contains("does not accept this token any more");
+    }
 }
