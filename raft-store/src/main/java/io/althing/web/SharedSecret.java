@@ -20,6 +20,7 @@ public final class SharedSecret {
 
     private final Optional<Path> file;
     private volatile Lines lines;
+    private volatile @Nullable Stamp warned;
 
     private record Lines(Stamp stamp, List<String> tokens) {}
 
@@ -66,8 +67,11 @@ public final class SharedSecret {
             try {
                 known = read(file.get());
             } catch (IOException e) {
-                LOG.warn("the former token stays in use: {}", e.toString());
-                known = new Lines(now, known.tokens());
+                if (!now.equals(warned)) {
+                    warned = now;
+                    LOG.warn("the former token stays in use: {}", e.toString());
+                }
+                return known.tokens();
             }
             lines = known;
         }

@@ -63,4 +63,16 @@ class SharedSecretTest {
         assertThatThrownBy(() -> SharedSecret.in(file)).isInstanceOf(IOException.class)
                 .hasMessageContaining("it must hold a token");
     }
+
+    @Test
+    void a_file_that_could_not_be_read_is_tried_again_though_its_time_and_size_stay(@TempDir Path directory)
+            throws Exception {
+        Path file = directory.resolve("token");
+        write(file, "first\n", 0);
+        SharedSecret secret = SharedSecret.in(file);
+        write(file, "      \n", 1);
+        assertThat(secret.shown()).isEqualTo("first");
+        write(file, "second\n", 1);
+        assertThat(secret.shown()).isEqualTo("second");
+    }
 }
