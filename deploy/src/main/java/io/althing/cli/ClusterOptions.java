@@ -101,6 +101,10 @@ public final class ClusterOptions {
         String who = principal.orElse(usual);
         Optional<SharedSecret> secret = secret();
         if (secret.isEmpty() && !who.isEmpty()) {
+            if (token.isPresent() && principal.isEmpty()) {
+                throw UserError
+                        .usage("--token is empty; give a token, or leave the option out to act as '" + who + "'");
+            }
             secret = Optional.of(tokens().of(who).map(SharedSecret::of).orElseThrow(() -> UserError
                     .usage(home().resolve("tokens.json") + " has no token of '" + who
                             + "'; give one with --token-file, --token or ALTHING_TOKEN")));

@@ -2,8 +2,10 @@ package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiClient;
+import io.althing.client.ApiProblemException;
 import io.althing.client.ApiRequest;
 import io.althing.client.ExitCode;
+import io.althing.client.JsonNodes;
 import io.althing.client.Listing;
 import io.althing.client.TextTable;
 import io.althing.client.UserError;
@@ -91,9 +93,8 @@ final class PolicyCommands {
     @Command(description = "Propose the global policy file. A region's own file is proposed by its agent.")
     int propose(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "FILE") Path file) {
         GlobalPolicyProposal.propose(cluster.client("admin"), file);
-        cluster.out().println("proposed; `althing policy show` tells when the regions have agreed");
-        cluster.out().flush();
-        return ExitCode.OK;
+        return cluster.print(JsonNodes.object().put("proposed", file.toString()),
+                (json, out) -> out.println("proposed; `althing policy show` tells when the regions have agreed"));
     }
 
     @Command(description = "Show what a rollout would do by the active policies, or with the files in their place: who must approve, each region's steps, when it could be done, and how long the analysis takes.")
@@ -116,10 +117,15 @@ final class PolicyCommands {
         return items == null ? List.of() : items;
     }
 
-    @Command(description = "Show what files would change in the active policies, which regions object, and what is wrong with all policies together. Exit code 0 without differences, 1 with some, 2 if a file is at fault.")
+    @Command(description = "Show what files would change in the active policies, which regions object, and what is wrong with all policies together. Exit code 0 without differences, 1 with some, 2 if a file is at fault or the cluster refuses to show its policies.")
     int diff(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "FILE", arity = "1..*") List<Path> files) {
         GivenPolicies given = GivenPolicies.read(files);
-        return PolicyDiff.of(GivenPolicies.active(cluster.reader()), given).print(cluster);
+        try {
+            return PolicyDiff.of(GivenPolicies.active(cluster.reader()), given).print(cluster);
+        } catch (ApiProblemException e) {
+            // here the code of a refusal means that there are differences
+            throw e.exitCode() == ExitCode.REFUSED ? new ApiProblemException(e.problem(), ExitCode.USAGE) : e;
+        }
     }
 
     @Command(description = "Stay and do what the files in a directory say: propose the global policy whenever its file changes, and start the rollout of each file of the kind Rollout, once. Acts as an administrator.")

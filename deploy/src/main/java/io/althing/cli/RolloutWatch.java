@@ -53,8 +53,7 @@ final class RolloutWatch {
                 }
                 lastSeen = follow(events, lastSeen);
             } catch (IOException e) {
-                cluster.out().println("the event stream broke (" + e.getMessage() + "); opening it again");
-                cluster.out().flush();
+                cluster.progress("the event stream broke (" + e.getMessage() + "); opening it again");
             }
         }
     }

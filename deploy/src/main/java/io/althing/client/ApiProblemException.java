@@ -7,7 +7,12 @@ public final class ApiProblemException extends UserError {
     private final transient ApiProblem problem;
 
     ApiProblemException(ApiProblem problem) {
-        super(exitCode(problem), problem.text());
+        this(problem, exitCode(problem));
+    }
+
+    /** For a command whose exit codes differ from the usual ones. */
+    public ApiProblemException(ApiProblem problem, int exitCode) {
+        super(exitCode, problem.text());
         this.problem = problem;
     }
 

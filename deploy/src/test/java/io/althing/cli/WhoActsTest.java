@@ -7,9 +7,12 @@ import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
+import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
 import io.althing.web.SharedSecret;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -26,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class WhoActsTest {
     private final Path dir;
+    private final StringWriter said = new StringWriter();
     private final FakeRegion us = new FakeRegion("us-east");
     private final Endpoints endpoints = new Endpoints("test", List.of(us.endpoint()), Optional.empty(),
             Optional.empty());
@@ -82,5 +87,33 @@ class WhoActsTest {
         assertThat(shown()).isEqualTo("Bearer next");
         assertThat(log.checkpoint()).isEmpty();
         assertThat(shown()).isEqualTo("Bearer next");
+    }
+
+    private int run(String... words) {
+        String[] all = Stream.concat(Stream.of(words), Stream.of("--target=" + dir.resolve("endpoints.json")))
+                .toArray(String[]::new);
+        return Althing.commandLine(List.of(), all).setOut(new PrintWriter(said))
+                .setErr(new PrintWriter(new StringWriter())).execute(all);
+    }
+
+    @Test
+    void a_script_whose_token_is_empty_does_not_act_as_the_administrator() throws Exception {
+        new Tokens(Map.of("admin", "admin-secret")).write(dir.resolve("tokens.json"));
+        assertThat(run("policy", "propose", "policies/global.yaml", "--token", "")).isEqualTo(ExitCode.USAGE);
+        assertThat(us.asked).isEmpty();
+    }
+
+    @Test
+    void a_script_whose_token_is_refused_is_not_told_that_policies_differ() throws Exception {
+        run("policy", "diff", "policies/global.yaml");
+        us.asked.forEach(asked -> us.answer(asked.line(), 401, "{}"));
+        assertThat(run("policy", "diff", "policies/global.yaml", "--token", "expired")).isEqualTo(ExitCode.USAGE);
+    }
+
+    @Test
+    void a_script_that_proposes_a_policy_and_asks_for_json_gets_json() throws Exception {
+        us.answer("PUT /v1/policies/global", 200, "{}");
+        assertThat(run("policy", "propose", "policies/global.yaml", "--token", "secret", "-o", "json")).isZero();
+        assertThat(JsonNodes.mapper().readTree(said.toString()).path("proposed").asText()).endsWith("global.yaml");
     }
 }

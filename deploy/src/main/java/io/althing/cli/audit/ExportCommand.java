@@ -73,7 +73,10 @@ final class ExportCommand implements Callable<Integer> {
             var bytes = new ByteArrayOutputStream();
             write(export, bytes);
             cluster.out().print(bytes.toString(StandardCharsets.UTF_8));
-            cluster.out().flush();
+            // System.out keeps its failures from the writer around it
+            if (cluster.out().checkError() || System.out.checkError()) {
+                throw new UserError(ExitCode.REFUSED, "the export is not whole: standard output is full or closed");
+            }
             return ExitCode.OK;
         }
         long count;
