@@ -92,6 +92,15 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
         return answer.status() == MISSING ? Optional.empty() : Optional.of(answer.orThrow().json().path("rollout"));
     }
 
+    /** Why the version is quarantined; empty if it is not. */
+    Optional<String> quarantine(ApiClient client) {
+        ApiResponse answer = client
+                .send(ApiRequest.get("/v1/models/" + asked.model() + "/versions/" + asked.version()));
+        return answer.status() == MISSING
+                ? Optional.empty()
+                : Optional.ofNullable(answer.orThrow().json().path("quarantine").textValue());
+    }
+
     /** Starts it; what the registry refuses may be tried again later. */
     JsonNode start(ApiClient operator) {
         ObjectNode body = JsonNodes.object().put("rollout", id()).put("model", asked.model().value())

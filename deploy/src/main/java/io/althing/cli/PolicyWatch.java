@@ -57,6 +57,8 @@ final class PolicyWatch {
         private Optional<Blob> tried = Optional.empty();
         private Optional<RequestedRollout> asked = Optional.empty();
         private News news = News.NONE;
+        /** The quarantine that the version had when the file asked for it: the only one that the file's reason can be meant for. */
+        private Optional<String> overruled = Optional.empty();
         private boolean waits;
         private int pause;
         private String told = "";
@@ -66,11 +68,15 @@ final class PolicyWatch {
             this.first = first;
         }
 
-        private void asks(RequestedRollout now) {
-            if (!asked.equals(Optional.of(now))) {
+        /** Whether that is new. */
+        private boolean asks(RequestedRollout now) {
+            boolean fresh = !asked.equals(Optional.of(now));
+            if (fresh) {
                 news = asked.isPresent() ? News.CHANGED : first ? News.NONE : News.ADDED;
                 asked = Optional.of(now);
+                overruled = Optional.empty();
             }
+            return fresh;
         }
     }
 
@@ -154,8 +160,11 @@ final class PolicyWatch {
             case PolicyFile.Result.ForRegion own -> "left to the agent of " + own.policy().region();
             case PolicyFile.Result.ForAll global -> propose(path, global);
             case PolicyFile.Result.ForRollout rollout -> {
-                its.asks(rollout.rollout());
-                yield start(new FileRollout(path, rollout.rollout(), rollout.file()), its.news);
+                var wanted = new FileRollout(path, rollout.rollout(), rollout.file());
+                if (its.asks(rollout.rollout())) {
+                    its.overruled = wanted.quarantine(client);
+                }
+                yield start(wanted, its);
             }
             case PolicyFile.Result.Faulty faulty -> throw UserError.usage(faulty.text());
         };
@@ -170,16 +179,19 @@ final class PolicyWatch {
         return "proposed; `althing policy show` tells when the regions have agreed";
     }
 
-    private String start(FileRollout file, News news) {
+    private String start(FileRollout file, Watched its) {
         FileRollout next = file.next(client);
         Optional<JsonNode> before = next.started(client);
         if (before.isPresent()) {
             return "started rollout " + Views.text(before.get(), "id") + " before";
         }
-        boolean starts = news == News.CHANGED || (news == News.ADDED && next.equals(file));
+        boolean starts = its.news == News.CHANGED || (its.news == News.ADDED && next.equals(file));
         Optional<String> other = starts ? Optional.empty() : file.ofVersion(client);
         return other.map(id -> "starts nothing, since " + file.asked().version() + " had rollout " + id
                 + "; to start another: " + file.command())
+                .or(() -> file.quarantine(client).filter(why -> !its.overruled.equals(Optional.of(why)))
+                        .map(why -> "starts nothing, since " + file.asked().version() + " is quarantined now (" + why
+                                + "); to start it all the same, give the file a new reason"))
                 .orElseGet(() -> "started rollout " + Views.text(next.start(client), "id"));
     }
 }

@@ -267,4 +267,23 @@ class PolicyWatchTest {
                 .anySatisfy(line -> assertThat(line).contains("odd.yaml:1: kind is Odd: must be RegionPolicy"));
         assertThat(us.asked).isEmpty();
     }
+
+    @Test
+    void a_file_that_waited_does_not_bring_back_a_version_that_was_rolled_back_meanwhile() throws Exception {
+        PolicyWatch watch = watch();
+        starts(watch, "v2", new ArrayList<>());
+        String busy = "{\"rule\":\"rollout-in-flight\"}";
+        us.answerOnce("POST /v1/rollouts", 409, busy);
+        Files.writeString(dir.resolve("digits.yaml"), ROLLOUT.formatted("v2", "everywhere"));
+        look(watch, 5);
+        us.answer("GET /v1/models/digits/versions/v2", 200, "{\"quarantine\":\"wrong answers\"}");
+        look(watch, 70);
+        assertThat(sent("POST /v1/rollouts")).isEqualTo(2);
+        assertThat(said).last().asString().contains("starts nothing", "wrong answers");
+
+        us.answerOnce("POST /v1/rollouts", 409, busy);
+        Files.writeString(dir.resolve("digits.yaml"), ROLLOUT.formatted("v2", "a false alarm"));
+        look(watch, 40);
+        assertThat(said).as("a reason given after the rollback counts").last().asString().contains("started rollout");
+    }
 }
