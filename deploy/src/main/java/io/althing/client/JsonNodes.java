@@ -10,14 +10,23 @@ import io.althing.files.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.common.FlowStyle;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.Tag;
+import org.snakeyaml.engine.v2.representer.StandardRepresenter;
 
 /** JSON as files and command output use it, and YAML. */
 public final class JsonNodes {
     private static final JsonMapper MAPPER = JsonMapper.builder().addModule(new Jdk8Module())
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+
+    /** What YAML 1.1 or 1.2 may read as a truth value, nothing, a number or a time (yaml.org/type). */
+    private static final Pattern NO_TEXT = Pattern.compile("(?i)y|n|yes|no|on|off|true|false|null|~|=|<<"
+            + "|[-+]?([.\\d][\\d_.:]*(e[-+]?\\d+)?|0[box][\\da-f_]+|\\.inf|\\.nan)|\\d{4}-\\d\\d?-\\d.*");
 
     private JsonNodes() {}
 
@@ -48,7 +57,14 @@ public final class JsonNodes {
     /** The same in YAML, without an end of line. */
     public static String yaml(Object value) {
         var settings = DumpSettings.builder().setDefaultFlowStyle(FlowStyle.BLOCK).build();
-        return new Dump(settings).dumpToString(MAPPER.convertValue(value, Object.class)).stripTrailing();
+        var quoting = new StandardRepresenter(settings) {
+            @Override
+            protected Node representScalar(Tag tag, String text, ScalarStyle style) {
+                boolean mistakable = tag.equals(Tag.STR) && NO_TEXT.matcher(text).matches();
+                return super.representScalar(tag, text, mistakable ? ScalarStyle.SINGLE_QUOTED : style);
+            }
+        };
+        return new Dump(settings, quoting).dumpToString(MAPPER.convertValue(value, Object.class)).stripTrailing();
     }
 
     /** Replaces a file whole; {@code secret} files can be read by their owner only. */

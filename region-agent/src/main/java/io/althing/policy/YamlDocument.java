@@ -77,6 +77,9 @@ final class YamlDocument {
         try {
             YamlText.needShallow(settings, text);
             for (Node root : new Compose(settings).composeAllFromString(text)) {
+                if (root instanceof ScalarNode nothing && nothing.getValue().isEmpty()) {
+                    continue;
+                }
                 var document = new YamlDocument(file);
                 documents.add(document);
                 document.take(root);

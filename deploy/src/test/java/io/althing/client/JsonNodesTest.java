@@ -1,0 +1,23 @@
+package io.althing.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class JsonNodesTest {
+
+    @Test
+    void text_that_a_reader_of_yaml_could_take_for_something_else_is_quoted() throws Exception {
+        for (String text : List.of("010", "no", "On", "True", "~", "0x1f", "1_000", "12:30", "2026-03-01", ".5",
+                "+1")) {
+            assertThat(JsonNodes.yaml(Map.of("version", text))).isEqualTo("version: '" + text + "'");
+        }
+        assertThat(JsonNodes.yaml(List.of("v1", "01JAB", "5s", 10, true)))
+                .isEqualTo("- v1\n- 01JAB\n- 5s\n- 10\n- true");
+    }
+}
