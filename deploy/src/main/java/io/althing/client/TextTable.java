@@ -3,6 +3,7 @@ package io.althing.client;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Columns of text, each as wide as its widest cell. What could command a terminal is shown as a question mark. */
 public final class TextTable {
@@ -27,11 +28,13 @@ public final class TextTable {
             out.println(ifEmpty);
             return;
         }
+        int[] widths = IntStream.range(0, rows.stream().mapToInt(List::size).max().orElse(0)).map(this::width)
+                .toArray();
         for (List<String> row : rows) {
             var line = new StringBuilder();
             for (int column = 0; column < row.size(); column++) {
                 String cell = row.get(column);
-                line.append(cell).append(" ".repeat(width(column) - cell.length())).append(GAP);
+                line.append(cell).append(" ".repeat(widths[column] - cell.length())).append(GAP);
             }
             out.println(line.toString().stripTrailing());
         }
