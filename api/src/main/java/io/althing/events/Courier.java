@@ -13,7 +13,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -111,11 +110,12 @@ final class Courier {
         };
     }
 
-    /** Where it is now, without the path: that may be the secret. */
+    /** Where it is now, without login and path: they may be the secret. */
     private static String moved(Webhook webhook, String location) {
         try {
             URI to = webhook.address().resolve(location);
-            return " and has moved to " + to.getScheme() + "://" + to.getRawAuthority()
+            return " and has moved to " + to.getScheme() + "://"
+                    + String.valueOf(to.getRawAuthority()).replaceFirst(".*@", "")
                     + "; put the new address into the webhook's 'url'";
         } catch (IllegalArgumentException e) {
             return " and has moved; put the new address into the webhook's 'url'";

@@ -4,6 +4,7 @@ import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -14,12 +15,15 @@ final class Proof {
 
     /** @param second when it is sent, since 1970 */
     static void add(Webhook webhook, Letters.Letter letter, long second, HttpRequest.Builder request) {
+        Optional.ofNullable(webhook.address().getUserInfo()).map(user -> user.contains(":") ? user : user + ":")
+                .ifPresent(login -> request.header("Authorization",
+                        "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8))));
         switch (webhook.format()) {
             case CLOUDEVENTS -> request.header("webhook-id", letter.id())
                     .header("webhook-timestamp", Long.toString(second))
                     .header("webhook-signature", signatures(webhook, letter, second));
             case ALERTMANAGER, OPENTELEMETRY ->
-                webhook.secret().ifPresent(token -> request.header("Authorization", "Bearer " + token.shown()));
+                webhook.secret().ifPresent(token -> request.setHeader("Authorization", "Bearer " + token.shown()));
             case SLACK, PAGERDUTY -> {
             }
         }

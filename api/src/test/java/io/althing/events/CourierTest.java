@@ -143,4 +143,14 @@ class CourierTest {
         return "v1," + Base64.getEncoder().encodeToString(mac.doFinal(
                 ("town.7.0." + NOON.getEpochSecond() + ".{}").getBytes(StandardCharsets.UTF_8)));
     }
+
+    @Test
+    void user_and_password_of_the_address_reach_the_receiver() throws Exception {
+        receiver.createContext("/", exchange -> answer(exchange, 302, Map.of("Location", "/new"), ""));
+        URI address = URI.create("http://ada:p%40ss@127.0.0.1:" + receiver.getAddress().getPort() + "/");
+        Courier.Answer answer = courier
+                .bring(new Webhook("ours", address, Format.ALERTMANAGER, List.of(), Optional.empty(), true), LETTER);
+        assertThat(received.take().get("Authorization")).containsExactly("Basic YWRhOnBAc3M=");
+        assertThat(answer.toString()).contains("has moved").doesNotContain("ada:");
+    }
 }
