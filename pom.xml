@@ -48,6 +48,7 @@
     <openhtmltopdf.version>1.1.31</openhtmltopdf.version>
     <jte.version>3.2.5</jte.version>
     <picocli.version>4.7.7</picocli.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <jmh.version>1.37</jmh.version>
     <bouncycastle.version>1.82</bouncycastle.version>
     <slf4j.version>2.0.17</slf4j.version>
@@ -272,6 +273,26 @@
         <groupId>gg.jte</groupId>
         <artifactId>jte-runtime</artifactId>
         <version>${jte.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>s3</artifactId>
+        <version>${aws-sdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>url-connection-client</artifactId>
+        <version>${aws-sdk.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>
