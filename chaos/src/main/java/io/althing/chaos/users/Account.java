@@ -19,13 +19,15 @@ import java.util.function.Supplier;
  */
 final class Account {
     private static final double SIGMAS = 6;
-    private static final int TURNED_AWAY = 503;
+    /** Within so many standard deviations a split is plainly the declared one. */
+    private static final double PLAIN = 2.5;
     /** By then a gateway knows a rollout's testers. */
     private static final long PLACED = 5_000_000_000L;
 
     private final Agenda agenda;
     private final ModelName model;
     private final Breaches breaches;
+    private final Ejections ejections;
     private final Supplier<Optional<ActualWeights>> declared;
     private final Map<String, Split> splits = new TreeMap<>();
     private Optional<CanaryShare> latestShare = Optional.empty();
@@ -36,6 +38,8 @@ final class Account {
     private long shareSince;
     private long requests;
     private long met;
+    private long tried;
+    private boolean flooded;
     private long labelled;
     private long bought;
 
@@ -49,8 +53,9 @@ final class Account {
      * @param labelled those of all weights for whom a label was answered "joined" under the first weight they met: after that a user is evidence
      * only where chance decides anew
      * @param bought the same for what they bought
+     * @param tried those of all weights whose requests it took; without a name each request is a user
      */
-    record Seen(long now, long labelled, long bought) {}
+    record Seen(long now, long labelled, long bought, long tried) {}
 
     /** Users met under one weight of one rollout. */
     static final class Split {
@@ -64,6 +69,10 @@ final class Account {
             this.name = name;
             this.share = share;
         }
+
+        private boolean asDeclared() {
+            return Math.abs(canary - users * share) <= PLAIN * StrictMath.sqrt(users * share * (1 - share));
+        }
     }
 
     /** @param declared what the region says it serves */
@@ -71,6 +80,7 @@ final class Account {
         this.agenda = agenda;
         this.model = model;
         this.breaches = breaches;
+        this.ejections = new Ejections(agenda, breaches);
         this.declared = declared;
     }
 
@@ -86,11 +96,12 @@ final class Account {
 
     void ended(Visit visit, Call.Answer answer) {
         User user = visit.user();
-        boolean canary = answer.arm().equals(Optional.of("canary"));
-        if (canary && !user.met) {
-            user.met = true;
-            met++;
+        boolean canary = answer.canary();
+        if (canary) {
+            meets(user, answer);
         }
+        flooded |= answer.turnedAway();
+        ejections.ended(visit, answer);
         unwanted.filter(version -> answer.version().equals(Optional.of(version.value())) && visit.at() > unwantedSince)
                 .ifPresent(version -> breaches.report("a-version-that-was-rolled-back-answers-nobody",
                         model + " " + version + " answered " + user.name + " "
@@ -101,12 +112,23 @@ final class Account {
                         user.name + " asked for " + share.version() + " and was answered by " + answer.version()));
         visit.share().filter(share -> user.compared() && !share.mirrored()).ifPresent(share -> {
             Split split = placed(user, share, canary);
-            if (answer.status() != TURNED_AWAY && user.counted != split) {
+            if (!answer.turnedAway() && user.counted != split) {
                 user.returned = user.counted != null;
                 user.counted = split;
                 split.counted += canary ? 1 : 0;
             }
         });
+    }
+
+    private void meets(User user, Call.Answer answer) {
+        if (!user.met) {
+            user.met = true;
+            met++;
+        }
+        if (!user.tester && !answer.turnedAway() && !(user.named && user.tried)) {
+            user.tried = true;
+            tried++;
+        }
     }
 
     private Split placed(User user, CanaryShare share, boolean canary) {
@@ -148,7 +170,15 @@ final class Account {
 
     /** What an analysis has to know of. */
     Seen seen(CanaryShare share) {
-        return new Seen(split(share).counted, labelled, bought);
+        return new Seen(split(share).counted, labelled, bought, tried);
+    }
+
+    /** The agent's status gives this reason for its verdict. Users who were turned away arrived all the same. */
+    void read(String reason) {
+        if (flooded && reason.contains("does not arrive as declared") && latest.asDeclared()) {
+            breaches.report("who-is-turned-away-has-arrived", latest.name + ": " + latest.canary + " of "
+                    + latest.users + " users were sent to the canary, and the agent says: " + reason);
+        }
     }
 
     /** From then on no user may get the version. */

@@ -30,6 +30,15 @@ final class Call {
         boolean good() {
             return status == 200;
         }
+
+        boolean canary() {
+            return arm.equals(Optional.of("canary"));
+        }
+
+        /** Whether too many requests waited for the version that it was meant for. */
+        boolean turnedAway() {
+            return status == 503 || fallback.equals(Optional.of("overloaded"));
+        }
     }
 
     /** A request to be handed to a gateway. */

@@ -10,7 +10,7 @@ import java.util.Deque;
 
 /**
  * Whether the agent's evidence, as its status shows it, has the users who came and what was told of them. An agent may be late by a check, and by the
- * label window; some users are left out for good reasons, but never most of them.
+ * label window; some users are left out for good reasons, but never most of them. Nor has it more users than the new version took requests of.
  */
 final class Evidence {
     private static final long SECOND = 1_000_000_000L;
@@ -22,6 +22,7 @@ final class Evidence {
     private final Past checked = new Past(10 * SECOND);
     private final Past judged = new Past(25 * SECOND);
     private boolean forgot;
+    private boolean mirrored;
 
     private record Moment(long at, String share, Account.Seen seen) {}
 
@@ -29,7 +30,7 @@ final class Evidence {
     private static final class Past {
         private final long age;
         private final Deque<Moment> later = new ArrayDeque<>();
-        private Moment then = new Moment(0, "", new Account.Seen(0, 0, 0));
+        private Moment then = new Moment(0, "", new Account.Seen(0, 0, 0, 0));
 
         Past(long age) {
             this.age = age;
@@ -61,6 +62,11 @@ final class Evidence {
         if (forgot) {
             return;
         }
+        // users cannot see whose requests were copied
+        mirrored |= share.mirrored();
+        if (!mirrored) {
+            analysis.metrics().forEach(metric -> atMost(metric, seen.tried()));
+        }
         // a step is as old as the youngest of its metrics
         boolean labels = analysis.metrics().stream().anyMatch(m -> m.rule().labelWindowMillis().isPresent());
         Moment last = labels ? late : soon;
@@ -80,6 +86,15 @@ final class Evidence {
     /** All pay the same, and most buy nothing. */
     private static long buyers(ArmCounts counts) {
         return counts.n() - counts.cells().stream().mapToLong(ArmCounts.CellCount::count).max().orElse(0);
+    }
+
+    /** While weights only rise, chance puts a user on the canary once. */
+    private void atMost(AgentStatus.Metric metric, long tried) {
+        long counted = metric.counts().canary().n();
+        if (counted > tried + FEW) {
+            breaches.report("evidence-is-of-a-versions-own-users-once", metric.rule().name()
+                    + " of the new version: " + counted + " counted, it took requests of " + tried + " users");
+        }
     }
 
     private void require(String what, long counted, long came) {

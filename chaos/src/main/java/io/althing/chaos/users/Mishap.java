@@ -15,6 +15,9 @@ sealed interface Mishap {
     /** What both versions depend on is away. */
     record Outage(int second, int millis) implements Mishap {}
 
+    /** What both versions depend on fails this share of the requests. */
+    record Brownout(int second, double share, int seconds) implements Mishap {}
+
     /** So many times as many users come. */
     record Surge(int second, int times, int seconds) implements Mishap {}
 
@@ -23,6 +26,14 @@ sealed interface Mishap {
 
     /** A person aborts the rollout. */
     record Abort(int second) implements Mishap {}
+
+    /** One that hits both versions hard, early in a rollout: most requests fail, or more come than a version can take. */
+    static Mishap rough(Dice dice) {
+        int second = (int) dice.between(5, 25);
+        return dice.chance(0.5)
+                ? new Brownout(second, dice.pick(List.of(0.7, 0.9)), (int) dice.between(5, 15))
+                : new Surge(second, (int) dice.between(10, 14), (int) dice.between(2, 4));
+    }
 
     /** Draws a few. */
     static List<Mishap> drawn(Dice dice) {

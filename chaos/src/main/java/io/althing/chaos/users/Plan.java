@@ -2,6 +2,7 @@ package io.althing.chaos.users;
 
 import io.althing.chaos.sim.time.Dice;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What a seed decides of a life.
@@ -22,6 +23,12 @@ record Plan(Policies.Strategy strategy, Policies.Metrics metrics, String policy,
         return new Plan(strategy, metrics, Policies.text(dice.of("policy"), strategy, metrics),
                 dice.chance(HARMLESS) ? Nature.GOOD : Nature.harmful(dice, metrics), Habits.drawn(dice.of("habits")),
                 Mishap.drawn(dice.of("mishaps")));
+    }
+
+    /** The same with one more mishap. */
+    Plan with(Mishap more) {
+        return new Plan(strategy, metrics, policy, next, habits,
+                Stream.concat(mishaps.stream(), Stream.of(more)).toList());
     }
 
     /** For people, in one line. */

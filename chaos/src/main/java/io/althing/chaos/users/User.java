@@ -17,6 +17,8 @@ final class User {
     /** Whether versions took requests of the user under several weights. */
     boolean returned;
     boolean met;
+    /** Whether the new version took a request of the user. */
+    boolean tried;
     boolean labelled;
     boolean bought;
 

@@ -2,7 +2,6 @@ package io.althing.chaos.users;
 
 import io.althing.agent.AgentStatus;
 import io.althing.chaos.sim.Library;
-import io.althing.chaos.sim.part.SimPeople;
 import io.althing.chaos.sim.promise.Breach;
 import io.althing.chaos.sim.promise.Breaches;
 import io.althing.chaos.sim.time.Agenda;
@@ -36,6 +35,7 @@ final class UserLife {
     private final Evidence evidence;
     private long restarts;
     private long outageUntil;
+    private double failing;
     private long backSince = Long.MAX_VALUE;
     private boolean over;
     private String found = "";
@@ -60,8 +60,10 @@ final class UserLife {
         var dice = new Dice(seed);
         this.plan = plan;
         this.restarts = plan.mishaps().stream().filter(Mishap.Restart.class::isInstance).count();
+        Dice luck = dice.of("brownout");
         this.town = new Town(agenda, dice, library, plan.policy(), new Served.World(
-                Map.of(Town.STABLE, Nature.GOOD, Town.NEXT, plan.next()), () -> agenda.now() < outageUntil,
+                Map.of(Town.STABLE, Nature.GOOD, Town.NEXT, plan.next()),
+                () -> agenda.now() < outageUntil || (failing > 0 && luck.chance(failing)),
                 () -> restarts > 0));
         this.account = new Account(agenda, MODEL, breaches, this::actual);
         this.crowd = new Crowd(agenda, dice.of("users"), MODEL, plan, town::served, account);
@@ -75,6 +77,12 @@ final class UserLife {
     /** The life of a seed. */
     static Outcome of(long seed, Library library) {
         return new UserLife(seed, Plan.drawn(new Dice(seed).of("plan")), library).live(seed);
+    }
+
+    /** The same life with a brownout or a flood besides. */
+    static Outcome rough(long seed, Library library) {
+        Plan plan = Plan.drawn(new Dice(seed).of("plan")).with(Mishap.rough(new Dice(seed).of("rough")));
+        return new UserLife(seed, plan, library).live(seed);
     }
 
     private Optional<ActualWeights> actual() {
@@ -118,6 +126,10 @@ final class UserLife {
                 agenda.after(2 * SECOND, "restart", town.agent()::restart);
             }
             case Mishap.Outage outage -> outageUntil = agenda.now() + outage.millis() * 1_000_000L;
+            case Mishap.Brownout brownout -> {
+                failing = brownout.share();
+                agenda.after(brownout.seconds() * SECOND, "mended", () -> failing = 0);
+            }
             case Mishap.Surge surge -> {
                 crowd.surge(surge.times());
                 agenda.after(surge.seconds() * SECOND, "calm", () -> crowd.surge(1));
@@ -152,6 +164,7 @@ final class UserLife {
             Optional<CanaryShare> share = actual().flatMap(ActualWeights::canary);
             for (AgentStatus.Analysis analysis : town.agent().status().map(AgentStatus::analyses).orElse(List.of())) {
                 found = analysis.state().finding() + ": " + analysis.state().words();
+                account.read(analysis.state().words());
                 share.filter(now -> now.rollout().equals(analysis.state().rollout()))
                         .ifPresent(now -> evidence.compare(now, account.seen(now), analysis));
             }

@@ -25,6 +25,9 @@ public final class UsersCommand implements Callable<Integer> {
     @Option(names = "--seed", paramLabel = "S", description = "live this one life only, and tell it")
     private Optional<Long> seed = Optional.empty();
 
+    @Option(names = "--rough", description = "add to each life a flood of users, or a time in which both versions fail most requests")
+    private boolean rough;
+
     @Mixin
     private Output output = new Output();
 
@@ -40,11 +43,15 @@ public final class UsersCommand implements Callable<Integer> {
         return tally.kept() ? ExitCode.OK : ExitCode.REFUSED;
     }
 
+    private UserLife.Outcome live(long one, Library library) {
+        return rough ? UserLife.rough(one, library) : UserLife.of(one, library);
+    }
+
     private void many(Tally tally) {
         var library = new Library();
         long told = System.nanoTime();
         for (long one = from; one < from + lives; one++) {
-            tally.add(UserLife.of(one, library));
+            tally.add(live(one, library));
             if (System.nanoTime() - told > PROGRESS) {
                 told = System.nanoTime();
                 output.progress("%d of %d lives".formatted(one - from + 1, lives));
@@ -53,7 +60,7 @@ public final class UsersCommand implements Callable<Integer> {
     }
 
     private void tell(long one, Tally tally) {
-        UserLife.Outcome life = UserLife.of(one, new Library());
+        UserLife.Outcome life = live(one, new Library());
         output.progress(life.plan().words());
         life.story().forEach(output::progress);
         output.progress("%s after %d s: %s; fingerprint %s".formatted(life.end(), life.seconds(), life.why(),

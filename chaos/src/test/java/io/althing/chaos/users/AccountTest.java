@@ -42,6 +42,33 @@ class AccountTest {
                 Optional.empty(), Optional.empty(), 7));
     }
 
+    private void answered(int times, int status, String arm, Optional<String> fallback) {
+        for (int i = 0; i < times; i++) {
+            account.ended(account.begins(new User(arm + i, true, false, 0)),
+                    new Call.Answer(status, Optional.of("v1"), Optional.of(arm), fallback, Optional.empty(), 7));
+        }
+    }
+
+    @Test
+    void five_failures_in_a_row_may_eject_a_canary() {
+        answered(5, 200, "canary", Optional.of("failed"));
+        answered(1, 200, "canary", Optional.of("ejected"));
+        assertThat(breaches.first()).isEmpty();
+    }
+
+    @Test
+    void requests_that_stable_fails_as_well_may_not_eject_a_canary() {
+        answered(5, 500, "canary", Optional.empty());
+        answered(1, 200, "canary", Optional.of("ejected"));
+        assertThat(breaches.first().orElseThrow().promise()).isEqualTo("only-its-own-failures-eject-a-canary");
+    }
+
+    @Test
+    void whom_the_canary_had_no_time_for_is_an_arrival_only() {
+        answered(10, 200, "canary", Optional.of("overloaded"));
+        assertThat(account.seen(share)).isEqualTo(new Account.Seen(0, 0, 0, 0));
+    }
+
     @Test
     void what_users_buy_who_came_in_an_earlier_step_need_not_be_evidence() {
         var ada = new User("ada", true, false, 0);
