@@ -40,6 +40,11 @@ final class Callers {
                 Optional.of(person));
     }
 
+    /** The same token, naming this person or nobody. */
+    static Actor naming(Actor service, Optional<String> person) {
+        return new Actor(service.id(), service.kind(), service.region(), service.roles(), "token", person);
+    }
+
     static Actor agent(Region region) {
         return new Actor("agent-" + region, Kind.AGENT, Optional.of(region), List.of(Role.AGENT), "token",
                 Optional.empty());

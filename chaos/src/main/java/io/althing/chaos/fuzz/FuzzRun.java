@@ -117,11 +117,21 @@ final class FuzzRun {
             now = now.plus(pace);
             send(replicas, crowded ? signed(story.next(replicas.state())) : asked(story.next(replicas.state())));
         }
+        forAnother(replicas);
         int quiet = dice.chance(0.01) ? 2_000 : 30;
         for (int i = 0; i < quiet; i++) {
             now = now.plus(pace);
             send(replicas, FuzzStory.tick());
         }
+    }
+
+    /** A service sends its last request for a person once more, with the same id, for somebody else. */
+    private void forAnother(Judge replicas) {
+        sent.reversed().stream()
+                .filter(one -> one.proposal().actor().onBehalfOf().isPresent() && !refused.contains(one))
+                .map(Sent::proposal).findFirst()
+                .ifPresent(old -> send(replicas, new Ask(Callers.naming(old.actor(), Optional.of("bob")),
+                        old.expectedRevision(), old.command()), old.requestId()));
     }
 
     /** The same life with only these commands, and again with everybody at rest in the end if the find needs that. */
@@ -199,8 +209,11 @@ final class FuzzRun {
     }
 
     private void send(Judge replicas, Ask ask) {
-        long index = sent.isEmpty() ? 1 : sent.getLast().record().index() + 1;
-        var proposal = new Proposal(requestId(ask.command(), index), ask.actor(), NODE, ask.revision(), ask.command());
+        send(replicas, ask, requestId(ask.command(), nextIndex()));
+    }
+
+    private void send(Judge replicas, Ask ask, String requestId) {
+        var proposal = new Proposal(requestId, ask.actor(), NODE, ask.revision(), ask.command());
         byte[] payload;
         try {
             payload = codecs.proposals().encode(proposal);
@@ -212,11 +225,15 @@ final class FuzzRun {
             found("what-cannot-be-logged-is-refused", e + " for " + ask.command().getClass().getSimpleName());
             return;
         }
-        var one = new Sent(proposal, new LogRecord(index, now, payload));
+        var one = new Sent(proposal, new LogRecord(nextIndex(), now, payload));
         sent.add(one);
         if (!replicas.apply(one)) {
             refused.add(one);
         }
+    }
+
+    private long nextIndex() {
+        return sent.isEmpty() ? 1 : sent.getLast().record().index() + 1;
     }
 
     /** Callers count their requests, some with a prefix, and now and then one forgets where it was. */

@@ -26,6 +26,6 @@ interface Promise {
     static List<Promise> ofThePages() {
         return List.of(new AnsweredRollbackHolds(), new StoppedStaysAway(), new StableUsersStay(),
                 new EvidenceForEverybody(), new LimitsHold(), new PolicyFits(), new WaitsAsLongAsItSays(),
-                new VotesReach(), new WindowsCloseAgain());
+                new VotesReach(), new WindowsCloseAgain(), new OneVoiceForAService());
     }
 }

@@ -4,6 +4,7 @@ import io.althing.codec.BuildTooOld;
 import io.althing.codec.Codecs;
 import io.althing.registry.Clock;
 import io.althing.registry.Command;
+import io.althing.registry.FeatureLevel;
 import io.althing.registry.Outcome;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
@@ -43,6 +44,7 @@ final class Replicas implements Judge {
     private final List<LogRecord> behind = new ArrayList<>();
     private final Watch watch;
     private final Set<List<String>> requests = new HashSet<>();
+    private final Set<List<String>> personal = new HashSet<>();
     private final Set<Signature> counted = new HashSet<>();
     private final Applier second;
     private final Remembered state = new Remembered(() -> first().state(store));
@@ -161,6 +163,10 @@ final class Replicas implements Judge {
                 || receipt.rejection().filter(Rejection.RequestIdReused.class::isInstance).isPresent();
         unless(!news || !known, "request-ids-of-callers-do-not-meet",
                 "a caller's first request was taken for another's");
+        boolean firstOfPerson = personal.add(List.of(sent.proposal().actor().id(), sent.proposal().requestId(),
+                sent.proposal().actor().onBehalfOf().orElse("")));
+        unless(!firstOfPerson || !receipt.repeated() || FeatureLevel.agreed(state) < FeatureLevel.RULES,
+                "a-request-id-is-for-one-person", "a request for one person got the answer of that for another");
     }
 
     private void time(Sent sent, Applier.Result result, long before) {

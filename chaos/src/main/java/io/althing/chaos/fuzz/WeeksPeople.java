@@ -23,6 +23,7 @@ final class WeeksPeople {
     private static final int VERSIONS = 7;
 
     private final Dice dice;
+    private final Dice names;
     private final double busy;
     private final List<ModelName> models;
     private final WeeksPolicies policies;
@@ -30,6 +31,7 @@ final class WeeksPeople {
 
     WeeksPeople(Dice dice) {
         this.dice = dice;
+        this.names = dice.of("names");
         this.busy = dice.pick(List.of(0.05, 0.15, 0.3));
         this.policies = new WeeksPolicies(dice.of("policies"));
         var first = new ModelName(dice.chance(0.1) ? "a".repeat(60) : "model-0");
@@ -84,6 +86,9 @@ final class WeeksPeople {
 
     private Ask ask(Optional<Rollout> latest, Command command) {
         Actor who = dice.chance(0.15) ? dice.pick(Callers.LIMITED) : dice.pick(Callers.PEOPLE);
+        if (who.kind() == Actor.Kind.SERVICE && names.chance(0.2)) {
+            who = Callers.naming(who, Optional.empty());
+        }
         return new Ask(who, command instanceof Command.OnRollout ? latest.map(Rollout::revision) : Optional.empty(),
                 command);
     }
