@@ -115,6 +115,17 @@ final class Advices {
         }
     }
 
+    /** A request that any version answered counts. */
+    static final class WhoeverAnswered {
+        private WhoeverAnswered() {}
+
+        @Advice.OnMethodEnter
+        static void enter(@Advice.Argument(1) Optional<?> servedBy,
+                @Advice.Argument(value = 4, readOnly = false) boolean counts) {
+            counts = counts || servedBy.isPresent();
+        }
+    }
+
     /** The method says that no time is needed. */
     static final class NoTime {
         private NoTime() {}

@@ -1,6 +1,5 @@
 package io.althing.chaos.mutant;
 
-import static io.althing.chaos.mutant.Mutants.instead;
 import static io.althing.chaos.mutant.Mutants.planted;
 import static io.althing.chaos.mutant.Mutants.without;
 import static io.althing.chaos.mutant.Mutants.woven;
@@ -8,6 +7,7 @@ import static net.bytebuddy.matcher.ElementMatchers.isDeclaredBy;
 import static net.bytebuddy.matcher.ElementMatchers.nameStartsWith;
 import static net.bytebuddy.matcher.ElementMatchers.named;
 
+import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -36,10 +36,10 @@ final class FirstRules {
                 first("leaves-in-steps-all-the-same", "an aborted version keeps users while it leaves in steps",
                         "Rollbacks", "hurry"),
                 mutant("overlooks-what-comes-next", "a version is called rolled back while its rollout waits",
-                        "EmergencyRollback", instead("reach", RULES + "Rollbacks", "running",
-                                planted("noneRuns", RegistryState.class, Object.class))),
+                        "EmergencyRollback", within("reach", RegionRollout.class.getName(), "phase",
+                                planted("waitsNoMore", RegionRollout.class))),
                 mutant("rolls-back-to-nothing", "a region without another version serves nothing after a rollback",
-                        "EmergencyRollback", within("reach", RULES + "WayBack", "of",
+                        "EmergencyRollback", within("reach", RULES + "WayBack", "orCanary",
                                 planted("somewhere", RegistryState.class, Object.class, Object.class))),
                 first("returns-to-the-aborted", "a rollback leads to a version that people aborted",
                         "RolloutEvolution", "retired"),
@@ -68,6 +68,12 @@ final class FirstRules {
                         without("of", RULES + "PolicyFaults", "time")),
                 first("takes-the-present-version", "failed requests take a version from where it served before",
                         "Findings", "invalid"),
+                first("approves-its-own-request", "a service asks in its own name and approves in anybody's",
+                        "Approvals", "sameHand"),
+                new Mutant("takes-two-people-for-one", "a service's request id for a second person is answered as done",
+                        "io.althing.store.Applier$Application",
+                        within("personal", LEVEL, "agreed", planted("firstLevel", RegistryState.class)),
+                        new Where.Commands()),
                 new Mutant("stretches-windows", "windows are longer when clocks change", "io.althing.registry.Window",
                         woven("openUntil", Advices.AtTheFirstLevel.class), new Where.Commands()));
     }

@@ -3,9 +3,12 @@ package io.althing.chaos.mutant;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import net.bytebuddy.ByteBuddy;
 import net.bytebuddy.description.type.TypeDescription;
 import net.bytebuddy.dynamic.ClassFileLocator;
+import net.bytebuddy.dynamic.DynamicType;
+import net.bytebuddy.matcher.ElementMatchers;
 import net.bytebuddy.pool.TypePool;
 
 /** Loads the house anew, with one bug planted, beside the house that runs. */
@@ -47,9 +50,14 @@ final class MutantLoader extends ClassLoader {
 
     private byte[] mutated(Mutant bug) {
         planted = true;
-        ClassFileLocator files = ClassFileLocator.ForClassLoader.of(getParent());
-        TypeDescription type = TypePool.Default.of(files).describe(bug.type()).resolve();
-        return bug.plant().apply(new ByteBuddy().redefine(type, files)).make().getBytes();
+        return rewritten(getParent(), bug.type(), bug.plant());
+    }
+
+    /** A class after a change, which reaches its lambdas too: Byte Buddy passes over all synthetic methods unless told otherwise. */
+    static byte[] rewritten(ClassLoader from, String name, UnaryOperator<DynamicType.Builder<?>> plant) {
+        ClassFileLocator files = ClassFileLocator.ForClassLoader.of(from);
+        TypeDescription type = TypePool.Default.of(files).describe(name).resolve();
+        return plant.apply(new ByteBuddy().ignore(ElementMatchers.isBridge()).redefine(type, files)).make().getBytes();
     }
 
     private byte[] bytes(String name) throws ClassNotFoundException {

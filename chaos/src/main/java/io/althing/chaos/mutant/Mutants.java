@@ -55,6 +55,10 @@ final class Mutants {
                         "io.althing.telemetry.StepUnits", woven("turnedAway", Advices.No.class), new Where.Users()),
                 new Mutant("counts-anew-at-each-step", "users who come back are taken for new evidence",
                         "io.althing.telemetry.StepUnits", woven("proves", Advices.Yes.class), new Where.Users()),
+                new Mutant("borrows-stables-answers",
+                        "what stable answers for an overloaded canary counts for the canary",
+                        "io.althing.serving.RequestReport", woven("tell", Advices.WhoeverAnswered.class),
+                        new Where.Users()),
                 new Mutant("mirrors-testers", "testers get the old version while requests are copied",
                         "io.althing.serving.TrafficSplit", woven("choose", Advices.Mirrored.class),
                         new Where.Users()));
@@ -138,7 +142,7 @@ final class Mutants {
                         woven("partition", Advices.Empty.class)),
                 mutant("ignores-its-own-verdict", "a canary that failed its analysis is left running",
                         PLAN + "SafetyPlan",
-                        woven("failedAnalysis", Advices.Empty.class)),
+                        woven("analysis", Advices.Empty.class)),
                 mutant("widens-on-old-news", "a region moves forward without a fresh view", PLAN
                         + "LocalState$Contact", woven("allowsForward", Advices.Yes.class)),
                 lasting("log", "does-not-sync-its-log", "a node answers before its log is on disk", RAFT

@@ -152,9 +152,9 @@ public final class Planted {
         return FeatureLevel.FIRST;
     }
 
-    /** No rollout runs. */
-    public static Optional<Rollout> noneRuns(RegistryState state, Object model) {
-        return Optional.empty();
+    /** No region waits for its turn. */
+    public static RegionRollout.Phase waitsNoMore(RegionRollout part) {
+        return RegionRollout.Phase.ROLLED_BACK;
     }
 
     /** There is always somewhere to go. */

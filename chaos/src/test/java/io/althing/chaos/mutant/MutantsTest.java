@@ -7,7 +7,12 @@ import io.althing.chaos.power.PowerDrill;
 import io.althing.chaos.sim.QuietLogs;
 import io.althing.chaos.single.OrdersDrill;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import net.bytebuddy.dynamic.DynamicType;
+import net.bytebuddy.jar.asm.ClassReader;
+import net.bytebuddy.jar.asm.ClassWriter;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -36,6 +41,28 @@ class MutantsTest {
             assertThat(changed.getClassLoader()).isSameAs(loader);
         }
         assertThat(Mutants.all()).extracting(Mutant::name).doesNotHaveDuplicates().hasSizeGreaterThanOrEqualTo(20);
+    }
+
+    @Test
+    void every_bug_still_finds_the_code_that_it_changes() {
+        assertThat(Mutants.all().stream()
+                .filter(bug -> Arrays.equals(code(bug, bug.plant()), code(bug, UnaryOperator.identity())))
+                .map(Mutant::name)).isEmpty();
+    }
+
+    /** The class without what rewriting alone may change. */
+    private static byte[] code(Mutant bug, UnaryOperator<DynamicType.Builder<?>> plant) {
+        byte[] made = MutantLoader.rewritten(MutantsTest.class.getClassLoader(), bug.type(), plant);
+        var plain = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        new ClassReader(made).accept(plain, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+        return plain.toByteArray();
+    }
+
+    @Test
+    void a_bug_in_a_call_that_is_gone_changes_nothing() {
+        Mutant bug = named("forgets-requests");
+        assertThat(code(bug, Mutants.without("remember", "java.util.List", "gone")))
+                .isEqualTo(code(bug, UnaryOperator.identity()));
     }
 
     @ParameterizedTest
