@@ -1,5 +1,6 @@
 package io.althing.agent;
 
+import java.util.function.Consumer;
 import io.althing.registry.ModelName;
 import io.althing.serving.CanaryShare;
 import io.althing.serving.ActualWeights;
@@ -18,6 +19,13 @@ final class FakeRouter implements TrafficRouter {
     private final Map<ModelName, ActualWeights> routes = new HashMap<>();
     private final List<ActualWeights> history = new ArrayList<>();
     private boolean broken;
+    private Consumer<ActualWeights> observer = actual -> {};
+
+    /** Begins without routes, as a gateway does, and tells of each new one. */
+    void restart(Consumer<ActualWeights> told) {
+        routes.clear();
+        observer = told;
+    }
 
     void breaks(boolean now) {
         broken = now;
@@ -44,6 +52,7 @@ final class FakeRouter implements TrafficRouter {
                 : new ActualWeights(target.model(), highest, now.stable(), now.canary(), Optional.of("too old"));
         routes.put(target.model(), result);
         history.add(result);
+        observer.accept(result);
         return result;
     }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.agent.journal.Journal;
 import io.althing.agent.journal.JournalDamagedException;
 import io.althing.agent.plan.AgentTime;
-import io.althing.keys.SigningKey;
 import io.althing.codec.Codecs;
+import io.althing.keys.SigningKey;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.Actor;
 import io.althing.registry.Artifact;
@@ -42,7 +42,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyPair;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -116,6 +115,9 @@ public final class World implements AutoCloseable {
         final FakeHost host = new FakeHost(broken, away, ACCURACY);
         Journal journal;
         RegionAgent agent;
+        /** Whether the agent's process is away. */
+        boolean down;
+        private Optional<Users> users = Optional.empty();
 
         Station(Region region, String name, FakeRouter router, FakeLink link) {
             this.region = region;
@@ -141,7 +143,7 @@ public final class World implements AutoCloseable {
         private RegionAgent agent() {
             var settings = AgentSettings.of(region, policyPath(region), directory.resolve("memory-" + region + name));
             var fresh = new RegionAgent(settings,
-                    new AgentParts(link, router, host, traffic, journal,
+                    new AgentParts(link, router, host, users.map(Users::observed).orElse(traffic), journal,
                             signer(region), codecs.json(), () -> new AgentTime(nanos, wall), Runnable::run));
             fresh.listen(() -> {});
             return fresh;
@@ -156,6 +158,22 @@ public final class World implements AutoCloseable {
             }
             journal = journal();
             agent = agent();
+        }
+
+        /** Single users, who come in place of the scripted traffic from the first call on. */
+        Users users() {
+            if (users.isEmpty()) {
+                users = Optional.of(new Users(router, () -> nanos, accuracy));
+                restart();
+            }
+            return users.orElseThrow();
+        }
+
+        private void tick() {
+            if (!down) {
+                users.ifPresent(Users::come);
+                agent.tick();
+            }
         }
 
         AgentStatus status() {
@@ -382,7 +400,7 @@ public final class World implements AutoCloseable {
             }
             control();
             List.copyOf(stations.values()).forEach(station -> station.link.passes());
-            List.copyOf(stations.values()).forEach(station -> station.agent.tick());
+            List.copyOf(stations.values()).forEach(Station::tick);
         }
     }
 

@@ -1,0 +1,101 @@
+package io.althing.agent;
+
+import static io.althing.agent.World.DIGITS;
+import static io.althing.agent.World.V1;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import io.althing.registry.VersionId;
+import io.althing.serving.ActualWeights;
+import io.althing.serving.TrafficSplit;
+import io.althing.serving.Answered;
+import io.althing.serving.ArmKey;
+import io.althing.serving.CanaryShare;
+import io.althing.serving.Measures;
+import io.althing.serving.FeedbackSink;
+import io.althing.telemetry.Telemetry;
+import io.althing.telemetry.FeedbackJoin;
+import io.althing.canary.Arm;
+
+/** Users who are split by {@link TrafficSplit} and reported to {@link Telemetry} as the gateway does it. Shares are between 0 and 1. */
+final class Users {
+    private static final int REMEMBERED = 100_000;
+
+    int perTick = 40;
+    /** How many there are; 0 if none comes twice. */
+    int regulars;
+    /** Shares of the new version's requests. */
+    double failing;
+    double turnedAway;
+    double unlabelled;
+    boolean labelsOfAnotherKind;
+    /** The share who buy, by the version whose answer they got. */
+    Map<VersionId, Double> buying = Map.of();
+    /** Whether somebody else splits the traffic, and tells the telemetry nothing of it. */
+    boolean foreignRouter;
+    private final FakeRouter router;
+    private final LongSupplier nanos;
+    private final Map<VersionId, Double> accuracy;
+    private final Random random = new Random(1);
+    private Telemetry telemetry;
+    private long requests;
+
+    Users(FakeRouter router, LongSupplier nanos, Map<VersionId, Double> accuracy) {
+        this.router = router;
+        this.nanos = nanos;
+        this.accuracy = accuracy;
+        this.telemetry = telemetry(nanos);
+    }
+
+    private static Telemetry telemetry(LongSupplier nanos) {
+        return new Telemetry(new FeedbackJoin.Settings(Duration.ofMinutes(1), REMEMBERED), nanos);
+    }
+
+    /** What an agent sees that has just started. */
+    Observations observed() {
+        telemetry = telemetry(nanos);
+        router.restart(actual -> {
+            if (!foreignRouter) {
+                telemetry.routed(actual);
+            }
+        });
+        return Observations.of(telemetry, REMEMBERED);
+    }
+
+    void come() {
+        ActualWeights actual = router.actual(DIGITS);
+        for (int i = 0; i < perTick && actual.stable().isPresent(); i++) {
+            ask(new TrafficSplit(actual.stable().get(), actual.canary()), "r" + requests++);
+        }
+    }
+
+    private void ask(TrafficSplit split, String id) {
+        String user = regulars > 0 ? "u" + random.nextInt(regulars) : id;
+        var choice = split.choose(user, Optional.empty());
+        boolean copied = choice.cause() == TrafficSplit.Cause.MIRRORED;
+        VersionId version = copied ? split.canary().orElseThrow().version() : choice.version();
+        boolean away = hits(version, turnedAway);
+        boolean failed = !away && hits(version, failing);
+        telemetry
+                .arm(new ArmKey(DIGITS, version, split.canary().map(CanaryShare::rollout),
+                        Optional.of(copied ? Arm.CANARY : choice.arm())))
+                .answered(new Answered(id, user, TrafficSplit.Cause.BUCKET, failed, 2_000_000, Optional.of(version),
+                        failed || away ? Optional.empty() : Optional.of("1"), Optional.empty(), Measures.NONE,
+                        new Answered.Part(!away, 0, split.canary())));
+        double bought = random.nextDouble() < buying.getOrDefault(choice.version(), 0.0) ? 1 : 0;
+        telemetry.label(new FeedbackSink.Feedback(DIGITS, new FeedbackSink.Key.ByRequest(id), label(version),
+                Map.of("bought", bought)));
+    }
+
+    private Optional<String> label(VersionId version) {
+        String digit = random.nextDouble() < accuracy.getOrDefault(version, 1.0) ? "1" : "2";
+        return hits(version, unlabelled) ? Optional.empty() : Optional.of(labelsOfAnotherKind ? "cat" : digit);
+    }
+
+    private boolean hits(VersionId version, double share) {
+        return !version.equals(V1) && random.nextDouble() < share;
+    }
+}
