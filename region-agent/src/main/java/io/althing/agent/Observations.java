@@ -1,5 +1,7 @@
 package io.althing.agent;
 
+import io.althing.serving.ActualWeights;
+import io.althing.telemetry.Visits;
 import java.util.Locale;
 import io.althing.registry.Blob;
 import io.althing.registry.ModelName;
@@ -72,6 +74,14 @@ public interface Observations {
     /** From now on no business metrics but these are needed of the model. */
     default void judge(ModelName model, Set<String> metrics) {}
 
+    /** A model is served like this from now on, whoever splits its traffic. */
+    default void serves(ActualWeights actual) {}
+
+    /** Who came in a rollout since the last call for it; empty where no more is known than {@link #ofRollout} tells. */
+    default Optional<Visits> visits(ModelName model, RolloutId rollout) {
+        return Optional.empty();
+    }
+
     /** A step of the rollout begins: each unit counts once more. */
     void newStep(ModelName model, RolloutId rollout);
 
@@ -140,6 +150,16 @@ public interface Observations {
             @Override
             public void judge(ModelName model, Set<String> metrics) {
                 telemetry.judge(model, metrics);
+            }
+
+            @Override
+            public void serves(ActualWeights actual) {
+                telemetry.serves(actual);
+            }
+
+            @Override
+            public Optional<Visits> visits(ModelName model, RolloutId rollout) {
+                return Optional.of(telemetry.visits(model, rollout));
             }
 
             @Override

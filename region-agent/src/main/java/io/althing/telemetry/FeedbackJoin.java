@@ -67,6 +67,8 @@ public final class FeedbackJoin {
     enum Part {
         /** Its unit is judged by it. */
         EVIDENCE,
+        /** The same by its label alone: users of both arms got stable's answers, so what they did then says nothing. */
+        MIRRORED,
         /** The first of a unit in this step that proves nothing new; the step counts it. */
         RETURNED,
         /** Its unit has an earlier one in this step, to which its labels and values go. */
@@ -209,6 +211,11 @@ public final class FeedbackJoin {
         split++;
     }
 
+    /** Another version is the stable one: undecided requests outside rollouts count for nobody any more. */
+    synchronized void newStable() {
+        undecided.stream().filter(request -> request.prediction.rollout().isEmpty()).forEach(JoinedRequest::drop);
+    }
+
     /** Takes a label. */
     public synchronized Fate label(FeedbackSink.Key key, String label, long now) {
         judgeOld(now);
@@ -286,7 +293,8 @@ public final class FeedbackJoin {
     /** The units of a rollout that are evidence under the present split and not judged yet. */
     synchronized List<String> awaited(RolloutId rollout) {
         return undecided.stream()
-                .filter(request -> request.part == Part.EVIDENCE && request.split == split
+                .filter(request -> (request.part == Part.EVIDENCE || request.part == Part.MIRRORED)
+                        && request.split == split
                         && request.prediction.rollout().equals(Optional.of(rollout)))
                 .map(request -> request.prediction.unit()).toList();
     }

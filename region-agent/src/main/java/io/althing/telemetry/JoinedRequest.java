@@ -42,7 +42,7 @@ final class JoinedRequest {
         decided = true;
     }
 
-    /** Its rollout ended. */
+    /** Its rollout ended, or its version is not the stable one any more. */
     void drop() {
         dropped = true;
     }

@@ -40,6 +40,8 @@ final class JudgedRequests {
             if (request.part == FeedbackJoin.Part.RETURNED) {
                 returned++;
                 returnedLabelled += request.labels().labelled();
+            } else if (request.part == FeedbackJoin.Part.MIRRORED) {
+                labels = labels.plus(request.labels());
             } else {
                 labels = labels.plus(request.labels());
                 values.add(request.values(), metrics);

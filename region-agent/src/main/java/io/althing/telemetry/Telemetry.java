@@ -1,5 +1,7 @@
 package io.althing.telemetry;
 
+import java.util.stream.Stream;
+import io.althing.serving.CanaryShare;
 import io.althing.canary.Arm;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
@@ -24,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * Counts what the gateway does, per model, rollout and arm, and joins the labels. Testers, and callers who named a version, are
  * left out of every comparison. During a rollout each unit counts once in a step, by its first request, and as evidence only where it proves
  * something new: see {@link StepUnits}. Requests that name no unit count each by itself. One that was still under way when the traffic was split otherwise
- * counts for neither split, and the time that a request waited for others counts for no version. Safe for use by several threads; the hot path takes no lock but the join's and the units',
+ * counts for neither split, and the time that a request waited for others counts for no version. Safe for use by several threads; the hot path takes no lock but the join's, the visitors' and the units',
  * each held for one map entry.
  */
 public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSource {
@@ -39,6 +41,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
     private final Map<Trial, Sightings> sightings = new ConcurrentHashMap<>();
     private final Map<Trial, LongAdder[]> mirrors = new ConcurrentHashMap<>();
     private final Map<ModelName, RequestRate> rates = new ConcurrentHashMap<>();
+    private final Map<ModelName, ActualWeights> served = new ConcurrentHashMap<>();
 
     private record Trial(ModelName model, RolloutId rollout) {}
 
@@ -82,6 +85,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
     @Override
     public void routed(ActualWeights actual) {
         LOG.debug("model {} is now served as {}", actual.model(), actual);
+        serves(actual);
         actual.canary().ifPresent(share -> {
             units.keySet().removeIf(
                     trial -> trial.model().equals(actual.model()) && !trial.rollout().equals(share.rollout()));
@@ -89,6 +93,27 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
                 join(actual.model()).newSplit();
             }
         });
+    }
+
+    /**
+    * A model is served like this from now on, whoever splits its traffic. Labels still awaited of another stable version say nothing of this one, and
+    * business metrics say nothing of a canary that only gets copies.
+    */
+    public void serves(ActualWeights actual) {
+        ActualWeights before = served.put(actual.model(), actual);
+        if (before != null && before.stable().isPresent() && !before.stable().equals(actual.stable())) {
+            join(actual.model()).newStable();
+        }
+    }
+
+    /** Who came in a rollout since the last call for it. */
+    public Visits visits(ModelName model, RolloutId rollout) {
+        return new Visits(visits(new Side(model, Optional.of(rollout), Arm.STABLE)),
+                visits(new Side(model, Optional.of(rollout), Arm.CANARY)));
+    }
+
+    private Visits.Count visits(Side side) {
+        return arms(side).map(arm -> arm.visitors.drain()).reduce(Visits.Count.NONE, Visits.Count::plus);
     }
 
     @Override
@@ -221,14 +246,12 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
         JudgedRequests.Amount later = judged.getOrDefault(side.arm(), JudgedRequests.Amount.NONE);
         ArmWindow sum = new ArmWindow(0, 0, 0, List.of(), later.labels(), later.later(), later.outcomes(),
                 new ArmWindow.Returned(0, later.returnedLabelled(), later.returned()));
-        for (Map.Entry<ArmKey, Counting> entry : arms.entrySet()) {
-            ArmKey key = entry.getKey();
-            if (key.model().equals(side.model()) && key.rollout().equals(side.rollout())
-                    && key.arm().equals(Optional.of(side.arm()))) {
-                sum = sum.plus(entry.getValue().counters.drain());
-            }
-        }
-        return sum;
+        return arms(side).map(arm -> arm.counters.drain()).reduce(sum, ArmWindow::plus);
+    }
+
+    private Stream<Counting> arms(Side side) {
+        return arms.values().stream().filter(arm -> arm.key.model().equals(side.model())
+                && arm.key.rollout().equals(side.rollout()) && arm.key.arm().equals(Optional.of(side.arm())));
     }
 
     private FeedbackJoin join(ModelName model) {
@@ -239,6 +262,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
     private final class Counting implements ArmObserver {
         private final ArmKey key;
         private final ArmCounters counters = new ArmCounters();
+        private final Visitors visitors = new Visitors();
         private final RequestRate rate;
 
         Counting(ArmKey key) {
@@ -254,6 +278,9 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
             rate.count();
             boolean named = key.rollout().isPresent() && !request.unit().equals(request.requestId());
             boolean belated = belated(request);
+            if (!belated && key.rollout().isPresent()) {
+                visitors.came(request.unit(), request.counts());
+            }
             if (!request.counts()) {
                 if (!belated && (!named || units(key.model(), key.rollout().get()).turnedAway(request.unit()))) {
                     counters.arrived();
@@ -263,14 +290,18 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
             if (!belated && named && units(key.model(), key.rollout().get()).answeredAfterAll(request.unit())) {
                 counters.answeredAfterAll();
             }
-            StepUnits.Meeting meeting = belated ? StepUnits.Meeting.FURTHER : meet(request);
+            count(request, belated ? StepUnits.Meeting.FURTHER : meet(request));
+        }
+
+        private void count(Answered request, StepUnits.Meeting meeting) {
+            boolean mirrored = mirrored();
             FeedbackJoin.Part part = switch (meeting) {
-                case NEW, LABEL_LOST -> FeedbackJoin.Part.EVIDENCE;
+                case NEW, LABEL_LOST -> mirrored ? FeedbackJoin.Part.MIRRORED : FeedbackJoin.Part.EVIDENCE;
                 case RETURNED -> FeedbackJoin.Part.RETURNED;
                 case FURTHER, LEFT_OUT -> FeedbackJoin.Part.FURTHER;
             };
             if (meeting == StepUnits.Meeting.NEW) {
-                counters.count(request.failed(), request.worked(), request.measures().values(),
+                counters.count(request.failed(), request.worked(), mirrored ? Map.of() : request.measures().values(),
                         judged.getOrDefault(key.model(), Set.of()));
                 sighted(request);
             } else if (meeting == StepUnits.Meeting.RETURNED) {
@@ -283,6 +314,12 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
                                 request.name(), request.measures().values()),
                         part, nanoClock.getAsLong());
             }
+        }
+
+        private boolean mirrored() {
+            ActualWeights actual = served.get(key.model());
+            return key.rollout().isPresent() && actual != null
+                    && actual.canary().filter(CanaryShare::mirrored).isPresent();
         }
 
         /** Whether it was placed by an earlier split. */

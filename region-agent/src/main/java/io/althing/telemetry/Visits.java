@@ -1,0 +1,24 @@
+package io.althing.telemetry;
+
+/** Who came to each version between two checks, by the first request in that time: regular users count in every check. No evidence. */
+public record Visits(Count stable, Count canary) {
+    /** Who came, and how many of them their version did not answer though nobody blames it. */
+    public record Count(long arrivals, long unanswered) {
+        /** Nobody. */
+        public static final Count NONE = new Count(0, 0);
+
+        /** Both together. */
+        public Count plus(Count other) {
+            return new Count(arrivals + other.arrivals, Math.max(0, unanswered + other.unanswered));
+        }
+    }
+
+    /** Of those alone who came for the first time in their step. */
+    public static Visits of(ArmWindows check) {
+        return new Visits(count(check.stable()), count(check.canary()));
+    }
+
+    private static Count count(ArmWindow arm) {
+        return new Count(arm.arrivals(), arm.arrivals() - arm.requests());
+    }
+}
