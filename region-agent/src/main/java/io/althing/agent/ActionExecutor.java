@@ -1,5 +1,6 @@
 package io.althing.agent;
 
+import io.althing.agent.plan.SafetyPlan;
 import io.althing.serving.ArmOverride;
 import io.althing.registry.RegionPolicy;
 import io.althing.canary.Arm;
@@ -124,11 +125,23 @@ final class ActionExecutor {
     }
 
     private void apply(RouteTarget target, AgentTime now) {
-        LocalState.Placed before = placed.get(target.model());
-        if (before != null) {
-            desk.analyses().lookBefore(target.model(), before.actual(), now);
-        }
-        route(target, now);
+        ActualWeights before = LocalState.actual(placed, target.model());
+        desk.analyses().lookBefore(target.model(), before, now);
+        before.canary().filter(share -> gains(share, target)).flatMap(share -> harm(share.rollout(), before))
+                .ifPresentOrElse(back -> goBack(back, now), () -> route(target, now));
+    }
+
+    private static boolean gains(CanaryShare share, RouteTarget target) {
+        return target.stable().equals(Optional.of(share.version())) || target.canary()
+                .filter(next -> next.version().equals(share.version()) && next.live() > share.live()).isPresent();
+    }
+
+    /** What the last check found cannot wait for the next plan: that sees no canary once the version is the stable one. */
+    private Optional<AgentAction.LocalRollback> harm(RolloutId rollout, ActualWeights actual) {
+        boolean known = outbox.all().stream().anyMatch(letter -> letter.act().rollout().equals(rollout));
+        return desk.analyses().find(rollout)
+                .flatMap(analysis -> SafetyPlan.rollback(analysis.state(), analysis.matter().policy(), actual))
+                .filter(back -> !known && back.cause() == JournalAct.Cause.FAILED_ANALYSIS);
     }
 
     private void route(RouteTarget target, AgentTime now) {
@@ -149,6 +162,7 @@ final class ActionExecutor {
                 Optional.empty());
         if (before == null || !before.actual().equals(plain)) {
             placed.put(actual.model(), new LocalState.Placed(plain, now));
+            parts.observations().serves(plain);
         }
     }
 

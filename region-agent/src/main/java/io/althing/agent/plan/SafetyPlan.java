@@ -1,12 +1,11 @@
 package io.althing.agent.plan;
 
-import io.althing.registry.RegionRollout;
 import io.althing.agent.journal.JournalAct;
 import io.althing.registry.RegionPolicy;
-import io.althing.registry.VersionId;
+import io.althing.registry.RegionRollout;
 import io.althing.registry.rules.RegionView;
-import io.althing.serving.CanaryShare;
 import io.althing.serving.ActualWeights;
+import io.althing.serving.CanaryShare;
 import io.althing.serving.RouteTarget;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** When a region goes back without asking anybody. */
-final class SafetyPlan {
+public final class SafetyPlan {
     private SafetyPlan() {}
 
     static List<AgentAction> actions(AgentPlan.Situation now) {
@@ -44,9 +43,16 @@ final class SafetyPlan {
     }
 
     private static Optional<AgentAction> analysis(AgentPlan.Situation now, RegionView.Part part) {
-        return Optional.ofNullable(now.local().analyses().get(part.rollout().id())).flatMap(
-                state -> cause(state).map(cause -> back(part, part.rollout().version(), cause, state.words(),
-                        state.minor() ? Descent.below(part.policy(), now.local().actual(state.model())) : 0)));
+        return Optional.ofNullable(now.local().analyses().get(part.rollout().id()))
+                .flatMap(state -> rollback(state, part.policy(), now.local().actual(state.model())));
+    }
+
+    /** The way back that an analysis demands of its canary, which is served like this; empty if it demands none. */
+    public static Optional<AgentAction.LocalRollback> rollback(AnalysisState state, RegionPolicy policy,
+            ActualWeights actual) {
+        return actual.canary().flatMap(
+                share -> cause(state).map(cause -> new AgentAction.LocalRollback(state.model(), state.rollout(),
+                        share.version(), cause, state.words(), state.minor() ? Descent.below(policy, actual) : 0)));
     }
 
     /** A canary that cannot be compared is as little watched as one without a majority. */
@@ -67,16 +73,11 @@ final class SafetyPlan {
                 && silence.toMillis() >= rule.afterMillis();
         return due
                 ? actual.canary().map(CanaryShare::version)
-                        .map(version -> back(part, version, JournalAct.Cause.PARTITION,
+                        .map(version -> new AgentAction.LocalRollback(part.rollout().model(), part.rollout().id(),
+                                version, JournalAct.Cause.PARTITION,
                                 "no quorum for " + silence.toMillis() + " ms; the policy lets a canary run alone for "
                                         + rule.afterMillis() + " ms",
                                 0))
                 : Optional.empty();
-    }
-
-    private static AgentAction back(RegionView.Part part, VersionId version, JournalAct.Cause cause, String why,
-            int rest) {
-        return new AgentAction.LocalRollback(part.rollout().model(), part.rollout().id(), version, cause, why,
-                rest);
     }
 }
