@@ -94,8 +94,8 @@ class RecoveryTest {
     }
 
     @Test
-    void without_a_baseline_harm_is_measured_from_none() {
-        assertThat(finding(List.of(), window(1_000, 0, 960)).recovered()).isTrue();
-        assertThat(finding(List.of(), window(1_000, 0, 700)).recovered()).isFalse();
+    void without_a_baseline_only_errors_are_measured_from_none() {
+        assertThat(finding(List.of(), window(1_000, 0, 700)).recovered()).isTrue();
+        assertThat(finding(List.of(), window(1_000, 300, 700)).recovered()).isFalse();
     }
 }

@@ -1,5 +1,6 @@
 package io.althing.agent.plan;
 
+import io.althing.registry.MetricNames;
 import java.util.stream.Collectors;
 import java.util.Map;
 import java.time.Instant;
@@ -49,7 +50,7 @@ public record Recovery(long since, List<MetricCounts> baseline, ArmWindow seen) 
      * Compares each metric with its baseline. A rate is well if it is no worse than the baseline by more than {@code promoteWithin}, or five points
      * where that is not a plain difference, plus three standard errors of what was seen; a latency or a mean if it is within
      * {@code promoteWithin}, or half again as much. A metric of which the analysis had seen nothing yet is left out; if nobody remembers any,
-     * rates are compared with none.
+     * errors are compared with none, and nothing else is judged.
      *
      * @return nothing while too few requests came to tell
      */
@@ -60,10 +61,17 @@ public record Recovery(long since, List<MetricCounts> baseline, ArmWindow seen) 
         if (seen.requests() == 0) {
             return Optional.empty();
         }
+        if (Gating.metrics(policy).stream().allMatch(rule -> before(rule).isEmpty())) {
+            double tolerance = Gating.metrics(policy).stream()
+                    .filter(rule -> MetricNames.source(rule) == MetricNames.Source.REQUESTS).findFirst()
+                    .map(Recovery::tolerance).orElse(DEFAULT_TOLERANCE);
+            Figure errors = rate("error_rate", seen.errors(), seen.requests(), 0, tolerance);
+            return Optional.of(new Finding(errors.well(), errors.words()));
+        }
         var words = new ArrayList<String>();
         boolean well = true;
         Map<String, ArmCounts> now = now(policy);
-        for (MetricRule rule : policy.analysis().metrics()) {
+        for (MetricRule rule : Gating.metrics(policy)) {
             Optional<Figure> figure = rule.kind() == MetricRule.Kind.RATE
                     ? rate(rule)
                     : level(rule, now.getOrDefault(rule.name(), ArmCounts.NONE));
@@ -77,16 +85,17 @@ public record Recovery(long since, List<MetricCounts> baseline, ArmWindow seen) 
 
     private Optional<Figure> rate(MetricRule rule) {
         long trials = Feed.trials(rule, seen);
-        if (trials == 0 || (before(rule).isEmpty() && remembered())) {
-            return Optional.empty();
-        }
-        double rate = Feed.harmful(rule, seen) / (double) trials;
-        double before = before(rule).map(c -> c.bad() / (double) c.n()).orElse(0.0);
-        double limit = before + tolerance(rule) + STANDARD_ERRORS
+        return before(rule).filter(before -> trials > 0).map(before -> rate(rule.name(), Feed.harmful(rule, seen),
+                trials, before.bad() / (double) before.n(), tolerance(rule)));
+    }
+
+    private static Figure rate(String name, long bad, long trials, double before, double tolerance) {
+        double rate = bad / (double) trials;
+        double limit = before + tolerance + STANDARD_ERRORS
                 * StrictMath.sqrt(StrictMath.max(before * (1 - before), 0.25 / trials) / trials);
-        return Optional.of(new Figure(rate <= limit,
+        return new Figure(rate <= limit,
                 String.format(Locale.ROOT, "%s: %.2f %% bad of %d, %.2f %% before, at most %.2f %% is well",
-                        rule.name(), 100 * rate, trials, 100 * before, 100 * limit)));
+                        name, 100 * rate, trials, 100 * before, 100 * limit));
     }
 
     /** What was seen, counted as the analysis counts, which closes no check while an arm is silent. */
@@ -123,10 +132,6 @@ public record Recovery(long since, List<MetricCounts> baseline, ArmWindow seen) 
     private Optional<ArmCounts> before(MetricRule rule) {
         return baseline.stream().filter(c -> c.metric().equals(rule.name()) && c.stable().n() > 0).findFirst()
                 .map(MetricCounts::stable);
-    }
-
-    private boolean remembered() {
-        return baseline.stream().anyMatch(counts -> counts.stable().n() > 0);
     }
 
     private static double tolerance(MetricRule rule) {

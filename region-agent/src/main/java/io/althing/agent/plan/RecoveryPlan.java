@@ -1,5 +1,7 @@
 package io.althing.agent.plan;
 
+import java.util.Optional;
+import io.althing.registry.VersionId;
 import io.althing.agent.Signer;
 import io.althing.registry.Command;
 import io.althing.registry.RegionRollout;
@@ -14,8 +16,17 @@ final class RecoveryPlan {
         return now.eachRollout(part -> {
             boolean back = now.local().actual(part.rollout().model()).canary()
                     .filter(share -> share.rollout().equals(part.rollout().id())).isEmpty();
-            return part.part().recovery() == RegionRollout.Recovery.WATCHING && back ? watch(now, part) : List.of();
+            return part.part().recovery() == RegionRollout.Recovery.WATCHING && back && !leaving(now, part)
+                    ? watch(now, part)
+                    : List.of();
         });
+    }
+
+    /** Whether everybody still gets the version, as while the one before is loaded. */
+    private static boolean leaving(AgentPlan.Situation now, RegionView.Part part) {
+        Optional<VersionId> stable = now.local().actual(part.rollout().model()).stable();
+        return stable.equals(Optional.of(part.rollout().version())) && now.view().targets().stream()
+                .anyMatch(target -> target.model().equals(part.rollout().model()) && !target.stable().equals(stable));
     }
 
     private static List<AgentAction> watch(AgentPlan.Situation now, RegionView.Part part) {

@@ -1,0 +1,45 @@
+package io.althing.agent;
+
+import static io.althing.agent.World.AP;
+import static io.althing.agent.World.EU;
+import static io.althing.agent.World.V1;
+import static io.althing.agent.World.V2;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.Event;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Users who are as well as before the rollout are no reason to call a person. */
+class RecoveredUsersTest extends UsersStory {
+    RecoveredUsersTest(@TempDir Path directory) {
+        super(directory);
+    }
+
+    private void recovers() {
+        world.passes(10_000);
+        assertThat(world.events(Event.RegionRecovery.class)).filteredOn(told -> told.region().equals(AP))
+                .extracting(Event.RegionRecovery::recovered).containsExactly(true);
+    }
+
+    @Test
+    void late_labels_of_the_version_that_left_do_not_count() {
+        policy(QUARTER, BRISK, ERRORS + "," + ACCURACY);
+        world.rollout(V2);
+        world.until("the last wave", () -> world.weight(EU) > 0);
+        world.station(AP).accuracy.put(V2, 0.3);
+        world.passes(4_000);
+        world.station(EU).traffic.failing.add(V2);
+        recovers();
+    }
+
+    @Test
+    void after_blue_green_the_version_before_need_not_be_always_right() {
+        policy("blueGreen: {keep: 2h}", BRISK, ERRORS.replace("critical", "slo: 0.01, critical") + "," + ACCURACY);
+        world.station(AP).accuracy.put(V1, 0.7);
+        rollsOutFor(2);
+        users.failing = 0.5;
+        recovers();
+    }
+}
