@@ -170,6 +170,7 @@ public final class RegionAgent implements AutoCloseable {
             return false;
         }
         learnTraffic(view.get(), now);
+        troubles.attempt("reading stored analyses", now, () -> analyses.recall(view.get()));
         AgentPlan plan = AgentPlan.plan(view.get(), localState(), now);
         troubles.planned(plan.faults(), now);
         troubles.toTell(Stream.concat(plan.actions().stream().map(AgentAction::subject),

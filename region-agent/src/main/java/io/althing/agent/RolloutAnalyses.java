@@ -1,5 +1,7 @@
 package io.althing.agent;
 
+import io.althing.registry.rules.RegionView;
+import io.althing.telemetry.Visits;
 import io.althing.registry.MetricRule;
 import io.althing.agent.plan.AgentAction;
 import io.althing.agent.plan.AgentTime;
@@ -47,6 +49,8 @@ final class RolloutAnalyses {
     private final Map<RolloutId, RolloutAnalysis> analyses = new HashMap<>();
     private final Map<RolloutId, Outlook> outlooks = new HashMap<>();
     private final Map<RolloutId, Telemetry.Shares> counted = new HashMap<>();
+    /** The rollouts under a vote whose memories were looked for. */
+    private Set<RolloutId> recalled = Set.of();
 
     /**
      * What past rollouts taught, and where versions' training is known.
@@ -93,13 +97,31 @@ final class RolloutAnalyses {
     }
 
     private RolloutAnalysis begin(AgentAction.StartAnalysis action) {
-        observations.labelWindow(action.model(), action.policy().analysis().metrics().stream()
-                .flatMap(m -> m.labelWindowMillis().stream()).max(Long::compare).map(Duration::ofMillis)
-                .orElse(LABEL_WINDOW));
-        observations.judge(action.model(), action.policy().analysis().metrics().stream().map(MetricRule::name)
-                .collect(Collectors.toSet()));
         var matter = new RolloutAnalysis.Matter(action.model(), action.rollout(), region, action.policy());
+        observe(matter);
         return remembered(matter).orElseGet(() -> new RolloutAnalysis(matter, action.lastCheck()));
+    }
+
+    private void observe(RolloutAnalysis.Matter matter) {
+        observations.labelWindow(matter.model(), matter.labelWindow().orElse(LABEL_WINDOW));
+        observations.judge(matter.model(),
+                matter.policy().analysis().metrics().stream().map(MetricRule::name).collect(Collectors.toSet()));
+    }
+
+    /** Reads the stored analyses of rollouts that are voted on: a region votes by its own checks, also after a restart. */
+    void recall(RegionView view) {
+        Set<RolloutId> before = recalled;
+        recalled = view.rollbackVotes().stream().map(vote -> vote.rollbackVote().rollout()).collect(Collectors.toSet());
+        for (RegionView.Part part : view.rollouts()) {
+            RolloutId id = part.rollout().id();
+            if (recalled.contains(id) && !before.contains(id) && !analyses.containsKey(id)) {
+                remembered(new RolloutAnalysis.Matter(part.rollout().model(), id, region, part.policy()))
+                        .ifPresent(analysis -> {
+                            observe(analysis.matter());
+                            analyses.put(id, analysis);
+                        });
+            }
+        }
     }
 
     private Optional<RolloutAnalysis> remembered(RolloutAnalysis.Matter matter) {
@@ -173,7 +195,8 @@ final class RolloutAnalyses {
     }
 
     private static boolean runs(RolloutAnalysis analysis, ActualWeights actual) {
-        return actual.canary().filter(share -> share.rollout().equals(analysis.matter().rollout())).isPresent();
+        return analysis.entered()
+                && actual.canary().filter(share -> share.rollout().equals(analysis.matter().rollout())).isPresent();
     }
 
     private boolean atHand(RolloutAnalysis analysis) {
@@ -194,7 +217,9 @@ final class RolloutAnalyses {
             analysis.unequal(observations.unequal(model));
             analysis.compared(observations.mirrored(model, analysis.matter().rollout()));
             analysis.routed(actual.canaryWeight());
-            analysis.check(seen, observations.missing(analysis.matter().rollout()), now);
+            analysis.check(seen,
+                    observations.visits(model, analysis.matter().rollout()).orElseGet(() -> Visits.of(seen)),
+                    observations.missing(analysis.matter().rollout()), now);
             analysis.lacking().filter(why -> !lacked).ifPresent(why -> LOG.warn(
                     "rollout {} waits in {}: {}", analysis.matter().rollout(), region, why));
             noteShares(analysis);

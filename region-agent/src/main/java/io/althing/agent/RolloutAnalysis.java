@@ -1,43 +1,38 @@
 package io.althing.agent;
 
-import java.util.stream.Collectors;
-import java.util.Map;
-import io.althing.registry.Finding;
-import io.althing.canary.Verdict;
-import io.althing.canary.Thompson;
 import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.AnalysisState;
-import io.althing.agent.plan.Feed;
 import io.althing.agent.plan.CheckRecord;
+import io.althing.agent.plan.Feed;
 import io.althing.canary.CanaryAnalysis;
 import io.althing.canary.CanarySettings;
-import io.althing.canary.EvidenceReplay;
 import io.althing.canary.Check;
 import io.althing.canary.CheckCounts;
-import io.althing.canary.JoinedChecks;
 import io.althing.canary.MetricCounts;
 import io.althing.canary.StepStart;
+import io.althing.canary.Thompson;
+import io.althing.canary.Verdict;
 import io.althing.codec.RecordJson;
 import io.althing.foresight.RequestWatch;
 import io.althing.foresight.Trace;
 import io.althing.policy.AnalysisSettings;
 import io.althing.registry.Blob;
-import io.althing.registry.MetricNames;
+import io.althing.registry.Finding;
+import io.althing.registry.MetricRule;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegionEvidence;
-import io.althing.registry.MetricRule;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.evidence.LogWealth;
 import io.althing.telemetry.ArmWindows;
+import io.althing.telemetry.Visits;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -49,59 +44,54 @@ import java.util.stream.Stream;
  */
 final class RolloutAnalysis {
     /** What is judged, where, and by which policy. */
-    record Matter(ModelName model, RolloutId rollout, Region region, RegionPolicy policy) {}
+    record Matter(ModelName model, RolloutId rollout, Region region, RegionPolicy policy) {
+        Optional<Duration> labelWindow() {
+            return policy.analysis().metrics().stream().flatMap(m -> m.labelWindowMillis().stream()).max(Long::compare)
+                    .map(Duration::ofMillis);
+        }
+    }
 
     private static final int HALF = 5_000;
 
     private final Matter matter;
     private final CanaryAnalysis analysis;
-    private final List<CheckCounts> checks;
-    private final long earlierChecks;
-    /** By the index of the check, as the next. */
-    private final SortedMap<Long, AgentStatus.Point> path = new TreeMap<>();
-    private final SortedMap<Long, LogWealth> wealth = new TreeMap<>();
+    private final CheckHistory history;
+    private final Hindrances hindrances;
     private Optional<Check> last = Optional.empty();
-    private List<MetricCounts> totals = List.of();
+    /** Whether the last check was taken in this step, and since the agent started. */
+    private boolean current;
     private RegionEvidence evidence = new RegionEvidence(0, LogWealth.ONE, LogWealth.ONE, List.of());
     private Optional<Long> settleAt = Optional.empty();
     private Optional<Running> interrupted = Optional.empty();
     private Optional<AgentTime> seenAt = Optional.empty();
+    private Optional<Instant> storedAt = Optional.empty();
     private int step = -1;
     private int weight;
     private Observations.Counting counting = Observations.Counting.UNITS;
     private long since;
     private long nextCheck;
     private boolean closed;
-    private Optional<String> missing = Optional.empty();
-    private LabelTrust labels = LabelTrust.NONE;
-    private Room room = Room.UNKNOWN;
-    private Optional<String> unequal = Optional.empty();
     private Optional<String> mirrored = Optional.empty();
     private int chosen = HALF;
     private long chosenAt;
 
     /** @param earlierChecks checks at this rollout that were reported by somebody who does not remember them */
     RolloutAnalysis(Matter matter, long earlierChecks) {
-        this(matter, new CanaryAnalysis(AnalysisSettings.settings(matter.policy())), List.of(), earlierChecks);
+        this(matter, new CanaryAnalysis(AnalysisSettings.settings(matter.policy())), List.of(), earlierChecks,
+                LabelTrust.NONE);
     }
 
-    private RolloutAnalysis(Matter matter, CanaryAnalysis analysis, List<CheckCounts> checks, long earlierChecks) {
+    private RolloutAnalysis(Matter matter, CanaryAnalysis analysis, List<CheckCounts> checks, long earlierChecks,
+            LabelTrust labels) {
         this.matter = matter;
         this.analysis = analysis;
-        this.checks = new ArrayList<>(checks);
-        this.earlierChecks = earlierChecks;
-        for (Check seen : EvidenceReplay.replay(analysis.settings(), List.of(), checks)) {
-            totals = seen.totals().cumulative();
-            note(seen);
-        }
+        this.history = new CheckHistory(matter.policy(), analysis.settings(), checks, earlierChecks);
+        this.hindrances = new Hindrances(matter, labels);
     }
 
-    private RegionEvidence note(Check seen) {
-        long index = seen.counts().index();
-        RegionEvidence its = EvidenceReport.of(matter.policy(), seen, earlierChecks + index);
-        wealth.put(index, seen.evidence().rollback());
-        path.put(index, point(its));
-        return its;
+    private void note(Check check) {
+        last = Optional.of(check);
+        evidence = history.evidence(check);
     }
 
     /**
@@ -110,9 +100,11 @@ final class RolloutAnalysis {
      * @param requests what requests looked like, a {@link RequestWatch}
      * @param counted who was counted, as {@link Observations#counted} gave it
      * @param running the step under way
+     * @param at when it was stored; earlier builds do not say
      */
     record Memory(int schema, RolloutId rollout, Blob analysis, List<CheckCounts> checks, long earlierChecks,
-            Optional<Blob> requests, LabelTrust labels, Optional<Blob> counted, Optional<Running> running) {
+            Optional<Blob> requests, LabelTrust labels, Optional<Blob> counted, Optional<Running> running,
+            Optional<Instant> at) {
         /** Copies the list. */
         Memory {
             checks = List.copyOf(checks);
@@ -135,15 +127,20 @@ final class RolloutAnalysis {
         RolloutAnalysis analysis = new RolloutAnalysis(matter,
                 CanaryAnalysis.restore(settings, memory.analysis().bytes()),
                 memory.checks(),
-                memory.earlierChecks());
-        analysis.labels = memory.labels();
+                memory.earlierChecks(), memory.labels());
+        if (!memory.checks().isEmpty()) {
+            analysis.note(analysis.analysis.again(memory.checks().getLast(), memory.at().orElse(Instant.EPOCH)));
+        }
+        analysis.storedAt = memory.at();
         analysis.interrupted = memory.running();
         return analysis;
     }
 
     Memory memory(Optional<Blob> requests, Optional<Blob> counted) {
-        return new Memory(3, matter.rollout(), Blob.of(analysis.snapshot()), checks, earlierChecks, requests, labels,
-                counted, step < 0 ? interrupted : Optional.of(new Running(step, weight)));
+        return new Memory(3, matter.rollout(), Blob.of(analysis.snapshot()), history.checks(), history.earlier(),
+                requests, hindrances.labels(),
+                counted, step < 0 ? interrupted : Optional.of(new Running(step, weight)),
+                seenAt.map(AgentTime::wall).or(() -> storedAt));
     }
 
     Matter matter() {
@@ -163,7 +160,8 @@ final class RolloutAnalysis {
     /** A weight became active, or the agent was started again under it. */
     void enter(int newStep, int newWeight, AgentTime now) {
         passes(now, false);
-        boolean first = checks.isEmpty() && step < 0;
+        boolean first = last.isEmpty() && step < 0;
+        current = false;
         boolean goesOn = interruptedIn(newStep, newWeight);
         interrupted = Optional.empty();
         step = newStep;
@@ -176,13 +174,16 @@ final class RolloutAnalysis {
         } else {
             settleAt = first
                     ? Optional.empty()
-                    : labelWindow().map(window -> now.nanos() + window.plus(interval().multipliedBy(2)).toNanos());
+                    : matter.labelWindow()
+                            .map(window -> now.nanos() + window.plus(interval().multipliedBy(2)).toNanos());
             begin(now);
         }
     }
 
-    /** Time passed. It does not count as the analysis' own while the rollout was held up, nor does a clock that somebody set. */
+    /** Time passed. It does not count as the analysis' own while the rollout was held up or the agent away, nor does a clock that somebody set. */
     void passes(AgentTime now, boolean held) {
+        storedAt.ifPresent(before -> analysis.clockSet(Duration.between(before, now.wall())));
+        storedAt = Optional.empty();
         seenAt.ifPresent(before -> analysis.clockSet(Duration.between(before.wall(), now.wall())
                 .minus(held ? Duration.ZERO : now.since(before.nanos()))));
         seenAt = Optional.of(now);
@@ -218,9 +219,9 @@ final class RolloutAnalysis {
         }
     }
 
-    private Optional<Duration> labelWindow() {
-        return matter.policy().analysis().metrics().stream().flatMap(m -> m.labelWindowMillis().stream())
-                .max(Long::compare).map(Duration::ofMillis);
+    /** Whether it has been told its step since the agent started. */
+    boolean entered() {
+        return step >= 0;
     }
 
     /** How alike both versions answered the same requests, for people. */
@@ -230,9 +231,13 @@ final class RolloutAnalysis {
 
     /** The step, if the agent chooses its weight. */
     private Optional<RegionPolicy.Step.Explore> explored() {
+        return step(RegionPolicy.Step.Explore.class);
+    }
+
+    private <S extends RegionPolicy.Step> Optional<S> step(Class<S> kind) {
         List<RegionPolicy.Step> steps = matter.policy().steps();
-        return step >= 0 && step < steps.size() && steps.get(step) instanceof RegionPolicy.Step.Explore explore
-                ? Optional.of(explore)
+        return entered() && step < steps.size()
+                ? Optional.of(steps.get(step)).filter(kind::isInstance).map(kind::cast)
                 : Optional.empty();
     }
 
@@ -248,7 +253,7 @@ final class RolloutAnalysis {
 
     /** Notes a label that was not its prediction, for people. */
     void unequal(Optional<String> example) {
-        unequal = example;
+        hindrances.unequal(example);
     }
 
     /** Whether a check is due. */
@@ -258,7 +263,7 @@ final class RolloutAnalysis {
 
     /** Takes a check at all there is. */
     void check(ArmWindows windows, AgentTime now) {
-        check(windows, Optional.empty(), now);
+        check(windows, Visits.of(windows), Optional.empty(), now);
     }
 
     /**
@@ -266,46 +271,25 @@ final class RolloutAnalysis {
      *
      * @param lacking why the windows are not all there is; a part is judged for harm, and nothing goes forward by it
      */
-    void check(ArmWindows windows, Optional<String> lacking, AgentTime now) {
+    void check(ArmWindows windows, Visits visits, Optional<String> lacking, AgentTime now) {
         if (closed) {
             return;
         }
         passes(now, false);
-        room = counting == Observations.Counting.UNITS ? room.plus(windows) : Room.UNKNOWN;
-        missing = lacking.or(() -> withoutLatencies(windows)).or(room::lacking);
-        labels = labels.plus(windows);
+        hindrances.check(windows, Optional.of(visits).filter(known -> counting == Observations.Counting.UNITS),
+                lacking);
         Feed.all(analysis, matter.policy(), windows);
+        step(RegionPolicy.Step.Mirror.class).ifPresent(copies -> Feed.mirrored(analysis, matter.policy(), windows));
         Check check = analysis.closeCheck(now.wall());
-        checks.add(check.counts());
-        last = Optional.of(check);
-        totals = check.totals().cumulative();
-        evidence = note(check);
-        if (JoinedChecks.join(checks)) {
-            Set<Long> kept = checks.stream().map(CheckCounts::index).collect(Collectors.toSet());
-            wealth.keySet().retainAll(kept);
-            path.keySet().retainAll(kept);
-        }
+        history.add(check);
+        note(check);
+        current = true;
         nextCheck = now.nanos() + interval().toNanos();
         explored().ifPresent(explore -> choose(explore, now));
         if (settleAt.filter(at -> now.nanos() >= at).isPresent()) {
             settleAt = Optional.empty();
             analysis.declare(declared());
         }
-    }
-
-    private Optional<String> withoutLatencies(ArmWindows windows) {
-        boolean needed = matter.policy().analysis().metrics().stream()
-                .anyMatch(rule -> MetricNames.source(rule) == MetricNames.Source.LATENCIES);
-        return needed && Stream.of(windows.stable(), windows.canary())
-                .anyMatch(arm -> arm.requests() > 0 && arm.latencies().isEmpty())
-                        ? Optional.of("requests were counted, but no latencies")
-                        : Optional.empty();
-    }
-
-    private AgentStatus.Point point(RegionEvidence evidence) {
-        return new AgentStatus.Point(evidence.check(), evidence.rollback().toDouble(),
-                -StrictMath.log(matter.policy().analysis().alphaRollback().doubleValue()),
-                evidence.promote().toDouble());
     }
 
     /** No further checks: the region went back, or serves nothing but the new version. */
@@ -320,14 +304,15 @@ final class RolloutAnalysis {
     /** @param signals what else hints at harm, and why */
     AnalysisState state(Map<Finding, String> signals) {
         AnalysisState.Finding found = finding(false);
+        Optional<Check.Totals> ofStep = last.filter(check -> current).map(Check::totals);
         return new AnalysisState(matter.model(), matter.rollout(), step, weight, since, evidence,
                 found, lacking().or(() -> found == AnalysisState.Finding.DOUBTFUL ? doubt() : Optional.empty())
                         .map(why -> why + "; ").orElse("")
                         + last.map(check -> check.verdict().reason()).orElse("no check yet"),
-                last.map(check -> check.totals().stepCanary()).orElse(0L),
-                last.map(check -> check.totals().stepStable()).orElse(0L),
+                ofStep.map(Check.Totals::stepCanary).orElse(0L),
+                ofStep.map(Check.Totals::stepStable).orElse(0L),
                 last.filter(check -> check.verdict() instanceof Verdict.Rollback back && !back.critical()).isPresent(),
-                figures(), explored().isPresent() ? chosen : weight, signals, finding(true),
+                figures(), !entered() || explored().isPresent() ? chosen : weight, signals, finding(true),
                 last.map(check -> analysis.lasted(check.closedAt())).orElse(Duration.ZERO));
     }
 
@@ -348,6 +333,9 @@ final class RolloutAnalysis {
         return switch (found) {
             case NONE, ROLLBACK, INVALID, PARTIAL, DOUBTFUL -> found;
             case PROMOTE, CONTINUE, INCONCLUSIVE, NO_DATA -> {
+                if (!current && (found != AnalysisState.Finding.PROMOTE || lacking().isPresent())) {
+                    yield AnalysisState.Finding.NONE;
+                }
                 boolean waits = found == AnalysisState.Finding.CONTINUE && doubt().isPresent();
                 yield lacking().isPresent()
                         ? AnalysisState.Finding.PARTIAL
@@ -366,29 +354,26 @@ final class RolloutAnalysis {
 
     /** Why nothing goes forward by what is known; empty if it may. */
     Optional<String> lacking() {
-        boolean byLabels = matter.policy().analysis().metrics().stream()
-                .anyMatch(rule -> MetricNames.source(rule) == MetricNames.Source.LABELS);
-        return missing.or(analysis::cutAtZero)
-                .or(() -> byLabels ? labels.doubt(matter.model(), unequal) : Optional.empty());
+        return hindrances.first().or(analysis::cutAtZero);
     }
 
     /** The checks' counts as they go with a failed analysis. */
     Blob checkCounts(RecordJson json) {
-        return new CheckRecord(CheckRecord.SCHEMA, matter.rollout(), matter.region(), checks).blob(json);
+        return new CheckRecord(CheckRecord.SCHEMA, matter.rollout(), matter.region(), history.checks()).blob(json);
     }
 
     List<AgentStatus.Point> path() {
-        return List.copyOf(path.values());
+        return history.path();
     }
 
     /** The checks and their evidence, for the early warning. */
     Trace trace() {
-        return new Trace(checks, List.copyOf(wealth.values()));
+        return history.trace();
     }
 
     /** Both arms' counts so far, per metric. */
     List<MetricCounts> totals() {
-        return totals;
+        return last.map(check -> check.totals().cumulative()).orElse(List.of());
     }
 
     /** What each metric shows so far; empty before the first check. */

@@ -209,12 +209,21 @@ public final class CanaryAnalysis {
         }
         List<MetricCounts> counts = new ArrayList<>();
         metrics.values().forEach(m -> counts.add(m.close(weight / (double) StepStart.FULL, joined)));
+        return judged(new CheckCounts(checks, step, weight, counts), time, silent);
+    }
+
+    /** The last closed check once more, as after {@link #restore}, from its counts and its time; nothing is counted or bet. */
+    public Check again(CheckCounts counts, Instant time) {
+        return judged(counts, time, false);
+    }
+
+    private Check judged(CheckCounts counts, Instant time, boolean silent) {
         Evidence evidence = evidence();
         Check.Totals totals = totals();
         Duration elapsed = lasted(time);
         Verdict verdict = new VerdictRule(settings, evidence, totals)
                 .verdict(new VerdictRule.Circumstances(ratio, unevenLabels(), elapsed, silent));
-        return new Check(time, new CheckCounts(checks, step, weight, counts), totals, verdict, evidence);
+        return new Check(time, counts, totals, verdict, evidence);
     }
 
     /** Why means say nothing about safety: too much of one lay below 0, and was counted as 0. */
@@ -235,7 +244,8 @@ public final class CanaryAnalysis {
     }
 
     private Optional<String> unevenLabels() {
-        return metrics.values().stream().filter(m -> m.labelGuard().unevenBeyondDoubt()).map(m -> m.settings().name())
+        return metrics.values().stream().filter(m -> m.settings().gating() && m.labelGuard().unevenBeyondDoubt())
+                .map(m -> m.settings().name())
                 .findFirst();
     }
 

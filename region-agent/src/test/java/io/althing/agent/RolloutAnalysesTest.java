@@ -180,7 +180,7 @@ class RolloutAnalysesTest {
         byte[] days = json.write(RolloutAnalysis.Memory.class,
                 new RolloutAnalysis.Memory(kept.schema(), ROLLOUT, kept.analysis(),
                         Collections.nCopies(50_000, kept.checks().getFirst()), 0, kept.requests(), kept.labels(),
-                        kept.counted(), kept.running()));
+                        kept.counted(), kept.running(), kept.at()));
         files.keepAnalysis(ROLLOUT, () -> days);
 
         assertThat(new Process().step(0, 1_000).everybodyAsks(1_000).evidence().check()).isEqualTo(1);

@@ -279,7 +279,7 @@ class RolloutAnalysisTest {
         var other = new RolloutAnalysis.Memory(1, new RolloutId("01JBBBBBBBBBBBBBBBBBBBBBBB"),
                 new RolloutAnalysis(MATTER, 0).memory(Optional.empty(), Optional.empty()).analysis(), List.of(), 0,
                 Optional.empty(),
-                LabelTrust.NONE, Optional.empty(), Optional.empty());
+                LabelTrust.NONE, Optional.empty(), Optional.empty(), Optional.empty());
         assertThatThrownBy(() -> RolloutAnalysis.resume(MATTER, other)).isInstanceOf(IllegalArgumentException.class);
     }
 

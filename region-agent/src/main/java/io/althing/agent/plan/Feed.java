@@ -30,6 +30,16 @@ public final class Feed {
         }
     }
 
+    /** Users of a mirrored step prove nothing about business metrics, and count for the size of the step all the same. */
+    public static void mirrored(CanaryAnalysis analysis, RegionPolicy policy, ArmWindows windows) {
+        for (MetricRule rule : policy.analysis().metrics()) {
+            if (MetricNames.source(rule) == MetricNames.Source.BUSINESS) {
+                analysis.returned(Arm.CANARY, rule.name(), windows.canary().requests());
+                analysis.returned(Arm.STABLE, rule.name(), windows.stable().requests());
+            }
+        }
+    }
+
     private static void one(CanaryAnalysis analysis, MetricRule rule, Arm arm, ArmWindow window) {
         switch (rule.kind()) {
             case RATE -> {

@@ -1,0 +1,72 @@
+package io.althing.agent;
+
+import java.util.List;
+import java.util.Set;
+import java.util.ArrayList;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import io.althing.registry.RegionPolicy;
+import io.althing.registry.RegionEvidence;
+import io.althing.registry.evidence.LogWealth;
+import io.althing.canary.Check;
+import io.althing.canary.CheckCounts;
+import io.althing.canary.JoinedChecks;
+import io.althing.canary.EvidenceReplay;
+import io.althing.canary.CanarySettings;
+import io.althing.foresight.Trace;
+
+/** An analysis' checks and the path that its evidence took. Older checks are joined, so it is bounded. Not thread-safe. */
+final class CheckHistory {
+    private final RegionPolicy policy;
+    private final List<CheckCounts> checks;
+    private final long earlier;
+    /** By the index of the check, as the next. */
+    private final SortedMap<Long, AgentStatus.Point> path = new TreeMap<>();
+    private final SortedMap<Long, LogWealth> wealth = new TreeMap<>();
+
+    /** @param earlier checks that were reported by somebody who does not remember them */
+    CheckHistory(RegionPolicy policy, CanarySettings settings, List<CheckCounts> checks, long earlier) {
+        this.policy = policy;
+        this.checks = new ArrayList<>(checks);
+        this.earlier = earlier;
+        EvidenceReplay.replay(settings, List.of(), checks).forEach(this::note);
+    }
+
+    void add(Check check) {
+        checks.add(check.counts());
+        note(check);
+        if (JoinedChecks.join(checks)) {
+            Set<Long> kept = checks.stream().map(CheckCounts::index).collect(Collectors.toSet());
+            wealth.keySet().retainAll(kept);
+            path.keySet().retainAll(kept);
+        }
+    }
+
+    private void note(Check check) {
+        RegionEvidence evidence = evidence(check);
+        wealth.put(check.counts().index(), check.evidence().rollback());
+        path.put(check.counts().index(), new AgentStatus.Point(evidence.check(), evidence.rollback().toDouble(),
+                -StrictMath.log(policy.analysis().alphaRollback().doubleValue()), evidence.promote().toDouble()));
+    }
+
+    RegionEvidence evidence(Check check) {
+        return EvidenceReport.of(policy, check, earlier + check.counts().index());
+    }
+
+    List<CheckCounts> checks() {
+        return List.copyOf(checks);
+    }
+
+    long earlier() {
+        return earlier;
+    }
+
+    List<AgentStatus.Point> path() {
+        return List.copyOf(path.values());
+    }
+
+    Trace trace() {
+        return new Trace(checks, List.copyOf(wealth.values()));
+    }
+}

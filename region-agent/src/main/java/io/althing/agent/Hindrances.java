@@ -1,0 +1,57 @@
+package io.althing.agent;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import io.althing.registry.MetricNames;
+import io.althing.telemetry.Visits;
+import io.althing.telemetry.ArmWindows;
+import io.althing.agent.plan.Gating;
+
+/** What keeps a canary from going forward although no harm is proven: numbers that are missing, no room, labels that say nothing. Not thread-safe. */
+final class Hindrances {
+    private final RolloutAnalysis.Matter matter;
+    private LabelTrust labels;
+    private Room room = Room.UNKNOWN;
+    private Optional<String> missing = Optional.empty();
+    private Optional<String> unequal = Optional.empty();
+
+    Hindrances(RolloutAnalysis.Matter matter, LabelTrust labels) {
+        this.matter = matter;
+        this.labels = labels;
+    }
+
+    /**
+     * Takes in a check.
+     *
+     * @param visits empty where users are not counted
+     * @param lacking why the windows are not all there is
+     */
+    void check(ArmWindows windows, Optional<Visits> visits, Optional<String> lacking) {
+        room = visits.map(room::plus).orElse(Room.UNKNOWN);
+        missing = lacking.or(() -> withoutLatencies(windows)).or(room::lacking);
+        labels = labels.plus(windows);
+    }
+
+    private Optional<String> withoutLatencies(ArmWindows windows) {
+        boolean none = Stream.of(windows.stable(), windows.canary())
+                .anyMatch(arm -> arm.requests() > 0 && arm.latencies().isEmpty());
+        return none && Gating.needs(matter.policy(), MetricNames.Source.LATENCIES)
+                ? Optional.of("requests were counted, but no latencies")
+                : Optional.empty();
+    }
+
+    void unequal(Optional<String> example) {
+        unequal = example;
+    }
+
+    LabelTrust labels() {
+        return labels;
+    }
+
+    /** The first of them, for people. */
+    Optional<String> first() {
+        return missing.or(() -> Gating.needs(matter.policy(), MetricNames.Source.LABELS)
+                ? labels.doubt(matter.model(), unequal)
+                : Optional.empty());
+    }
+}

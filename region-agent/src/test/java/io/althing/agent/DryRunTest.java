@@ -1,0 +1,48 @@
+package io.althing.agent;
+
+import static io.althing.agent.World.AP;
+import static io.althing.agent.World.V1;
+import static io.althing.agent.World.V2;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Rollout;
+
+/** A metric with {@code dryRun} is shown, without effect. */
+class DryRunTest extends UsersStory {
+    private static final String DRY = "{name: accuracy, kind: rate, bad: decrease, labelWindow: 1s, dryRun: true}";
+
+    DryRunTest(@TempDir Path directory) {
+        super(directory);
+    }
+
+    @Test
+    void its_uneven_labels_roll_nothing_back() {
+        policy(QUARTER, BRISK, ERRORS + "," + DRY);
+        users.unlabelled = 0.5;
+        rollsOutFor(13);
+        assertThat(world.serves(AP, V2)).isTrue();
+    }
+
+    @Test
+    void its_labels_of_another_kind_hold_nothing_up() {
+        policy(QUARTER, BRISK, ERRORS + "," + DRY);
+        users.labelsOfAnotherKind = true;
+        rollsOutFor(13);
+        assertThat(world.serves(AP, V2)).isTrue();
+    }
+
+    @Test
+    void it_does_not_escalate_a_rollback() {
+        policy(QUARTER, BRISK, ERRORS + "," + DRY);
+        RolloutId id = rollsOutFor(5);
+        users.failing = 0.5;
+        world.until("back", () -> world.serves(AP, V1));
+        world.station(AP).accuracy.put(V1, 0.3);
+        world.passes(7_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.RECOVERED);
+    }
+}

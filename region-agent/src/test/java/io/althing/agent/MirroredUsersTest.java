@@ -1,0 +1,39 @@
+package io.althing.agent;
+
+import static io.althing.agent.World.AP;
+import static io.althing.agent.World.V1;
+import static io.althing.agent.World.V2;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import io.althing.registry.RolloutId;
+
+/** What users do who got only the stable version's answers says nothing of the new one. */
+class MirroredUsersTest extends UsersStory {
+    MirroredUsersTest(@TempDir Path directory) {
+        super(directory);
+    }
+
+    private void copiesProveNothing() {
+        policy(steps("{mirror: 50}, {pause: {duration: 20s}}, {setWeight: 1}"), "interval: 1s, minSampleSize: 30",
+                "{name: bought, kind: rate, bad: decrease, promoteWithin: {absolute: 0.06}, labelWindow: 8s}");
+        users.buying = Map.of(V1, 0.2, V2, 0.13);
+        RolloutId id = rollsOutFor(32);
+        assertThat(world.part(id, AP).promotable()).isFalse();
+        assertThat(world.weight(AP)).isEqualTo(100);
+    }
+
+    @Test
+    void a_version_that_sells_less_is_not_proven_safe_by_copies() {
+        copiesProveNothing();
+    }
+
+    @Test
+    void nor_is_it_behind_a_router_of_the_users_own() {
+        users.foreignRouter = true;
+        copiesProveNothing();
+    }
+}

@@ -1,0 +1,49 @@
+package io.althing.agent;
+
+import static io.althing.agent.World.AP;
+import static io.althing.agent.World.EU;
+import static io.althing.agent.World.V2;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Event;
+import io.althing.registry.Vote;
+
+/** An agent's restart changes neither its vote nor the time that its analysis has. */
+class RestartedAnalysisTest extends UsersStory {
+    RestartedAnalysisTest(@TempDir Path directory) {
+        super(directory);
+    }
+
+    @Test
+    void a_region_that_promoted_still_votes_by_its_own_checks() {
+        policy(QUARTER, BRISK, ERRORS);
+        world.proposeGlobal(file -> file.replace("quorum: majority", "quorum: majority\n    veto: [ap-south]"));
+        world.until("the veto holds", () -> world.actual() == 2);
+        world.rollout(V2);
+        world.until("the last wave", () -> world.weight(EU) > 0);
+        world.station(AP).restart();
+        world.station(EU).traffic.failing.add(V2);
+        world.passes(6_000);
+        assertThat(world.events(Event.VoteCast.class)).map(Event.VoteCast::vote)
+                .filteredOn(vote -> vote.region().equals(AP)).extracting(Vote::choice)
+                .containsExactly(Vote.Choice.KEEP);
+    }
+
+    @Test
+    void an_agent_that_was_away_during_a_pause_has_its_time_left() {
+        policy(steps("{setWeight: 1}"), BRISK + ", onInconclusive: promote", ERRORS);
+        RolloutId id = rollsOutFor(4);
+        world.pause(id);
+        world.station(AP).down = true;
+        world.passes(25_000);
+        world.station(AP).down = false;
+        world.station(AP).restart();
+        world.resume(id);
+        world.passes(4_000);
+        assertThat(world.weight(AP)).isEqualTo(100);
+    }
+}
