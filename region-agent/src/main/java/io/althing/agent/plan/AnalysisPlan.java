@@ -64,6 +64,7 @@ final class AnalysisPlan {
                         part.policy(), part.part().step(), part.part().weightBasisPoints(), part.part().lastCheck())));
     }
 
+    /** A pass cannot be taken back, so none is reported while the rollout is held up. */
     private static List<AgentAction> passed(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
         boolean promotable = state.finding() == AnalysisState.Finding.PROMOTE;
         boolean news = part.part().passed() < part.part().step() || (promotable && !part.part().promotable());
@@ -75,7 +76,8 @@ final class AnalysisPlan {
         boolean let = part.part().promotable() && state.finding() == AnalysisState.Finding.INCONCLUSIVE;
         boolean seen = let || Math.min(state.stepCanary(), state.stepStable()) >= enough;
         boolean later = state.evidence().check() > part.part().lastCheck();
-        if (!news || !sound || !seen || !later || !paused(now, part, state)) {
+        if (!news || !sound || !seen || !later || !paused(now, part, state)
+                || AgentPlan.held(now.view(), now.now().wall()).contains(part.rollout().id())) {
             return List.of();
         }
         return report(now, part, part.part().step(), state.evidence(), promotable, state.figures());
@@ -86,11 +88,12 @@ final class AnalysisPlan {
             AnalysisState state) {
         boolean silent = Math.min(state.stepCanary(), state.stepStable()) == 0;
         boolean over = switch (state.finding()) {
-            case INCONCLUSIVE -> true;
-            case NO_DATA, CONTINUE -> silent && now.now().since(state.since()).toMillis() >= longest(part);
-            case NONE, ROLLBACK, PROMOTE, INVALID, PARTIAL, DOUBTFUL -> false;
+            case INCONCLUSIVE -> !part.part().promotable();
+            case NO_DATA, CONTINUE -> !part.part().promotable() && silent && overdue(now, part, state);
+            case PARTIAL -> stuck(now, part, state) && (silent || stops(part.policy()));
+            case NONE, ROLLBACK, PROMOTE, INVALID, DOUBTFUL -> false;
         };
-        if (!over || part.part().promotable()) {
+        if (!over) {
             return Optional.empty();
         }
         boolean waits = silent && part.policy().analysis().onNoData() == RegionPolicy.OnNoData.WAIT;
@@ -98,6 +101,23 @@ final class AnalysisPlan {
                 ? Optional.empty()
                 : Optional.of(FindingPlan.tell(now, part, silent ? Finding.NO_DATA : Finding.INCONCLUSIVE,
                         state.words()));
+    }
+
+    private static boolean overdue(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
+        return now.now().since(state.since()).toMillis() >= longest(part);
+    }
+
+    /** Whether time is up for an analysis that lacks something. One that had its result has as long again for each step. */
+    private static boolean stuck(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
+        return state.lasted().toMillis() >= longest(part) && (!part.part().promotable()
+                || (part.part().passed() < part.part().step() && overdue(now, part, state)));
+    }
+
+    private static boolean stops(RegionPolicy policy) {
+        return switch (policy.analysis().onInconclusive()) {
+            case PAUSE, ROLLBACK -> true;
+            case EXTEND, PROMOTE -> false;
+        };
     }
 
     /** Where a signal doubled the pauses, the analysis has twice as long as well: the signal slows the rollout and does not end it. */
@@ -128,7 +148,7 @@ final class AnalysisPlan {
     }
 
     private static boolean paused(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
-        long pause = Policies.pauseAfter(part.policy(), part.part().step());
+        long pause = Policies.pauseAfter(part.policy(), part.part().step()) * (part.part().slow() ? 2 : 1);
         return now.now().since(state.since()).toMillis() >= pause
                 || now.view().agreedMillis() - part.part().stepSince() >= pause;
     }
