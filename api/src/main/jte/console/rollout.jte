@@ -41,7 +41,7 @@
 @if(page.ballot().isPresent())
 !{var ballot = page.ballot().get();}
 <section aria-labelledby="vote"><h2 id="vote">Rollback vote <span class="state">${Words.of(ballot.vote().result())}</span></h2>
-<p>Opened by ${ballot.vote().opener().map(region -> region.value()).orElse("a region's signal")} at ${Words.time(ballot.vote().openedAt())} UTC.
+<p>Opened by ${ballot.vote().openedBy()} at ${Words.time(ballot.vote().openedAt())} UTC.
 @if(ballot.vote().counts().isPresent()) ${ballot.vote().counts().get().rollback()} for rollback, ${ballot.vote().counts().get().keep()} against, ${ballot.vote().counts().get().abstain()} abstain, ${ballot.vote().counts().get().silent()} silent; ${ballot.vote().counts().get().needed()} needed. ${ballot.vote().counts().get().rule()}@endif</p>
 <div class="wide"><table><thead><tr><th scope="col">Region</th><th scope="col">Vote</th><th scope="col">By what</th></tr></thead><tbody>
 @for(var vote : ballot.votes())<tr><td class="number">${vote.region().value()}</td><td>${Words.of(vote.choice())}</td><td>${vote.basis()}</td></tr>@endfor

@@ -5,7 +5,11 @@ import io.althing.http.Call;
 import io.althing.http.Problems;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
+import io.althing.registry.Command;
 import io.althing.registry.Region;
+import io.althing.registry.rules.Silence;
+import io.althing.store.Consistency;
+import io.althing.store.RegistryStore;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
@@ -15,9 +19,11 @@ import java.util.Map;
 /** What agents say of themselves, kept in memory for whoever looks. */
 public final class AgentResource implements Resource {
     private final AgentPages pages;
+    private final RegistryStore store;
 
     /** @param pages closed with this */
-    public AgentResource(AgentPages pages) {
+    public AgentResource(AgentPages pages, RegistryStore store) {
+        this.store = store;
         this.pages = pages;
     }
 
@@ -38,7 +44,16 @@ public final class AgentResource implements Resource {
         } catch (IOException e) {
             throw Problems.invalidField("body", "it is no JSON: " + e.getMessage()).asException();
         }
-        return Future.succeededFuture(new Answer(204, "", Buffer.buffer(), Map.of()));
+        return heartbeat(call, region).otherwiseEmpty().map(new Answer(204, "", Buffer.buffer(), Map.of()));
+    }
+
+    /** Agents of earlier builds send no heartbeats; their status stands for one. */
+    private Future<Void> heartbeat(Call call, Region region) {
+        return call.here(store.read(new Consistency.Local(), state -> Silence.heartbeatDue(state, region)))
+                .compose(due -> due.value()
+                        .map(name -> call.propose(new Command.SendHeartbeat(region), "heartbeat/" + name)
+                                .<Void>mapEmpty())
+                        .orElseGet(Future::succeededFuture));
     }
 
     @Override

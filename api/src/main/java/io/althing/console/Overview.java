@@ -1,7 +1,5 @@
 package io.althing.console;
 
-import java.time.Instant;
-import io.althing.registry.rules.StepGates;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.history.Happened;
 import io.althing.registry.ActiveRollout;
@@ -18,6 +16,9 @@ import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
+import io.althing.registry.rules.Regions;
+import io.althing.registry.rules.StepGates;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -82,13 +83,16 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
         state.all(Table.TARGETS, "").stream()
                 .filter(t -> state.get(Table.REGIONS, t.region().value()).filter(r -> !r.absent()).isPresent())
                 .forEach(target -> need(state, target).ifPresent(needs::add));
+        state.all(Table.REGIONS, "").forEach(region -> Regions.advice(state, region)
+                .ifPresent(advice -> needs.add(new Need(advice, "/console/cluster"))));
         rejected(state).ifPresent(needs::add);
         return new Overview(frame, needs, lanes, journeys, !models.isEmpty(), List.of());
     }
 
     Overview with(List<JsonNode> agents, List<Happened> happened) {
         return new Overview(frame, needs, lanes.stream().map(lane -> new Lane(lane.region(), lane.leads(),
-                health(agents, lane.region()), lane.serving())).toList(), rollouts, models, happened);
+                lane.health().isEmpty() ? health(agents, lane.region()) : lane.health(), lane.serving())).toList(),
+                rollouts, models, happened);
     }
 
     private static String health(List<JsonNode> agents, String region) {
@@ -110,7 +114,8 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
 
     private static Lane lane(RegistryState state, List<Model> models, RegionRecord region, Optional<NodeId> leader) {
         return new Lane(region.region().value(), leader.stream().anyMatch(node -> state.get(Table.MEMBERS, node.value())
-                .filter(member -> member.region().equals(region.region())).isPresent()), "", models.stream()
+                .filter(member -> member.region().equals(region.region())).isPresent()),
+                region.absent() ? "absent" : region.paused() ? "on hold" : "", models.stream()
                         .flatMap(model -> state.get(Table.TARGETS, Table.key(model.name(), region.region())).stream())
                         .map(Overview::serving).toList());
     }

@@ -2,6 +2,7 @@ package io.althing.page;
 
 import io.althing.registry.Event;
 import io.althing.registry.GitCommit;
+import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.VersionId;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Things of the registry as people read them. */
 public final class Words {
@@ -121,7 +123,29 @@ public final class Words {
                             .orElse(""));
             case Event.RegionCannotServe e ->
                 Optional.of(e.region() + " cannot serve " + e.version() + because(e.why()));
-            case Event.RollbackVoteOpened e -> Optional.of("rollback vote opened");
+            case Event.RollbackVoteOpened e -> Optional.of("rollback vote opened"
+                    + e.opener().map(Region::value).or(e::calledBy).map(" by "::concat).orElse("")
+                    + because(e.reason().orElse("")));
+            case Event.VoterExcused e -> Optional.of("the vote goes on without " + e.region());
+            case Event.RegionAdded e -> Optional.of("region " + e.region() + " added");
+            case Event.RegionRemoved e -> Optional.of("region " + e.region() + " removed " + e.why());
+            case Event.AbsenceRequested e -> Optional.of(
+                    e.declaration().map(d -> d.by() + " asks to mark " + e.region() + " absent" + because(d.reason()))
+                            .orElse("the request to mark " + e.region() + " absent is withdrawn"));
+            case Event.RegionAbsent e -> Optional.of(e.region() + " is absent" + because(e.why()));
+            case Event.RegionReturned e ->
+                Optional.of(e.region() + " is back, and on hold until it is released" + e.conflicts().stream()
+                        .map(c -> "; it missed " + c.model() + " " + c.promoted()).collect(Collectors.joining()));
+            case Event.RegionHeld e -> Optional.of(e.region() + " is on hold" + because(e.why()));
+            case Event.RegionReleased e -> Optional.of(e.region() + " released " + e.why());
+            case Event.RegionExcused e -> Optional.empty();
+            case Event.RegionHeard e -> Optional.empty();
+            case Event.LocalRollbackReported e -> Optional.of(e.region()
+                    + " reports a rollback from its journal" + (e.conflicts().isEmpty()
+                            ? ""
+                            : ", in conflict with the promotion in "
+                                    + e.conflicts().stream().map(Region::value).collect(Collectors.joining(", ")))
+                    + because(e.rollback().why()));
             case Event.VoteCast e -> Optional.of(e.vote().region() + " votes " + of(e.vote().choice())
                     + because(e.vote().basis()));
             case Event.RollbackVoteSettled e -> Optional.of("rollback vote: " + of(e.result()));

@@ -9,6 +9,7 @@ import io.althing.http.Resource;
 import io.althing.http.Routes;
 import io.althing.http.Wire;
 import io.althing.registry.Command;
+import io.althing.registry.Conflict;
 import io.althing.registry.Genesis;
 import io.althing.registry.Model;
 import io.althing.registry.Region;
@@ -17,22 +18,28 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.rules.Regions;
 import io.althing.store.StoreStatus;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Regions, what they serve, and what their agents act upon. */
 final class RegionResource implements Resource {
+    private static final Map<String, Json> NO_REASON = Map.of("reason", Json.string(""));
+
     private final ApiContext api;
 
     RegionResource(ApiContext api) {
         this.api = api;
     }
 
-    private record Whole(RegionRecord region, List<ServingTarget> serving, List<Genesis.Member> members) {}
+    private record Whole(RegionRecord region, List<ServingTarget> serving, List<Genesis.Member> members,
+            Optional<String> advice, List<Conflict> behind) {}
 
     @Override
     public void bind(Routes routes) {
@@ -43,6 +50,7 @@ final class RegionResource implements Resource {
             return call.propose(command).compose(receipt -> row(command.region()).after(call, receipt, 200));
         });
         routes.operation("getRegionView", this::view);
+        bindPresence(routes);
         routes.operation("reportEffective", call -> {
             var command = call.command(Command.ReportActual.class, Map.of("region", call.path("region")), Map.of());
             return report(call, command, Table.key(command.model(), command.region()));
@@ -52,6 +60,34 @@ final class RegionResource implements Resource {
                     Map.of());
             return report(call, command, Table.key(command.model(), command.region()));
         });
+    }
+
+    private void bindPresence(Routes routes) {
+        routes.operation("addRegion",
+                call -> change(call, call.command(Command.AddRegion.class, Map.of(), NO_REASON), 201));
+        routes.operation("declareRegionAbsent",
+                call -> change(call, command(call, Command.DeclareRegionAbsent.class), 200));
+        routes.operation("returnRegion", call -> change(call, command(call, Command.ReturnRegion.class), 200));
+        routes.operation("holdRegion", call -> change(call, command(call, Command.HoldRegion.class), 200));
+        routes.operation("releaseRegion", call -> change(call, command(call, Command.ReleaseRegion.class), 200));
+        routes.operation("removeRegion", call -> done(call, command(call, Command.RemoveRegion.class)));
+        routes.operation("sendHeartbeat",
+                call -> done(call, new Command.SendHeartbeat(call.path("region", Region::new))));
+        routes.operation("reportLocalRollback", call -> done(call,
+                call.command(Command.ReportLocalRollback.class, Map.of("region", call.path("region")), Map.of())));
+    }
+
+    private static <T extends Command> T command(Call call, Class<T> type) {
+        return call.command(type, Map.of("region", call.path("region")), NO_REASON);
+    }
+
+    private Future<Answer> change(Call call, Command.OfPresence command, int status) {
+        return call.propose(command).compose(receipt -> row(command.region()).after(call, receipt, status));
+    }
+
+    private static Future<Answer> done(Call call, Command command) {
+        return call.propose(command)
+                .map(receipt -> Call.written(receipt, new Answer(204, "", Buffer.buffer(), Map.of())));
     }
 
     private Future<Answer> list(Call call) {
@@ -75,14 +111,18 @@ final class RegionResource implements Resource {
                 .flatMap(model -> state.get(Table.TARGETS, Table.key(model, region.region())).stream()).toList();
         List<Genesis.Member> members = state.all(Table.MEMBERS, "").stream()
                 .filter(member -> member.region().equals(region.region())).toList();
-        return new Whole(region, serving, members);
+        return new Whole(region, serving, members, Regions.advice(state, region),
+                Regions.behind(state, region.region()));
     }
 
     private Json show(Wire wire, Whole whole) {
         StoreStatus status = api.store().status();
         List<Json> nodes = whole.members().stream().map(member -> node(member, status)).toList();
         Json serving = Json.array(whole.serving().stream().map(target -> ModelResource.target(wire, target)).toList());
-        return Wire.with(Wire.with(wire.json(whole.region()), "serving", serving), "nodes", Json.array(nodes));
+        var all = Wire.with(
+                Wire.with(Wire.with(wire.json(whole.region()), "serving", serving), "nodes", Json.array(nodes)),
+                "behind", Json.array(whole.behind().stream().map(wire::json).toList()));
+        return whole.advice().map(advice -> Wire.with(all, "advice", Json.string(advice))).orElse(all);
     }
 
     private static Json node(Genesis.Member member, StoreStatus status) {
@@ -109,7 +149,7 @@ final class RegionResource implements Resource {
         return new RegionView(view.region(), view.clusterId(), index, view.agreedMillis(), view.policySet(),
                 view.targets(),
                 view.rollouts(), view.rollbackVotes(), view.candidate(), view.proposed(), view.file(), view.global(),
-                view.back());
+                view.back(), view.reports());
     }
 
     private static Future<Answer> report(Call call, Command command, String key) {

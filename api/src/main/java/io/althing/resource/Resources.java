@@ -28,7 +28,7 @@ public final class Resources {
                 new TokenResource(api),
                 new PolicyResource(), new RolloutResource(), new RollbackVoteResource(),
                 new HistoryResource(api, new History(api.store(), audit.search(), api.clock())),
-                new AuditResource(audit.search()), new AgentResource(agents),
+                new AuditResource(audit.search()), new AgentResource(agents, api.store()),
                 new ConsoleResource(api, audit.search(), agents),
                 new ArchiveResource(audit.archive()),
                 new ClusterResource(api, group.membership()), new ReplicaResource(api, group.replica()));

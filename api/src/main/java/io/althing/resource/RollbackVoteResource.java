@@ -22,6 +22,12 @@ final class RollbackVoteResource implements Resource {
         routes.operation("openRollbackVote", this::open);
         routes.operation("getRollbackVote", call -> row(call.path("rollbackVote", RollbackVoteId::new)).get(call));
         routes.operation("castVote", this::vote);
+        routes.operation("callRollbackVote", call -> {
+            var command = call.command(Command.CallRollbackVote.class, Map.of("rollout", call.path("rollout")),
+                    Map.of("reason", Json.string("")));
+            return call.propose(command).compose(
+                    receipt -> row(RollbackVoteId.of(command.rollout(), receipt.index())).after(call, receipt, 201));
+        });
     }
 
     private static Row<RegionView.RollbackVoteView> row(RollbackVoteId id) {

@@ -5,8 +5,8 @@ import io.althing.history.Period;
 import io.althing.history.Postmortem;
 import io.althing.history.SuccessRate;
 import io.althing.registry.Alias;
-import io.althing.registry.RollbackVote;
 import io.althing.registry.Command;
+import io.althing.registry.Conflict;
 import io.althing.registry.Genesis;
 import io.althing.registry.GlobalPolicyFile;
 import io.althing.registry.Model;
@@ -15,6 +15,7 @@ import io.althing.registry.PolicySet;
 import io.althing.registry.RegionPolicyFile;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
+import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Tag;
@@ -41,7 +42,7 @@ final class DocumentShapes {
                 SuccessRate.class, RegionView.class,
                 RegionPolicyFile.class, GlobalPolicyFile.class, PolicySet.class, Rollout.class, RegionRollout.class,
                 RollbackVote.class, Vote.class, ServingTarget.class, RegionRecord.class, StepGates.Wait.class,
-                ActivePolicies.class)
+                ActivePolicies.class, Conflict.class)
                 .forEach(records::add);
         var all = new TreeMap<String, JsonObject>();
         requests(records, all);
@@ -51,6 +52,8 @@ final class DocumentShapes {
         JsonObject region = records.object(RegionRecord.class, NONE, NONE);
         with(region, "serving", items("ServingTargetStatus"));
         with(region, "nodes", items("NodeStatus"));
+        region.getJsonObject("properties").put("advice", new JsonObject().put("type", "string")).put("behind",
+                items("Conflict"));
         all.put("RegionStatus", region);
         all.putAll(records.found());
         return all;
@@ -86,6 +89,9 @@ final class DocumentShapes {
                 records.object(Command.ReportRecovery.class, Set.of("rollout", "region"), NONE));
         all.put("OpenRollbackVoteRequest", records.object(Command.OpenRollbackVote.class, NONE, NONE));
         all.put("CastVoteRequest", records.object(Command.CastVote.class, Set.of("rollbackVote"), NONE));
+        all.put("AddRegionRequest", records.object(Command.AddRegion.class, NONE, Set.of("reason")));
+        all.put("ReportLocalRollbackRequest",
+                records.object(Command.ReportLocalRollback.class, Set.of("region"), NONE));
         all.put("AddLearnerRequest", records.object(Genesis.Member.class, NONE, NONE));
     }
 

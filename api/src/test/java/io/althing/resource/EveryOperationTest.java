@@ -3,17 +3,18 @@ package io.althing.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.codec.RecordJson;
-import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Blob;
 import io.althing.registry.Command;
 import io.althing.registry.Finding;
 import io.althing.registry.JournalRef;
+import io.althing.registry.LocalRollback;
 import io.althing.registry.Papers;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
+import io.althing.registry.RollbackVoteId;
 import io.althing.registry.RolloutId;
-import io.althing.registry.Sha256;
 import io.althing.registry.ServingTarget;
+import io.althing.registry.Sha256;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
 import io.althing.registry.VersionId;
@@ -64,6 +65,7 @@ class EveryOperationTest {
         lookAround();
         changeMembership();
         giveAndTakeTokens();
+        changeRegions(rollout);
         List<String> all = region.conformance().contract().operations().stream().map(Operation::getOperationId).sorted()
                 .toList();
         assertThat(region.conformance().answered()).containsAll(all);
@@ -81,6 +83,22 @@ class EveryOperationTest {
         assertThat(region.anyone().get("/v1/agents").json().getJsonArray("items")).hasSize(1);
         ok(region.as(Town.ADMIN).put("/v1/regions/eu-west/keys", "{\"publicKeys\": [\"new\", \"key of eu-west\"]}"),
                 200);
+    }
+
+    private void changeRegions(String rollout) {
+        String eu = "/v1/regions/eu-west/";
+        String reason = "{\"reason\": \"fire\"}";
+        ok(olga().post(eu + "hold", reason), 200);
+        assertThat(ok(olga().post(eu + "absent", reason), 200).json().getString("advice")).contains("second person");
+        assertThat(ok(region.as(Town.ADMIN).post(eu + "absent", reason), 200).json().getBoolean("absent")).isTrue();
+        ok(region.as(Town.ADMIN).post(eu + "return", ""), 200);
+        ok(olga().post(eu + "release", ""), 200);
+        ok(region.as(Town.agent(Town.EU)).post(eu + "heartbeat", ""), 204);
+        var alone = new LocalRollback(new JournalRef("journal", 1), new RolloutId(rollout), false, "no quorum");
+        ok(region.as(Town.agent(Town.EU)).post(eu + "local-rollbacks",
+                body(new Command.ReportLocalRollback(Town.EU, alone, Town.signed(Town.EU)), "region")), 204);
+        ok(region.as(Town.ADMIN).post("/v1/regions", "{\"region\": \"sa-east\", \"publicKey\": \"key\"}"), 201);
+        ok(region.as(Town.ADMIN).post("/v1/regions/sa-east/remove", ""), 204);
     }
 
     private void registerAndServe() {
@@ -192,6 +210,8 @@ class EveryOperationTest {
     private void pressTheRedButton() {
         String id = request("v3");
         advance(id, Town.US);
+        assertThat(ok(olga().post("/v1/rollouts/" + id + "/vote", "{\"reason\": \"complaints\"}"), 201).json()
+                .getJsonObject("rollbackVote").getString("calledBy")).isEqualTo("olga");
         ok(olga().post("/v1/rollouts/" + id + "/abort", "{}"), 200);
         ok(olga().post(MODEL + "/versions/v2/lift-quarantine", "{\"reason\": \"it was the network\"}"), 200);
         String again = request("v3");

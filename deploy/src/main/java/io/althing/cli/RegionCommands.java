@@ -13,6 +13,7 @@ import io.althing.client.UserError;
 import io.althing.node.KeyFiles;
 import io.althing.registry.Region;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code althing region …}. */
-@Command(name = "region", mixinStandardHelpOptions = true, description = "Check at regions; cut one off and heal it (on a cluster started by `althing up`).")
+@Command(name = "region", mixinStandardHelpOptions = true, description = "Show regions; add, hold, release and remove them.")
 final class RegionCommands {
     @Command(description = "List the regions and what each serves.")
     int list(@Mixin ClusterOptions cluster) {
@@ -62,6 +63,50 @@ final class RegionCommands {
                 (json, out) -> out.println(file.map(made -> "the new key of " + region + " is in " + made
                         + "; move it to where the agent's 'key' is, then: althing region key " + region + " --finish")
                         .orElse(region + " signs with its " + (undo ? "former" : "new") + " key alone")));
+    }
+
+    @Command(name = "absent", description = "Mark a region absent, so that no rollout, vote or agreement waits for it. Two people must each give this command.")
+    int absent(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "REGION") Region region,
+            @Option(names = "--reason", required = true, description = "why; kept in the audit log") String reason) {
+        return change(cluster, "operator", region + "/absent", reason);
+    }
+
+    @Command(name = "return", description = "Bring an absent region back; it is on hold until it is released. Also withdraws a request to mark it absent.")
+    int bringBack(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "REGION") Region region,
+            @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason) {
+        return change(cluster, "admin", region + "/return", reason);
+    }
+
+    @Command(name = "hold", description = "Keep a region on its stable versions. It leaves running rollouts and joins no new ones; rollbacks still reach it.")
+    int hold(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "REGION") Region region,
+            @Option(names = "--reason", required = true, description = "why; kept in the audit log") String reason) {
+        return change(cluster, "operator", region + "/hold", reason);
+    }
+
+    @Command(name = "release", description = "Let a region on hold take part in rollouts, and show which versions it missed.")
+    int release(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "REGION") Region region,
+            @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason) {
+        return change(cluster, "operator", region + "/release", reason);
+    }
+
+    private static int change(ClusterOptions cluster, String principal, String path, String reason) {
+        ApiRequest call = ApiRequest.post("/v1/regions/" + path, JsonNodes.object().put("reason", reason))
+                .withKey(UUID.randomUUID().toString());
+        return cluster.print(cluster.client(principal).need(call), RegionCommands::standing);
+    }
+
+    /** Prints whether the region takes part in rollouts, and how it gets the versions that it lacks. */
+    static void standing(JsonNode json, PrintWriter out) {
+        String region = Views.text(json, "region");
+        out.println(json.path("advice").asText(region + " takes part in rollouts"));
+        for (JsonNode missed : json.path("behind")) {
+            String version = Views.text(missed, "model") + " " + Views.text(missed, "promoted");
+            out.println(version + " is served in " + Views.join(missed.path("promotedIn")) + "; " + region + " has "
+                    + missed.path("stable").asText("nothing")
+                    + (json.path("paused").asBoolean()
+                            ? ""
+                            : ". To follow: althing rollout start " + version + " --regions " + region));
+        }
     }
 
     private static String newKey(Path file) {

@@ -173,6 +173,7 @@ final class Views {
                     share(s.path("canary")), actual(s)));
         });
         table.print(out, "no regions");
+        json.findValuesAsText("advice").forEach(out::println);
     }
 
     private static String actual(JsonNode serving) {

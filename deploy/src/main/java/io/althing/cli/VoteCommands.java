@@ -2,16 +2,20 @@ package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiRequest;
+import io.althing.client.JsonNodes;
 import io.althing.client.Listing;
 import io.althing.client.TextTable;
 import io.althing.registry.RollbackVoteId;
+import io.althing.registry.RolloutId;
 import java.io.PrintWriter;
+import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code althing vote …}. */
-@Command(name = "vote", mixinStandardHelpOptions = true, description = "See how regions voted on taking versions back.")
+@Command(name = "vote", mixinStandardHelpOptions = true, description = "Open rollback votes, and see how regions voted.")
 final class VoteCommands {
     @Command(description = "List the rollback votes, the newest first.")
     int list(@Mixin ClusterOptions cluster) {
@@ -22,6 +26,17 @@ final class VoteCommands {
     @Command(description = "Show a rollback vote: who voted what, and by what.")
     int show(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "VOTE") RollbackVoteId vote) {
         return cluster.print(cluster.reader().need(ApiRequest.get("/v1/rollback-votes/" + vote)), VoteCommands::whole);
+    }
+
+    @Command(description = "Ask the regions to vote on rolling a rollout back, each by its own checks. No region takes a step meanwhile.")
+    int open(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
+            @Option(names = "--reason", required = true, description = "why; kept in the audit log") String reason) {
+        ApiRequest call = ApiRequest.post("/v1/rollouts/" + rollout + "/vote", JsonNodes.object().put("reason", reason))
+                .withKey(UUID.randomUUID().toString());
+        return cluster.print(cluster.client("operator").need(call), (json, out) -> {
+            whole(json, out);
+            out.println("for the result: althing vote show " + Views.text(json.path("rollbackVote"), "id"));
+        });
     }
 
     private static void table(JsonNode json, PrintWriter out) {
@@ -36,7 +51,9 @@ final class VoteCommands {
     }
 
     private static String opener(JsonNode vote) {
-        return vote.hasNonNull("opener") ? Views.text(vote, "opener") : "a region's signal";
+        return vote.hasNonNull("opener")
+                ? Views.text(vote, "opener")
+                : vote.path("calledBy").asText("a region's signal");
     }
 
     private static void whole(JsonNode json, PrintWriter out) {

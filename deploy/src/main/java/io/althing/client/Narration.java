@@ -34,7 +34,8 @@ public final class Narration {
             case "region-recovery" ->
                 say(region, d.path("recovered").asBoolean() ? ": users recovered" : ": users did NOT recover");
             case "actual-reported" -> say(region, " now serves ", text(d.path("actual"), "stable"), canary(d));
-            case "rollback-vote-opened" -> say("rollback vote opened", opener(text(d, "opener")));
+            case "rollback-vote-opened" -> say("rollback vote opened", opener(text(d, "opener") + text(d, "calledBy")),
+                    because(text(d, "reason")));
             case "vote-cast" -> say(text(d.path("vote"), "region"), " votes ", text(d.path("vote"), "choice"),
                     because(text(d.path("vote"), "basis")));
             case "rollback-vote-settled" ->

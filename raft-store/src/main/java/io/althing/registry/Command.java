@@ -43,6 +43,12 @@ public sealed interface Command {
     /** What concerns a model's versions and notes. */
     sealed interface OfModel extends Command, OnModel {}
 
+    /** Whether a region belongs to the cluster and takes part in rollouts. */
+    sealed interface OfPresence extends Command {
+        /** Which. */
+        Region region();
+    }
+
     /** What regions agree on before any rollout. */
     sealed interface OfPolicies extends Command {}
 
@@ -358,4 +364,48 @@ public sealed interface Command {
             implements
                 Command,
                 OfRegion {}
+
+    /** A person asks the regions to vote on a rollback, each by its own checks. */
+    @CommandRule(by = By.OPERATOR, effect = Effect.SAFE, since = FeatureLevel.REGIONS)
+    record CallRollbackVote(RolloutId rollout, @Most(1000) String reason) implements Command, OnRollout {}
+
+    /** A region reports the next rollback of its journal. */
+    @CommandRule(by = By.REGION, effect = Effect.SAFE, since = FeatureLevel.REGIONS)
+    record ReportLocalRollback(Region region, LocalRollback rollback,
+            Signature signature) implements Command, OfRegion {}
+
+    /**
+     * Adds a region. It is absent until its agent reports, then on hold.
+     *
+     * @param publicKey Ed25519, raw 32 bytes in base64
+     */
+    @CommandRule(by = By.ADMIN, effect = Effect.GROWS, since = FeatureLevel.REGIONS)
+    record AddRegion(Region region, @Most(256) String publicKey, @Most(1000) String reason) implements OfPresence {}
+
+    /** Removes a region that has no nodes, and is absent or drained. */
+    @CommandRule(by = By.ADMIN, effect = Effect.SAFE, since = FeatureLevel.REGIONS)
+    record RemoveRegion(Region region, @Most(1000) String reason) implements OfPresence {}
+
+    /** One of the two people's statements that make a region absent. */
+    @CommandRule(by = By.OPERATOR, effect = Effect.SAFE, since = FeatureLevel.REGIONS)
+    record DeclareRegionAbsent(Region region, @Most(1000) String reason) implements OfPresence {}
+
+    /** A rollout has waited for a silent region as long as the global policy allows. */
+    @CommandRule(by = By.CONTROLLER, effect = Effect.SAFE, since = FeatureLevel.REGIONS)
+    record GiveUpRegion(Region region) implements OfPresence {}
+
+    /** An absent region counts again and is on hold; for any other, a request to make it absent is withdrawn. */
+    @CommandRule(by = By.ADMIN, effect = Effect.SAFE, since = FeatureLevel.REGIONS)
+    record ReturnRegion(Region region, @Most(1000) String reason) implements OfPresence {}
+
+    /** The region keeps its stable versions and takes part in no rollout. */
+    @CommandRule(by = By.OPERATOR, effect = Effect.SAFE, since = FeatureLevel.REGIONS)
+    record HoldRegion(Region region, @Most(1000) String reason) implements OfPresence {}
+
+    @CommandRule(by = By.OPERATOR, effect = Effect.FORWARD, since = FeatureLevel.REGIONS)
+    record ReleaseRegion(Region region, @Most(1000) String reason) implements OfPresence {}
+
+    /** An agent of the region runs and reaches a quorum. */
+    @CommandRule(by = By.REGION, effect = Effect.SAFE, since = FeatureLevel.REGIONS)
+    record SendHeartbeat(Region region) implements OfPresence, OfRegion {}
 }

@@ -12,7 +12,7 @@ import java.util.SortedMap;
  */
 public sealed interface Event {
     /** The events that stand in no audit log. */
-    Set<Class<? extends Event>> HOUSEKEEPING = Set.of(TimePassed.class, DeliveryNoted.class);
+    Set<Class<? extends Event>> HOUSEKEEPING = Set.of(TimePassed.class, DeliveryNoted.class, RegionHeard.class);
 
     record ClusterFormed(Genesis genesis) implements Event {}
 
@@ -23,6 +23,38 @@ public sealed interface Event {
     record FeatureLevelRaised(int level) implements Event {}
 
     record RegionKeysSet(Region region, List<String> publicKeys) implements Event {}
+
+    record RegionAdded(Region region, String publicKey, String why) implements Event {}
+
+    record RegionRemoved(Region region, String why) implements Event {}
+
+    /** @param declaration empty if it is withdrawn */
+    record AbsenceRequested(Region region, Optional<RegionRecord.Declaration> declaration) implements Event {}
+
+    /** @param silent whether the region was given up, rather than declared absent by people */
+    record RegionAbsent(Region region, boolean silent, String why) implements Event {}
+
+    /** @param conflicts what the others promoted meanwhile */
+    record RegionReturned(Region region, List<Conflict> conflicts, String why) implements Event {}
+
+    record RegionHeld(Region region, String why) implements Event {}
+
+    record RegionReleased(Region region, String why) implements Event {}
+
+    /** See {@link Excuse}. */
+    record RegionExcused(RolloutId rollout, Region region, boolean absent) implements Event {}
+
+    record VoterExcused(RollbackVoteId rollbackVote, RolloutId rollout, Region region) implements Event {}
+
+    /** Housekeeping: a heartbeat came. */
+    record RegionHeard(Region region) implements Event {}
+
+    /**
+     * @param conflicts regions in which the version was promoted before this was reported
+     * @param signature by the region's key
+     */
+    record LocalRollbackReported(RolloutId rollout, Region region, LocalRollback rollback, List<Region> conflicts,
+            Signature signature) implements Event {}
 
     record TokenIssued(AccessToken token) implements Event {}
 
@@ -189,9 +221,14 @@ public sealed interface Event {
             implements
                 Event {}
 
+    /**
+     * @param calledBy the person who asked for it
+     * @param reason that person's
+     */
     record RollbackVoteOpened(RollbackVoteId rollbackVote, RolloutId rollout, Optional<Region> opener,
             List<Region> voters,
-            long deadline, Optional<Sha256> checkCounts, boolean minor, Optional<JournalRef> journal)
+            long deadline, Optional<Sha256> checkCounts, boolean minor, Optional<JournalRef> journal,
+            Optional<String> calledBy, Optional<String> reason)
             implements
                 Event {}
 

@@ -21,7 +21,7 @@ public final class FeatureLevel {
      */
     public static final int RULES = 2;
 
-    /** From this level on, a vote does not depend on the order of its votes, and no tag spares a rollout its approvals. */
+    /** From this level on, regions join, leave and are given up when silent, a vote does not depend on the order of its votes, and no tag spares a rollout its approvals. */
     public static final int REGIONS = 3;
 
     private static final int OF_BUILD = Math.max(REGIONS, CommandRules.newest(Command.class));

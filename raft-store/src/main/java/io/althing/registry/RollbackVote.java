@@ -8,7 +8,8 @@ import java.util.Optional;
 /**
  * One proceeding on whether a version is taken back.
  *
- * @param opener the region that asked for it, since its analysis failed or a signal hinted at harm; empty where an older build did not record it
+ * @param opener the region that asked for it, since its analysis failed or a signal hinted at harm; empty if a person did, or an older build did not record it
+ * @param calledBy the person who asked for it
  * @param voters the regions that served or were about to serve the version when it opened
  * @param deadline agreed time, milliseconds, at which it is settled with the papers in hand
  * @param minor whether only a minor metric failed
@@ -19,10 +20,18 @@ public record RollbackVote(RollbackVoteId id, RolloutId rollout, ModelName model
         Optional<Region> opener,
         List<Region> voters, long deadline, Optional<Sha256> checkCounts, boolean minor, Result result,
         Optional<Counts> counts,
-        Instant openedAt, long revision) {
+        Instant openedAt, Optional<String> calledBy, long revision) {
     /** Copies the list. */
     public RollbackVote {
         voters = List.copyOf(voters);
+    }
+
+    /** One that a region opened. */
+    public RollbackVote(RollbackVoteId id, RolloutId rollout, ModelName model, VersionId version,
+            Optional<Region> opener, List<Region> voters, long deadline, Optional<Sha256> checkCounts, boolean minor,
+            Result result, Optional<Counts> counts, Instant openedAt, long revision) {
+        this(id, rollout, model, version, opener, voters, deadline, checkCounts, minor, result, counts, openedAt,
+                Optional.empty(), revision);
     }
 
     /** How a rollback vote stands. */
@@ -41,6 +50,17 @@ public record RollbackVote(RollbackVoteId id, RolloutId rollout, ModelName model
 
     public RollbackVote settled(Result outcome, Counts count, long index) {
         return new RollbackVote(id, rollout, model, version, opener, voters, deadline, checkCounts, minor, outcome,
-                Optional.of(count), openedAt, index);
+                Optional.of(count), openedAt, calledBy, index);
+    }
+
+    public RollbackVote without(Region voter, long index) {
+        return new RollbackVote(id, rollout, model, version, opener,
+                voters.stream().filter(r -> !r.equals(voter)).toList(), deadline, checkCounts, minor, result, counts,
+                openedAt, calledBy, index);
+    }
+
+    /** Who opened it, for people. */
+    public String openedBy() {
+        return opener.map(Region::value).or(() -> calledBy).orElse("a region's signal");
     }
 }

@@ -40,6 +40,10 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
     public static final Table<Deadline> DEADLINE_OF = audited("deadline-of", Deadline.class);
     public static final Table<Vote> VOTES = audited("vote", Vote.class);
     public static final Table<JournalMark> JOURNAL_MARKS = audited("journal-mark", JournalMark.class);
+    /** How far the rollbacks of each journal are reported. */
+    public static final Table<JournalMark> REPORTED_JOURNALS = audited("reported-journal", JournalMark.class);
+    public static final Table<Excuse> EXCUSES = audited("excuse", Excuse.class);
+    public static final Table<Heartbeat> HEARTBEATS = housekeeping("heartbeat", Heartbeat.class);
     public static final Table<Blob> BLOBS = audited("blob", Blob.class);
     public static final Table<Delivery> DELIVERIES = housekeeping("delivery", Delivery.class);
     public static final Table<Clock> CLOCK = housekeeping("clock", Clock.class);
@@ -56,12 +60,13 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
     public static List<Table<?>> all() {
         return List.of(ACTIVE_ROLLOUTS, ALIASES, ROLLBACK_VOTES, BLOBS, CLOCK, DELIVERIES, DEADLINES, DEADLINE_OF,
                 POLICY_SETS,
-                FEATURE_LEVEL,
+                EXCUSES, FEATURE_LEVEL,
                 GENESIS,
-                GLOBAL_POLICIES,
+                GLOBAL_POLICIES, HEARTBEATS,
                 JOURNAL_MARKS, LATEST_ROLLOUTS, MEMBERS, MODELS, OPEN_ROLLBACK_VOTES, PINNED_GLOBALS, PINNED_POLICIES,
                 POLICY_STATE, REGIONS, REGION_POLICIES,
-                REGION_ROLLOUTS, REQUESTS, REQUEST_BOUNDS, REQUEST_QUEUE, ROLLOUTS, SERVED, TAGS, TARGETS, TOKENS,
+                REGION_ROLLOUTS, REPORTED_JOURNALS, REQUESTS, REQUEST_BOUNDS, REQUEST_QUEUE, ROLLOUTS, SERVED, TAGS,
+                TARGETS, TOKENS,
                 VERSIONS,
                 VOTES);
     }

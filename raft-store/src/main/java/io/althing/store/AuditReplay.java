@@ -47,7 +47,7 @@ public final class AuditReplay {
         MessageDigest before = Sha256.begin();
         MessageDigest after = Sha256.begin();
         var batch = new WriteSet();
-        for (StateDelta.Change<?> change : delta.changes()) {
+        for (StateDelta.Change<?> change : delta.changes().stream().filter(row -> row.table().audited()).toList()) {
             byte[] key = KeyLayout.row(change.table(), change.key());
             before.update(key);
             values.get(key).ifPresent(before::update);

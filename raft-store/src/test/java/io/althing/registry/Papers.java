@@ -108,4 +108,10 @@ public final class Papers {
             RegionEvidence evidence) {
         return new Command.CastVote(rollbackVote, region, choice, evidence, "by its own checks", Town.signed(region));
     }
+
+    /** The region reports the rollback at that place of its journal. */
+    public static Command.ReportLocalRollback alone(Region region, RolloutId rollout, long sequence, boolean harmful) {
+        return new Command.ReportLocalRollback(region, new LocalRollback(new JournalRef("journal-1", sequence), rollout,
+                harmful, harmful ? "accuracy fell" : "no quorum"), Town.signed(region));
+    }
 }

@@ -76,6 +76,7 @@ class SignedCommandsTest {
                 Papers.vote(rollbackVote, Town.US, Vote.Choice.ROLLBACK, Papers.evidence(3, 1))));
         acts.add(new Act(Town.AP, copy(town),
                 new Command.ReportRecovery(rollout, Town.AP, true, "accuracy is back", Town.signed(Town.AP))));
+        acts.add(new Act(Town.AP, copy(town), Papers.alone(Town.AP, rollout, 1, false)));
         return acts;
     }
 

@@ -249,6 +249,12 @@ public final class Town {
                 .forEach(r -> does(agent(r), Papers.accept(r, now.active() + 1, now.attempts() + 1)));
     }
 
+    /** Two people declare the region absent. */
+    public void absent(Region region) {
+        does(OPERATOR, new Command.DeclareRegionAbsent(region, "fire"));
+        does(ADMIN, new Command.DeclareRegionAbsent(region, "seen it"));
+    }
+
     /** Sets the leader's clock. */
     public void at(Instant time) {
         now = time;

@@ -7,19 +7,21 @@ import io.althing.audit.EntryBundle;
 import io.althing.audit.json.CanonicalJson;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.Codecs;
-import io.althing.registry.AliasName;
-import io.althing.registry.RollbackVoteId;
-import io.althing.registry.Blob;
 import io.althing.registry.Actor;
+import io.althing.registry.AliasName;
+import io.althing.registry.Blob;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Finding;
+import io.althing.registry.GlobalPolicy;
 import io.althing.registry.NodeId;
 import io.althing.registry.Papers;
 import io.althing.registry.Proposal;
+import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegistryState;
+import io.althing.registry.RollbackVoteId;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
@@ -52,8 +54,7 @@ class AuditReplayTest {
     private record Replica(MemoryKeyValue values, StoredAudit audit) {
         static Replica of(Town town) {
             var values = new MemoryKeyValue();
-            var registry = new Registry((key, statement, signature) -> signature.value().equals("signed " + key),
-                    2);
+            var registry = new Registry((key, statement, signature) -> signature.value().equals("signed " + key));
             var applier = new Applier(values, registry, CODECS);
             long index = 0;
             Instant now = Instant.parse("2026-01-01T00:00:00Z");
@@ -210,7 +211,28 @@ class AuditReplayTest {
     static List<Town> stories() {
         return List.of(aGoodVersion(), aBadVersion(), anUndecidedRollbackVoteAndTheRedButton(),
                 policiesRefusedAndPausesPassed(), aVersionThatCannotBeLoadedAndOneThatFailedAndServesAgain(),
-                aClosedWindowAndAnAnalysisWithoutResult(), anUpgrade());
+                aClosedWindowAndAnAnalysisWithoutResult(), anUpgrade(), regionsThatComeAndGo());
+    }
+
+    private static Town regionsThatComeAndGo() {
+        Town town = Town.serving(p -> p, g -> new GlobalPolicy(g.waves(), g.barrier(), g.bakeMillis(), 1,
+                g.policyQuorum(), g.rollbackVote(), "", 10_000));
+        RolloutId id = town.rollout(Town.V2);
+        town.advance(id, Town.AP);
+        town.does(Town.OPERATOR, new Command.CallRollbackVote(id, "complaints"));
+        town.passes(10_000);
+        town.does(Town.agent(Town.US), new Command.SendHeartbeat(Town.US));
+        town.does(Town.CONTROLLER, new Command.GiveUpRegion(Town.AP));
+        town.does(Town.agent(Town.AP), Papers.alone(Town.AP, id, 1, true));
+        town.does(Town.ADMIN, new Command.ReturnRegion(Town.AP, ""));
+        town.does(Town.OPERATOR, new Command.ReleaseRegion(Town.AP, ""));
+        town.does(Town.ADMIN, new Command.AddRegion(new Region("sa-east"), "key of sa-east", "more users"));
+        town.does(Town.OPERATOR, new Command.HoldRegion(Town.EU, "moving"));
+        town.absent(Town.EU);
+        town.does(Town.ADMIN, new Command.RecordMembership(new NodeId("node-eu-west"), Town.EU, "127.0.0.1:11",
+                Command.MembershipChange.REMOVED, ""));
+        town.does(Town.ADMIN, new Command.RemoveRegion(Town.EU, "retired"));
+        return town;
     }
 
     private static Town anUpgrade() {

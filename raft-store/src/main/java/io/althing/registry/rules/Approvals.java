@@ -156,7 +156,7 @@ public final class Approvals {
      * Whether somebody is behind both the caller's act and an earlier one. Two people may act through one service, each named; a service that
      * acts in its own name once is nobody else's voice.
      */
-    private static boolean sameHand(DecisionContext asked, String by, List<String> people) {
+    static boolean sameHand(DecisionContext asked, String by, List<String> people) {
         List<String> now = asked.actor().people();
         String service = by.toLowerCase(Locale.ROOT);
         return !Collections.disjoint(now, people)

@@ -83,6 +83,7 @@ final class CandidateFiles {
         var policies = new TreeMap<Region, RegionPolicy>();
         policySet.ifPresent(e -> e.files().forEach((region, digest) -> state.get(Table.PINNED_POLICIES, digest.value())
                 .ifPresent(policy -> policies.put(region, policy))));
+        policies.keySet().retainAll(Regions.all(state));
         return new Together(policies, policySet.flatMap(e -> state.get(Table.PINNED_GLOBALS, e.global().value())));
     }
 
@@ -139,8 +140,8 @@ final class CandidateFiles {
 
     /** What the step from one set to the other does wrong; what was wrong before stops nobody. */
     private List<PolicyRules.Fault> faults(Together from, Together to) {
-        List<PolicyRules.Fault> before = from.faults(regions);
-        return to.faults(regions).stream().filter(fault -> !before.contains(fault)).toList();
+        List<PolicyRules.Fault> before = from.faults(Regions.all(state));
+        return to.faults(Regions.all(state)).stream().filter(fault -> !before.contains(fault)).toList();
     }
 
     /** What is now left out for another reason than the one already recorded. */
@@ -164,7 +165,7 @@ final class CandidateFiles {
         if (next.global().isEmpty()) {
             missing.add(FIRST_GLOBAL);
         }
-        regions.stream().filter(r -> !next.policies().containsKey(r))
+        regions.stream().filter(r -> !next.policies().containsKey(r) && Regions.takesPart(state, r))
                 .forEach(r -> missing.add(state.get(Table.REGION_POLICIES, r.value()).flatMap(RegionPolicyFile::leftOut)
                         .map(l -> r + "'s policy is left out: " + l.why()).orElse("no policy file from " + r)));
         return missing;

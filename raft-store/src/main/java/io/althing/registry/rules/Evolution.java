@@ -7,6 +7,7 @@ import io.althing.registry.Command;
 import io.althing.registry.Deadline;
 import io.althing.registry.Delivery;
 import io.althing.registry.Event;
+import io.althing.registry.Excuse;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Genesis;
 import io.althing.registry.Model;
@@ -31,10 +32,26 @@ final class Evolution {
         switch (event) {
             case Event.ClusterFormed e -> formed(draft, e, at);
             case Event.MembershipChanged e -> membership(draft, e);
-            case Event.FeatureLevelRaised e -> draft.put(Table.FEATURE_LEVEL, Table.ONLY,
-                    new FeatureLevel.Agreed(e.level(), at.index()));
-            case Event.RegionKeysSet e -> draft.update(Table.REGIONS, e.region().value(),
-                    r -> new RegionRecord(r.region(), e.publicKeys(), r.absent(), r.paused(), at.index()));
+            case Event.FeatureLevelRaised e -> raised(draft, e, at);
+            case Event.RegionKeysSet e ->
+                draft.update(Table.REGIONS, e.region().value(), r -> r.withKeys(e.publicKeys(), at.index()));
+            case Event.RegionAdded e -> draft.put(Table.REGIONS, e.region().value(), RegionRecord
+                    .active(e.region(), List.of(e.publicKey()), at.index()).onHold(true, e.why(), at.index()));
+            case Event.RegionRemoved e -> RegionEvolution.removed(draft, e.region(), at);
+            case Event.AbsenceRequested e ->
+                draft.update(Table.REGIONS, e.region().value(), r -> r.declared(e.declaration(), at.index()));
+            case Event.RegionAbsent e -> RegionEvolution.absent(draft, e, at);
+            case Event.RegionReturned e -> RegionEvolution.returned(draft, e, at);
+            case Event.RegionHeld e ->
+                draft.update(Table.REGIONS, e.region().value(), r -> r.onHold(false, e.why(), at.index()));
+            case Event.RegionReleased e -> draft.update(Table.REGIONS, e.region().value(),
+                    r -> RegionRecord.active(r.region(), r.publicKeys(), at.index()));
+            case Event.RegionExcused e -> draft.put(Table.EXCUSES, Table.key(e.rollout(), e.region()),
+                    new Excuse(e.rollout(), e.region(), e.absent()));
+            case Event.VoterExcused e -> draft.update(Table.ROLLBACK_VOTES, e.rollbackVote().value(),
+                    vote -> vote.without(e.region(), at.index()));
+            case Event.RegionHeard e -> RegionEvolution.heard(draft, e.region());
+            case Event.LocalRollbackReported e -> LocalRollbacks.reported(draft, e);
             case Event.TokenIssued e -> draft.put(Table.TOKENS, e.token().sha256().value(), e.token());
             case Event.TokenRevoked e -> draft.delete(Table.TOKENS, e.sha256().value());
             case Event.DeliveryNoted e -> draft.put(Table.DELIVERIES, e.webhook(), new Delivery(e.webhook(), e.next()));
@@ -112,6 +129,14 @@ final class Evolution {
         }
     }
 
+    /** Silence counts from the moment at which agents can send heartbeats. */
+    private static void raised(Draft draft, Event.FeatureLevelRaised event, Applied at) {
+        draft.put(Table.FEATURE_LEVEL, Table.ONLY, new FeatureLevel.Agreed(event.level(), at.index()));
+        if (event.level() == FeatureLevel.REGIONS) {
+            draft.all(Table.REGIONS, "").forEach(region -> RegionEvolution.heard(draft, region.region()));
+        }
+    }
+
     private static void touched(Draft draft, ModelName model, Applied at) {
         draft.update(Table.MODELS, model.value(),
                 m -> new Model(m.name(), m.description(), m.owner(), m.createdAt(), at.index()));
@@ -122,7 +147,7 @@ final class Evolution {
         draft.put(Table.GENESIS, Table.ONLY, genesis);
         genesis.seeds().forEach(member -> draft.put(Table.MEMBERS, member.node().value(), member));
         genesis.regionKeys().forEach((region, key) -> draft.put(Table.REGIONS, region.value(),
-                new RegionRecord(region, List.of(key), false, false, at.index())));
+                RegionRecord.active(region, List.of(key), at.index())));
     }
 
     private static void membership(Draft draft, Event.MembershipChanged event) {

@@ -145,7 +145,8 @@ final class Findings {
             GlobalPolicy.RollbackVoteRules rules = Policies.global(asked.state(), rollout.policySet()).rollbackVote();
             story.add(new Event.RollbackVoteOpened(RollbackVoteId.of(rollout.id(), asked.at().index()), rollout.id(),
                     Optional.of(command.region()).filter(region -> asked.follows(FeatureLevel.RULES)), voters,
-                    asked.agreed() + rules.deadlineMillis(), Optional.empty(), false, Optional.empty()));
+                    asked.agreed() + rules.deadlineMillis(), Optional.empty(), false, Optional.empty(),
+                    Optional.empty(), Optional.empty()));
         }
         return story.accepted();
     }

@@ -54,6 +54,19 @@ final class LateVerdict {
         return story.accepted();
     }
 
+    /** The same for a region that had left the rollout by then. If that still runs elsewhere, a person decides. */
+    static void afterLeaving(Unfolding story, Rollout rollout, String why) {
+        story.add(new Event.VersionQuarantined(rollout.model(), rollout.version(), why));
+        Succession.condemned(story, rollout.model(), rollout.version(), why);
+        if (rollout.state().analysed()) {
+            story.add(RolloutSteps.paused(story.state(), rollout.id(),
+                    why + ". To roll it back: " + Rollbacks.command(rollout.model(), rollout.version())
+                            + ", to go on: althing rollout resume " + rollout.id()));
+        } else {
+            Rollbacks.running(story.state(), rollout.model()).ifPresent(r -> next(story, r, rollout.version(), why));
+        }
+    }
+
     /** A rollout that still brings the version is taken back like one that was voted down. Where one region's word may be false, a person decides. */
     private static void next(Unfolding story, Rollout next, VersionId failed, String why) {
         boolean brings = next.version().equals(failed);

@@ -8,13 +8,16 @@ import io.althing.registry.FeatureLevel;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Outcome;
+import io.althing.registry.Region;
 import io.althing.registry.Rejection;
 import io.althing.registry.Table;
 import io.althing.registry.Tag;
 import io.althing.registry.VersionId;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Models, their versions, tags and aliases. */
 final class ModelDecisions {
@@ -133,11 +136,18 @@ final class ModelDecisions {
         }
         var events = new ArrayList<Event>();
         events.add(new Event.ArtifactsVerified(command.model(), command.version(), command.region()));
-        int holders = version.verifiedIn().size() + 1;
-        if (!version.ready() && 2 * holders > asked.regions().size()) {
+        if (!version.ready() && majority(asked,
+                Stream.concat(version.verifiedIn().stream(), Stream.of(command.region())).toList())) {
             events.add(new Event.VersionReady(command.model(), command.version()));
         }
         return DecisionContext.accept(events);
+    }
+
+    /** Whether more than half of the regions that are not absent hold a version's files. */
+    static boolean majority(DecisionContext asked, List<Region> holders) {
+        List<Region> present = asked.presentRegions();
+        return 2 * holders.stream().filter(r -> present.contains(r) || !asked.follows(FeatureLevel.REGIONS))
+                .count() > present.size();
     }
 
     static Outcome forget(DecisionContext asked, Command.ForgetArtifacts command) {
@@ -149,9 +159,9 @@ final class ModelDecisions {
             return DecisionContext.notNow("still-kept", command.region() + "'s policy has it keep " + command.model()
                     + " " + command.version() + ", or it holds none of its files");
         }
-        int holders = found.get().verifiedIn().size() - 1;
+        List<Region> holders = found.get().verifiedIn().stream().filter(r -> !r.equals(command.region())).toList();
         return DecisionContext.accept(new Event.ArtifactsForgotten(command.model(), command.version(),
-                command.region(), found.get().ready() && 2 * holders > asked.regions().size()));
+                command.region(), found.get().ready() && majority(asked, holders)));
     }
 
     static Outcome lift(DecisionContext asked, Command.LiftQuarantine command) {

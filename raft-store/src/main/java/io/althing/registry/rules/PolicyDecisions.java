@@ -63,7 +63,7 @@ final class PolicyDecisions {
     }
 
     static Outcome proposeGlobal(DecisionContext asked, Command.ProposeGlobalPolicy command) {
-        Optional<Outcome> fault = first(PolicyRules.faults(command.policy(), asked.presentRegions()));
+        Optional<Outcome> fault = first(PolicyRules.faults(command.policy(), Regions.all(asked.state())));
         if (fault.isPresent()) {
             return fault.get();
         }
@@ -157,8 +157,16 @@ final class PolicyDecisions {
                         "name another region whose policy the candidate changes: " + candidate.changed()));
     }
 
-    private static List<Event> settle(DecisionContext asked, PolicySet candidate,
-            List<PolicySet.PolicyVote> votes) {
+    /** What the votes on the candidate come to now that fewer regions count. */
+    static List<Event> recount(DecisionContext asked) {
+        return asked.state().get(Table.POLICY_SETS, Table.ordinal(asked.policyState().candidate()))
+                .filter(c -> c.state() == PolicySet.State.CANDIDATE)
+                .map(c -> settle(asked, c, c.votes())).orElseGet(List::of);
+    }
+
+    private static List<Event> settle(DecisionContext asked, PolicySet candidate, List<PolicySet.PolicyVote> cast) {
+        List<PolicySet.PolicyVote> votes = cast.stream().filter(v -> Regions.present(asked.state(), v.region()))
+                .toList();
         int regions = asked.presentRegions().size();
         int needed = needed(asked, regions);
         long yes = votes.stream().filter(PolicySet.PolicyVote::accept).count();

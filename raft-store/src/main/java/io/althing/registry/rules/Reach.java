@@ -7,7 +7,6 @@ import io.althing.registry.PolicyState;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegistryState;
-import io.althing.registry.Rollout;
 import io.althing.registry.Table;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +23,7 @@ record Reach(List<Region> regions, String why) {
             return Optional.empty();
         }
         return switch (command) {
-            case Command.LiftQuarantine c -> Optional.of(new Reach(regions(state),
+            case Command.LiftQuarantine c -> Optional.of(new Reach(Regions.all(state),
                     "; every region could serve " + c.version() + " again"));
             case Command.SetTag c -> tagged(state, c.key());
             case Command.DeleteTag c -> tagged(state, c.key());
@@ -35,13 +34,9 @@ record Reach(List<Region> regions, String why) {
         };
     }
 
-    private static List<Region> regions(RegistryState state) {
-        return state.all(Table.REGIONS, "").stream().map(r -> r.region()).toList();
-    }
-
     /** Regions choose a model's policy by its tags. */
     private static Optional<Reach> tagged(RegistryState state, String key) {
-        List<Region> choosing = regions(state).stream()
+        List<Region> choosing = Regions.all(state).stream()
                 .filter(region -> chooses(Policies.region(state, active(state), region), key)).toList();
         return Optional.of(new Reach(choosing, "; by the tag " + key + " " + RolloutEnd.names(choosing)
                 + " chooses the policy for a model"));

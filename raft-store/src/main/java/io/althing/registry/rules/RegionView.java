@@ -1,9 +1,10 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.RollbackVote;
 import io.althing.registry.Clock;
+import io.althing.registry.FeatureLevel;
 import io.althing.registry.Genesis;
 import io.althing.registry.GlobalPolicy;
+import io.althing.registry.JournalMark;
 import io.althing.registry.ModelName;
 import io.althing.registry.PolicySet;
 import io.althing.registry.PolicyState;
@@ -12,6 +13,7 @@ import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionPolicyFile;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
+import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
@@ -34,12 +36,13 @@ import java.util.TreeMap;
  * @param proposed the candidate's policies, one of each region; empty if there is no candidate
  * @param file the region's policy file as last proposed
  * @param back which version each model would go back to if the one served now were taken back
+ * @param reports what the registry has heard of the region; empty while the cluster takes no such reports
  */
 public record RegionView(Region region, String clusterId, long index, long agreedMillis, long policySet,
         List<ServingTarget> targets, List<Part> rollouts, List<RollbackVoteView> rollbackVotes,
         Optional<PolicySet> candidate,
         List<RegionPolicy> proposed, Optional<RegionPolicyFile> file, GlobalPolicy global,
-        SortedMap<ModelName, VersionId> back) {
+        SortedMap<ModelName, VersionId> back, Optional<Reports> reports) {
     /** Copies the lists. */
     public RegionView {
         targets = List.copyOf(targets);
@@ -47,6 +50,26 @@ public record RegionView(Region region, String clusterId, long index, long agree
         rollbackVotes = List.copyOf(rollbackVotes);
         proposed = List.copyOf(proposed);
         back = Collections.unmodifiableSortedMap(new TreeMap<>(back));
+    }
+
+    /** One of a cluster that takes no heartbeats. */
+    public RegionView(Region region, String clusterId, long index, long agreedMillis, long policySet,
+            List<ServingTarget> targets, List<Part> rollouts, List<RollbackVoteView> rollbackVotes,
+            Optional<PolicySet> candidate, List<RegionPolicy> proposed, Optional<RegionPolicyFile> file,
+            GlobalPolicy global, SortedMap<ModelName, VersionId> back) {
+        this(region, clusterId, index, agreedMillis, policySet, targets, rollouts, rollbackVotes, candidate, proposed,
+                file, global, back, Optional.empty());
+    }
+
+    /**
+     * @param heartbeat a name for the heartbeat that is due
+     * @param journals how far the rollbacks of each of the region's journals are in the log
+     */
+    public record Reports(Optional<String> heartbeat, List<JournalMark> journals) {
+        /** Copies the list. */
+        public Reports {
+            journals = List.copyOf(journals);
+        }
     }
 
     /** A rollout as it concerns the region, with the policy it is pinned to. */
@@ -89,7 +112,10 @@ public record RegionView(Region region, String clusterId, long index, long agree
                 candidate, candidate.stream().flatMap(e -> e.files().values().stream())
                         .flatMap(digest -> state.get(Table.PINNED_POLICIES, digest.value()).stream()).toList(),
                 state.get(Table.REGION_POLICIES, region.value()), Policies.global(state, policies.active()),
-                back(state, targets));
+                back(state, targets), FeatureLevel.agreed(state) < FeatureLevel.REGIONS
+                        ? Optional.empty()
+                        : Optional.of(new Reports(Silence.heartbeatDue(state, region),
+                                state.all(Table.REPORTED_JOURNALS, region + "/"))));
     }
 
     private static SortedMap<ModelName, VersionId> back(RegistryState state, List<ServingTarget> targets) {

@@ -102,6 +102,7 @@ public final class Registry {
             case Command.OfCluster c -> ClusterDecisions.decide(asked, c);
             case Command.OfModel c -> ModelDecisions.decide(asked, c);
             case Command.OfPolicies c -> PolicyDecisions.decide(asked, c);
+            case Command.OfPresence c -> RegionDecisions.decide(asked, c);
             case Command.RequestRollout c -> RolloutRequests.request(asked, c);
             case Command.ApproveRollout c -> Approvals.approve(asked, c);
             case Command.AdvanceRegion c -> RolloutSteps.advance(asked, c);
@@ -117,6 +118,8 @@ public final class Registry {
             case Command.ReportRecovery c -> ServingReports.recovery(asked, c);
             case Command.ReportFinding c -> Findings.report(asked, c);
             case Command.OpenRollbackVote c -> RollbackVoteDecisions.open(asked, c);
+            case Command.CallRollbackVote c -> RollbackVoteDecisions.call(asked, c);
+            case Command.ReportLocalRollback c -> LocalRollbacks.report(asked, c);
             case Command.CastVote c -> RollbackVoteDecisions.vote(asked, c);
         };
     }

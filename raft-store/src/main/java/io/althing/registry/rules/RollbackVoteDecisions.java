@@ -133,7 +133,7 @@ final class RollbackVoteDecisions {
         GlobalPolicy.RollbackVoteRules rules = Policies.global(asked.state(), rollout.policySet()).rollbackVote();
         var opened = new Event.RollbackVoteOpened(command.rollbackVote(), rollout.id(), Optional.of(region), voters,
                 asked.agreed() + rules.deadlineMillis(), Optional.of(command.checkCounts().digest()), command.minor(),
-                Optional.of(command.journal()));
+                Optional.of(command.journal()), Optional.empty(), Optional.empty());
         var vote = new Vote(command.rollbackVote(), region, Vote.Choice.ROLLBACK, command.evidence(), command.basis(),
                 command.signature(), asked.at().time());
         var story = new Unfolding(asked);
@@ -147,6 +147,40 @@ final class RollbackVoteDecisions {
                         VoteCounting.count(FeatureLevel.agreed(asked.state()), rules, rollbackVote, List.of(vote)),
                         List.of()));
         return story.accepted();
+    }
+
+    static Outcome call(DecisionContext asked, Command.CallRollbackVote command) {
+        return RolloutSteps.withRollout(asked, command.rollout(), rollout -> {
+            if (isOpen(asked.state(), rollout)) {
+                return DecisionContext.notNow("rollback-vote-open", waiting(asked.state(), rollout, asked.agreed()));
+            }
+            if (!rollout.state().analysed() || voters(asked, rollout).isEmpty()) {
+                return DecisionContext.notNow("not-running",
+                        "rollout " + rollout.id() + " is " + rollout.state()
+                                + ", and no region analyses its version. To roll it back: "
+                                + Rollbacks.command(rollout.model(), rollout.version()));
+            }
+            long deadline = asked.agreed()
+                    + Policies.global(asked.state(), rollout.policySet()).rollbackVote().deadlineMillis();
+            return EmergencyRollback.unfit(asked, List.of(), command.reason()).orElseGet(() -> DecisionContext.accept(
+                    new Event.RollbackVoteOpened(RollbackVoteId.of(rollout.id(), asked.at().index()), rollout.id(),
+                            Optional.empty(), voters(asked, rollout), deadline, Optional.empty(), false,
+                            Optional.empty(),
+                            Optional.of(asked.actor().id()), Optional.of(command.reason()))));
+        });
+    }
+
+    /** An absent region is waited for no longer. A vote that it cast for or against the version stands. */
+    static void without(Unfolding story, RollbackVoteId id, Region absent) {
+        RollbackVote open = story.state().get(Table.ROLLBACK_VOTES, id.value()).orElseThrow();
+        boolean decided = story.state().get(Table.VOTES, Table.key(id, absent))
+                .filter(v -> v.choice() != Vote.Choice.ABSTAIN).isPresent();
+        if (open.voters().contains(absent) && !decided) {
+            story.add(new Event.VoterExcused(id, open.rollout(), absent));
+            RollbackVote rest = story.state().get(Table.ROLLBACK_VOTES, id.value()).orElseThrow();
+            settle(story, rest, VoteCounting.count(FeatureLevel.agreed(story.state()), rules(story.state(), rest), rest,
+                    votes(story.state(), id)), List.of());
+        }
     }
 
     /** The regions that serve the version or are about to. */
@@ -167,7 +201,7 @@ final class RollbackVoteDecisions {
             return DecisionContext.notNow("settled",
                     "rollback vote " + rollbackVote.id() + " is settled: " + rollbackVote.result());
         }
-        if (!rollbackVote.voters().contains(region)) {
+        if (!rollbackVote.voters().contains(region) || !Regions.present(asked.state(), region)) {
             return DecisionContext.notNow("no-vote",
                     "region " + region + " has no vote in rollback vote " + rollbackVote.id());
         }
@@ -241,10 +275,13 @@ final class RollbackVoteDecisions {
         if (count.result() == RollbackVote.Result.ROLLBACK && rollout.isPresent()) {
             rollBack(story, rollout.get(), rollbackVote, silent, why);
         } else if (count.result() == RollbackVote.Result.UNDECIDED) {
-            story.add(RolloutSteps.paused(story.state(), rollbackVote.rollout(), why
-                    + "; an operator decides: althing rollout resume " + rollbackVote.rollout()
-                    + ", or althing rollout abort "
-                    + rollbackVote.rollout()));
+            String person = rollbackVote.calledBy().or(() -> rollout.map(r -> String.join(", ", r.requesters())))
+                    .filter(name -> FeatureLevel.agreed(story.state()) >= FeatureLevel.REGIONS)
+                    .map(name -> name + " or another operator").orElse("an operator");
+            story.add(RolloutSteps.paused(story.state(), rollbackVote.rollout(),
+                    why + "; " + person + " decides: althing rollout resume " + rollbackVote.rollout()
+                            + ", or althing rollout abort "
+                            + rollbackVote.rollout()));
         }
     }
 

@@ -57,6 +57,7 @@ public final class RolloutEnd {
         return switch (event) {
             case Event.RegionAdvanced e -> Optional.of(e.rollout());
             case Event.RegionRolledBack e -> Optional.of(e.rollout());
+            case Event.RegionExcused e -> Optional.of(e.rollout());
             case Event.RegionRecovery e -> Optional.of(e.rollout());
             case Event.RolloutMoved e -> Optional.of(e.rollout());
             case Event.RollbackVoteSettled e ->
@@ -205,11 +206,24 @@ public final class RolloutEnd {
                     : moved(rollout, Rollout.State.MONITORING, rollout.version()
                             + " has all traffic; regions go on comparing it with the version before");
         }
+        List<Region> silent = unconfirmed(state, rollout).stream()
+                .filter(r -> back.stream().noneMatch(p -> p.region().equals(r))).toList();
+        if (!silent.isEmpty()) {
+            return moved(rollout,
+                    silent.size() + back.size() < parts.size()
+                            ? Rollout.State.SUCCEEDED_PARTLY
+                            : Rollout.State.ESCALATED,
+                    "not confirmed by " + names(silent) + ", which fell silent"
+                            + back.stream().map(p -> "; " + p.why()).collect(Collectors.joining()));
+        }
         if (!back.isEmpty()) {
             return moved(rollout, Rollout.State.SUCCEEDED_PARTLY, "served everywhere but in "
                     + back.stream().map(p -> p.region() + " (" + p.why() + ")").collect(Collectors.joining(", ")));
         }
-        String why = "every region confirmed that it serves " + rollout.version() + " at 100 %";
+        List<Region> held = Regions.all(state).stream()
+                .filter(r -> !rollout.scope().contains(r) && !Regions.takesPart(state, r)).toList();
+        String why = "every region confirmed that it serves " + rollout.version() + " at 100 %"
+                + (held.isEmpty() ? "" : ", without " + names(held) + " (absent or on hold)");
         return Stream.concat(moved(rollout, Rollout.State.SUCCEEDED, why).stream(), cleared(state, rollout, why))
                 .toList();
     }
@@ -221,7 +235,8 @@ public final class RolloutEnd {
         boolean refused = !judges.isEmpty() && judges.stream().allMatch(p -> back.contains(p.region()));
         for (RegionRollout part : parts) {
             RegionPolicy.Gates gates = ModelPolicies.of(state, rollout, part).gates();
-            boolean alone = refused || gates.requires().stream().anyMatch(back::contains);
+            boolean alone = refused || gates.requires().stream()
+                    .anyMatch(r -> back.contains(r) && !Departure.waived(state, rollout.id(), r));
             Optional<String> why = alone
                     ? Optional.of("waited for " + names(back) + ", which rolled the version back")
                     : StartGates.skew(state, rollout, gates.maxVersionSkew(), part.region())
@@ -271,7 +286,8 @@ public final class RolloutEnd {
     private static List<Region> awaited(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
         List<Region> comparing = parts.stream().filter(p -> p.phase() == RegionRollout.Phase.MONITORING)
                 .map(RegionRollout::region).toList();
-        return unconfirmed(state, rollout).stream().filter(r -> comparing.isEmpty() || comparing.contains(r)).toList();
+        return unconfirmed(state, rollout).stream().filter(r -> comparing.isEmpty() || comparing.contains(r))
+                .filter(r -> Regions.present(state, r) && !Departure.waived(state, rollout.id(), r)).toList();
     }
 
     /** The regions of the rollout that have not said yet that they serve what they should. */

@@ -226,7 +226,7 @@ final class RolloutEvolution {
                 .ifPresent(r -> draft.put(Table.ROLLBACK_VOTES, e.rollbackVote().value(),
                         new RollbackVote(e.rollbackVote(), r.id(), r.model(), r.version(), e.opener(), e.voters(),
                                 e.deadline(), e.checkCounts(), e.minor(), RollbackVote.Result.OPEN, Optional.empty(),
-                                at.time(),
+                                at.time(), e.calledBy(),
                                 at.index())));
         draft.put(Table.OPEN_ROLLBACK_VOTES, e.rollbackVote().value(),
                 new OpenRollbackVoteRef(e.rollbackVote(), e.rollout()));

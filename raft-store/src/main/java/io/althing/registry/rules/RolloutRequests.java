@@ -31,7 +31,14 @@ final class RolloutRequests {
         if (found.isEmpty()) {
             return DecisionContext.noSuch("version", key);
         }
-        List<Region> present = asked.presentRegions();
+        List<Region> present = asked.presentRegions().stream().filter(r -> Regions.takesPart(asked.state(), r))
+                .toList();
+        Optional<String> held = asked.regions().stream()
+                .filter(r -> r.paused() && (present.isEmpty() || command.regions().contains(r.region())))
+                .findFirst().flatMap(r -> Regions.advice(asked.state(), r));
+        if (held.isPresent()) {
+            return DecisionContext.notNow("on-hold", held.get());
+        }
         Optional<Region> unknown = command.regions().stream().filter(r -> !present.contains(r)).findFirst();
         if (unknown.isPresent()) {
             return DecisionContext.invalid("regions", unknown.get(), "no such region, or it is marked absent");
@@ -88,14 +95,18 @@ final class RolloutRequests {
 
     private static Optional<Outcome> missing(DecisionContext asked, Command.RequestRollout command, List<Region> scope,
             Region region, RegionPolicy.Gates gates) {
-        for (Region first : gates.requires().stream().filter(r -> !scope.contains(r)).toList()) {
+        for (Region first : gates.requires().stream()
+                .filter(r -> !scope.contains(r) && Regions.present(asked.state(), r)).toList()) {
             boolean monitored = asked.follows(FeatureLevel.RULES) && gates.requiresMonitored().contains(first);
             if (outside(asked, command, scope).stream().filter(t -> t.region().equals(first))
                     .filter(t -> !monitored || t.stable().equals(Optional.of(command.version())))
                     .noneMatch(t -> t.serving(command.version()))) {
                 return Optional.of(DecisionContext.invalid("regions", command.regions(), region
                         + "'s policy requires that " + first + (monitored ? " has monitored " : " serves ")
-                        + command.version() + " first; add " + first + " to the regions"));
+                        + command.version() + " first; "
+                        + (Regions.takesPart(asked.state(), first)
+                                ? "add " + first + " to the regions"
+                                : "it is on hold: althing region release " + first)));
             }
         }
         return Optional.empty();
@@ -104,7 +115,9 @@ final class RolloutRequests {
     private static List<ServingTarget> outside(DecisionContext asked, Command.RequestRollout command,
             List<Region> scope) {
         return asked.state().all(Table.TARGETS, command.model() + "/").stream()
-                .filter(t -> !scope.contains(t.region()) && t.stable().isPresent()).toList();
+                .filter(t -> !scope.contains(t.region()) && t.stable().isPresent()
+                        && Regions.present(asked.state(), t.region()))
+                .toList();
     }
 
     private static Optional<Outcome> refusal(DecisionContext asked, Command.RequestRollout command,

@@ -52,7 +52,7 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
             boolean done = its.filter(p -> !later(state, place.rollout(), p, place.part())).isEmpty() || (monitored
                     ? its.get().phase() == RegionRollout.Phase.PROMOTED
                     : its.get().full());
-            if (!done) {
+            if (!done && !Departure.waived(state, place.rollout().id(), other)) {
                 return StepGates.wait("requires", region() + " waits until " + other
                         + (monitored ? " has promoted and monitored it" : " has promoted"));
             }
@@ -83,7 +83,8 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
         GlobalPolicy global = Policies.global(state, rollout.policySet());
         int wave = PolicyRules.wave(global, part.region());
         return Rollbacks.parts(state, rollout).stream().filter(p -> global.barrier() != GlobalPolicy.Barrier.FREE)
-                .filter(p -> PolicyRules.wave(global, p.region()) < wave && !later(state, rollout, p, part)).toList();
+                .filter(p -> PolicyRules.wave(global, p.region()) < wave && !later(state, rollout, p, part))
+                .filter(p -> p.full() || !Departure.excused(state, p)).toList();
     }
 
     /** Why the region's wave never starts: every region of one before it rolled the version back. */
@@ -105,6 +106,7 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
         List<VersionId> others = state.all(Table.TARGETS, rollout.model() + "/").stream()
                 .filter(t -> state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), t.region()))
                         .filter(p -> p.phase() != RegionRollout.Phase.ROLLED_BACK).isEmpty())
+                .filter(t -> Regions.present(state, t.region()) && !Departure.waived(state, rollout.id(), t.region()))
                 .flatMap(t -> t.stable().stream()).filter(v -> !v.equals(rollout.version())).distinct().sorted()
                 .toList();
         return most.filter(m -> others.size() > m).map(m -> region + "'s policy allows " + m

@@ -11,7 +11,6 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
-import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.Windows;
 import java.time.Instant;
@@ -44,7 +43,10 @@ public final class StepGates {
 
     /** What the region's next step waits for at that time; empty if it may be taken then. */
     public static Optional<Wait> next(RegistryState state, RolloutId rollout, Region region, Clock now) {
-        return RolloutSteps.place(state, rollout, region).map(place -> next(state, place, now))
+        return RolloutSteps.place(state, rollout, region)
+                .map(place -> next(state, place, now).map(wait -> Silence.warning(state, region)
+                        .filter(silent -> place.part().open() || place.part().compares())
+                        .map(silent -> new Wait(wait.rule(), silent + ". " + wait.detail())).orElse(wait)))
                 .orElseGet(() -> Optional.of(new Wait("no-such-rollout", "no rollout " + rollout + " in " + region)));
     }
 

@@ -28,7 +28,7 @@ import java.util.Optional;
  * is never a veto. Where {@code untrustedRegions} is f, a quorum needs the votes of more than f regions, whatever they weigh
  * and whatever silence counts as, and evidence must suffice without any f regions: f regions never decide alone, unless one
  * of them has a veto. The combination follows {@link EvidenceCombination}: per metric over the regions that judge it with the
- * same kind and boundary, then over metrics by the opener's shares. In a cluster below {@link FeatureLevel#RULES}, a veto is a
+ * same kind and boundary, then over metrics by the opener's shares, or the first region's if a person called the vote. In a cluster below {@link FeatureLevel#RULES}, a veto is a
  * vote for rollback that decides alone.
  */
 public final class VoteCounting {
@@ -155,7 +155,8 @@ public final class VoteCounting {
         List<Vote> withChecks = votes.stream().filter(v -> !v.evidence().metrics().isEmpty())
                 .sorted(Comparator.comparing(Vote::region)).toList();
         Optional<Vote> opener = withChecks.stream()
-                .filter(v -> rollbackVote.opener().filter(v.region()::equals).isPresent())
+                .filter(v -> rollbackVote.opener().filter(v.region()::equals).isPresent()
+                        || rollbackVote.calledBy().isPresent())
                 .findFirst();
         if (opener.isEmpty()) {
             return Optional.empty();

@@ -8,8 +8,10 @@ import java.util.Set;
 /**
  * What must still be told: the region's own acts in the journal that the registry is not known to have taken in. It is nothing but
  * the journal read in another way, so it survives what the journal survives.
+ *
+ * @param journal the journal's id
  */
-public record Outbox(List<Letter> all, List<Letter> waiting) {
+public record Outbox(List<Letter> all, List<Letter> waiting, String journal) {
     /** Copies the lists. */
     public Outbox {
         all = List.copyOf(all);
@@ -21,7 +23,7 @@ public record Outbox(List<Letter> all, List<Letter> waiting) {
 
     /** An outbox without letters. */
     public static Outbox empty() {
-        return new Outbox(List.of(), List.of());
+        return new Outbox(List.of(), List.of(), "");
     }
 
     /** What follows from the journal's entries. */
@@ -36,6 +38,7 @@ public record Outbox(List<Letter> all, List<Letter> waiting) {
                 }
             }
         }
-        return new Outbox(all, all.stream().filter(letter -> !told.contains(letter.sequence())).toList());
+        return new Outbox(all, all.stream().filter(letter -> !told.contains(letter.sequence())).toList(),
+                entries.isEmpty() ? "" : entries.getFirst().journal());
     }
 }

@@ -44,6 +44,12 @@ final class AgentRoutes {
         if (command instanceof Command.OpenRollbackVote c) {
             return route("POST", "/v1/rollback-votes", json, c, Set.of());
         }
+        if (command instanceof Command.SendHeartbeat c) {
+            return new Route("POST", "/v1/regions/" + c.region() + "/heartbeat", Blob.of(new byte[0]));
+        }
+        if (command instanceof Command.ReportLocalRollback c) {
+            return route("POST", "/v1/regions/" + c.region() + "/local-rollbacks", json, c, Set.of("region"));
+        }
         if (command instanceof Command.CastVote c) {
             return route("POST", "/v1/rollback-votes/" + c.rollbackVote() + "/votes", json, c, Set.of("rollbackVote"));
         }

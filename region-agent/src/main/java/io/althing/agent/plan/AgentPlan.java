@@ -41,6 +41,7 @@ public record AgentPlan(List<AgentAction> actions, Map<String, RuntimeException>
         actions.addAll(FindingPlan.actions(situation));
         actions.addAll(situation.each(List.of("policy files"), name -> name, name -> PolicyPlan.actions(situation)));
         actions.addAll(RecoveryPlan.actions(situation));
+        actions.addAll(ReportPlan.actions(situation));
         return new AgentPlan(actions, situation.faults());
     }
 

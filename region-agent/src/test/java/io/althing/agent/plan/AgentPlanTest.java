@@ -159,7 +159,7 @@ class AgentPlanTest {
     private void wentBack(JournalAct.Cause cause, boolean waiting) {
         var letter = new Outbox.Letter(1,
                 new JournalAct.WentBack(DIGITS, ROLLOUT, V2, cause, "harm", Optional.empty()));
-        outbox = new Outbox(List.of(letter), waiting ? List.of(letter) : List.of());
+        outbox = new Outbox(List.of(letter), waiting ? List.of(letter) : List.of(), "journal");
     }
 
     private RouteTarget route(long index, int weight) {
@@ -241,7 +241,7 @@ class AgentPlanTest {
     void a_failed_analysis_is_told_before_the_registry_hears_that_the_canary_is_gone() {
         var letter = new Outbox.Letter(1, new JournalAct.WentBack(DIGITS, ROLLOUT, V2, JournalAct.Cause.FAILED_ANALYSIS,
                 "harm", Optional.of(failedAnalysis())));
-        outbox = new Outbox(List.of(letter), List.of(letter));
+        outbox = new Outbox(List.of(letter), List.of(letter), "journal");
         actual = actual(20, 0);
         assertThat(plan()).singleElement().isInstanceOfSatisfying(AgentAction.Tell.class,
                 tell -> assertThat(tell.command()).isInstanceOf(Command.OpenRollbackVote.class));
@@ -331,7 +331,7 @@ class AgentPlanTest {
                 new AgentAction.LocalRollback(DIGITS, ROLLOUT, V2, JournalAct.Cause.BROKEN_COMPARISON, "because", 0));
         var letter = new Outbox.Letter(1, new JournalAct.WentBack(DIGITS, ROLLOUT, V2,
                 JournalAct.Cause.BROKEN_COMPARISON, "because", Optional.empty()));
-        outbox = new Outbox(List.of(letter), List.of(letter));
+        outbox = new Outbox(List.of(letter), List.of(letter), "journal");
         actual = actual(20, 0);
         settled = Set.of();
         assertThat(plan()).singleElement().isInstanceOfSatisfying(AgentAction.Tell.class,

@@ -73,7 +73,7 @@ class OutboxPlanTest {
                 new TreeMap<>());
         List<Outbox.Letter> letters = List.of(letter(DIGITS, 1), letter(FACES, 2));
         var local = new LocalState(AP, Optional.empty(), new LocalState.Contact(0, true, 0), Map.of(), Set.of(),
-                Map.of(), Map.of(), new Outbox(letters, letters), Map.of(), Map.of(),
+                Map.of(), Map.of(), new Outbox(letters, letters, "journal"), Map.of(), Map.of(),
                 new LocalState.Asked(Set.of(), answered));
         return AgentPlan.plan(view, local, new AgentTime(0, Instant.EPOCH)).actions().stream()
                 .filter(AgentAction.Tell.class::isInstance).map(AgentAction.Tell.class::cast)

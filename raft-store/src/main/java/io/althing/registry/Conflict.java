@@ -1,0 +1,16 @@
+package io.althing.registry;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A version that other regions promoted without a region.
+ *
+ * @param stable what the region itself is to serve
+ */
+public record Conflict(ModelName model, Optional<VersionId> stable, VersionId promoted, List<Region> promotedIn) {
+    /** Copies the list. */
+    public Conflict {
+        promotedIn = List.copyOf(promotedIn);
+    }
+}

@@ -1,0 +1,81 @@
+package io.althing.registry.rules;
+
+import io.althing.registry.Event;
+import io.althing.registry.Excuse;
+import io.althing.registry.Region;
+import io.althing.registry.RegionRollout;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Table;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What follows when a region is put on hold or becomes absent: it returns to its stable versions, and the others go on without it. */
+final class Departure {
+    /** So many versions become ready in one audit entry. */
+    private static final int MOST_READY = 100;
+
+    private Departure() {}
+
+    static void fromRollouts(Unfolding story, Region region, boolean absent, String why) {
+        RegistryState state = story.state();
+        List<Rollout> unended = Stream
+                .concat(state.all(Table.LATEST_ROLLOUTS, "").stream(), state.all(Table.ACTIVE_ROLLOUTS, "").stream())
+                .distinct()
+                .flatMap(active -> state.get(Table.ROLLOUTS, active.rollout().value()).stream())
+                .filter(r -> r.state().active() || r.state().analysed()).toList();
+        for (Rollout rollout : unended) {
+            state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), region))
+                    .filter(part -> part.phase() != RegionRollout.Phase.ROLLED_BACK || excused(state, part))
+                    .ifPresent(part -> {
+                        story.add(new Event.RegionExcused(rollout.id(), region, absent));
+                        leave(story, rollout, part, why);
+                    });
+        }
+    }
+
+    /** A region that got its first version keeps that target: it may serve it already, and has no other. */
+    private static void leave(Unfolding story, Rollout rollout, RegionRollout part, String why) {
+        if (rollout.state() == Rollout.State.AWAITING_APPROVAL) {
+            Succession.leave(story, rollout, part.region()::equals, why);
+        } else if (part.phase() == RegionRollout.Phase.WAITING) {
+            story.add(new Event.RegionRolledBack(rollout.id(), part.region(), false, false, part.lastCheck(), why));
+        } else if (part.compares()
+                || (unfinished(story.state(), rollout, part) && hasWayBack(story.state(), rollout, part))) {
+            story.addAll(
+                    WayBack.leave(story.state(), part, rollout.model(), rollout.version(), WayBack.Harm.NONE, why));
+        }
+    }
+
+    private static boolean hasWayBack(RegistryState state, Rollout rollout, RegionRollout part) {
+        return !part.unjudged(rollout.version()) && state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
+                .flatMap(target -> WayBack.of(state, target, rollout.version())).isPresent();
+    }
+
+    /** Whatever waits for a number of regions is counted again without the absent one. */
+    static void fromQuorums(Unfolding story, DecisionContext asked, Region region) {
+        DecisionContext now = asked.in(story.state());
+        story.state().all(Table.OPEN_ROLLBACK_VOTES, "")
+                .forEach(open -> RollbackVoteDecisions.without(story, open.rollbackVote(), region));
+        story.addAll(PolicyDecisions.recount(now));
+        story.addAll(story.state().all(Table.VERSIONS, "").stream()
+                .filter(v -> !v.ready() && ModelDecisions.majority(now, v.verifiedIn()))
+                .limit(MOST_READY).map(v -> new Event.VersionReady(v.model(), v.version())).toList());
+    }
+
+    /** Whether the region has a step to take, to compare versions, or to confirm its last step. */
+    static boolean unfinished(RegistryState state, Rollout rollout, RegionRollout part) {
+        return part.open() || part.compares()
+                || (part.full() && RolloutEnd.unconfirmed(state, rollout).contains(part.region()));
+    }
+
+    static boolean excused(RegistryState state, RegionRollout part) {
+        return state.get(Table.EXCUSES, Table.key(part.rollout(), part.region())).isPresent();
+    }
+
+    /** Whether regions that require this one go on without it. */
+    static boolean waived(RegistryState state, RolloutId rollout, Region region) {
+        return state.get(Table.EXCUSES, Table.key(rollout, region)).filter(Excuse::absent).isPresent();
+    }
+}

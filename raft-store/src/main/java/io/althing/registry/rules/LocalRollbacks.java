@@ -1,0 +1,76 @@
+package io.althing.registry.rules;
+
+import io.althing.registry.Command;
+import io.althing.registry.Event;
+import io.althing.registry.JournalMark;
+import io.althing.registry.JournalRef;
+import io.althing.registry.LocalRollback;
+import io.althing.registry.ModelVersion;
+import io.althing.registry.Outcome;
+import io.althing.registry.Region;
+import io.althing.registry.RegionRollout;
+import io.althing.registry.RegistryState;
+import io.althing.registry.RollbackVote;
+import io.althing.registry.Rollout;
+import io.althing.registry.Table;
+import io.althing.registry.Vote;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What regions did alone enters the log once and in the order of their journals. Harm that no vote has heard of counts even then. */
+final class LocalRollbacks {
+    private LocalRollbacks() {}
+
+    static Outcome report(DecisionContext asked, Command.ReportLocalRollback command) {
+        Region region = command.region();
+        LocalRollback rollback = command.rollback();
+        if (!asked.signedBy(region, command)) {
+            return DecisionContext.badSignature(region, "report");
+        }
+        if (asked.state().get(Table.REPORTED_JOURNALS, Table.key(region, rollback.journal().journal()))
+                .filter(mark -> mark.sequence() >= rollback.journal().sequence()).isPresent()) {
+            return DecisionContext.notNow("replayed", "journal entry " + rollback.journal().sequence() + " of region "
+                    + region + " is in the log already");
+        }
+        // a registry that was restored from a backup may not know the rollout
+        Optional<RolloutSteps.Place> place = RolloutSteps.place(asked.state(), rollback.rollout(), region);
+        List<Region> promoted = place.stream().flatMap(p -> Rollbacks.parts(asked.state(), p.rollout()).stream())
+                .filter(RegionRollout::full).map(RegionRollout::region).toList();
+        var story = new Unfolding(asked);
+        story.add(new Event.LocalRollbackReported(rollback.rollout(), region, rollback, promoted, command.signature()));
+        place.filter(p -> rollback.harmful() && unheard(asked.state(), p, rollback))
+                .ifPresent(p -> LateVerdict.afterLeaving(story, p.rollout(),
+                        "analysis failed in " + region + ", which could not report it in time: " + rollback.why()));
+        return story.accepted();
+    }
+
+    /** Rollouts that were over before such reports existed are left alone: journals reach back years. */
+    private static boolean unheard(RegistryState state, RolloutSteps.Place place, LocalRollback rollback) {
+        Rollout rollout = place.rollout();
+        Region region = place.part().region();
+        boolean voted = rollout.rollbackVote()
+                .filter(id -> state.get(Table.ROLLBACK_VOTES, id.value())
+                        .filter(v -> v.result() == RollbackVote.Result.ROLLBACK).isPresent()
+                        || state.get(Table.VOTES, Table.key(id, region)).filter(v -> v.choice() == Vote.Choice.ROLLBACK)
+                                .isPresent())
+                .isPresent();
+        boolean told = Stream
+                .of(rollout.id().value(), JournalRef.of(rollback.journal().journal(), rollout.id(), 1).journal())
+                .anyMatch(journal -> state.get(Table.JOURNAL_MARKS, Table.key(region, journal)).isPresent());
+        return !voted && !told && place.part().step() >= 0 && !place.part().serves()
+                && state.get(Table.FEATURE_LEVEL, Table.ONLY).filter(level -> level.index() < place.part().revision())
+                        .isPresent()
+                && state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
+                        .flatMap(ModelVersion::quarantine).isEmpty();
+    }
+
+    static void reported(Draft draft, Event.LocalRollbackReported event) {
+        JournalRef journal = event.rollback().journal();
+        var mark = new JournalMark(event.region(), journal.journal(), journal.sequence());
+        draft.put(Table.REPORTED_JOURNALS, Table.key(event.region(), journal.journal()), mark);
+        if (event.rollback().harmful()) {
+            draft.put(Table.JOURNAL_MARKS, Table.key(event.region(), event.rollout()), mark);
+        }
+    }
+}

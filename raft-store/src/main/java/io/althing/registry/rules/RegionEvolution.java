@@ -1,0 +1,45 @@
+package io.althing.registry.rules;
+
+import io.althing.registry.Applied;
+import io.althing.registry.Event;
+import io.althing.registry.Heartbeat;
+import io.althing.registry.ModelVersion;
+import io.althing.registry.Region;
+import io.althing.registry.Served;
+import io.althing.registry.Table;
+import java.util.List;
+import java.util.Optional;
+
+/** What the events of regions that come and go change. */
+final class RegionEvolution {
+    private RegionEvolution() {}
+
+    static void absent(Draft draft, Event.RegionAbsent event, Applied at) {
+        draft.update(Table.REGIONS, event.region().value(), r -> r.onHold(true, event.why(), at.index())
+                .declared(r.declaration().filter(declaration -> !event.silent()), at.index()));
+    }
+
+    static void returned(Draft draft, Event.RegionReturned event, Applied at) {
+        draft.update(Table.REGIONS, event.region().value(),
+                r -> r.onHold(false, event.why(), at.index()).declared(Optional.empty(), at.index()));
+        heard(draft, event.region());
+    }
+
+    static void heard(Draft draft, Region region) {
+        draft.put(Table.HEARTBEATS, region.value(), new Heartbeat(region, Silence.now(draft)));
+    }
+
+    /** Its parts of rollouts, its votes and its journal marks stay. */
+    static void removed(Draft draft, Region region, Applied at) {
+        List<ModelVersion> held = draft.all(Table.VERSIONS, "").stream().filter(v -> v.verifiedIn().contains(region))
+                .toList();
+        List<Served> served = draft.all(Table.SERVED, "").stream().filter(s -> s.region().equals(region)).toList();
+        Regions.targets(draft, region).forEach(t -> draft.delete(Table.TARGETS, Table.key(t.model(), region)));
+        served.forEach(s -> draft.delete(Table.SERVED, Table.key(s.model(), region, s.version())));
+        held.forEach(v -> draft.put(Table.VERSIONS, Table.key(v.model(), v.version()),
+                v.verified(v.verifiedIn().stream().filter(r -> !r.equals(region)).toList(), v.ready(), at.index())));
+        draft.delete(Table.REGION_POLICIES, region.value());
+        draft.delete(Table.HEARTBEATS, region.value());
+        draft.delete(Table.REGIONS, region.value());
+    }
+}

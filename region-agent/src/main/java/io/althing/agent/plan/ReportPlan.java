@@ -1,0 +1,49 @@
+package io.althing.agent.plan;
+
+import io.althing.agent.Signer;
+import io.althing.agent.journal.JournalAct;
+import io.althing.agent.journal.Outbox;
+import io.althing.registry.Command;
+import io.althing.registry.JournalMark;
+import io.althing.registry.JournalRef;
+import io.althing.registry.LocalRollback;
+import io.althing.registry.rules.RegionView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Heartbeats, and the journal's rollbacks: each once and in order, from where the registry says that it has them. */
+final class ReportPlan {
+    private static final int MOST_CODE_POINTS = 500;
+
+    private ReportPlan() {}
+
+    static List<AgentAction> actions(AgentPlan.Situation now) {
+        return now.each(now.view().reports().stream().toList(), reports -> "reports to the registry", reports -> {
+            var actions = new ArrayList<AgentAction>();
+            reports.heartbeat().ifPresent(name -> actions.addAll(now.tell(Ids.request("heartbeat", name), "heartbeat",
+                    new Command.SendHeartbeat(now.view().region()))));
+            next(now.local().outbox(), reports).ifPresent(letter -> actions.addAll(report(now, letter)));
+            return actions;
+        });
+    }
+
+    /** A rollback is reported once nothing more urgent is to be said about it, such as a vote. */
+    private static Optional<Outbox.Letter> next(Outbox outbox, RegionView.Reports reports) {
+        long reported = reports.journals().stream().filter(mark -> mark.journal().equals(outbox.journal()))
+                .mapToLong(JournalMark::sequence).max().orElse(0);
+        return outbox.all().stream().filter(letter -> letter.sequence() > reported).findFirst()
+                .filter(letter -> !outbox.waiting().contains(letter));
+    }
+
+    private static List<AgentAction> report(AgentPlan.Situation now, Outbox.Letter letter) {
+        var place = new JournalRef(now.local().outbox().journal(), letter.sequence());
+        String why = letter.act().why().codePoints().limit(MOST_CODE_POINTS).mapToObj(Character::toString)
+                .collect(Collectors.joining());
+        var rollback = new LocalRollback(place, letter.act().rollout(),
+                letter.act().cause() == JournalAct.Cause.FAILED_ANALYSIS, why);
+        return now.tell(Ids.request("local-rollback", place.journal(), place.sequence()), "journal",
+                new Command.ReportLocalRollback(now.view().region(), rollback, Signer.UNSIGNED));
+    }
+}

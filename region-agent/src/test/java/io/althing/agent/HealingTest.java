@@ -1,0 +1,46 @@
+package io.althing.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.Event;
+import io.althing.registry.RolloutId;
+import io.althing.registry.VersionId;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class HealingTest {
+    @Test
+    void rollbacks_made_alone_enter_the_log_once_and_in_order_though_the_link_breaks_again_while_it_heals(
+            @TempDir Path directory) {
+        try (World world = new World(directory).serving()) {
+            World.Station ap = world.station(World.AP);
+            var rollouts = new ArrayList<RolloutId>();
+            for (VersionId version : List.of(World.V2, World.V3)) {
+                RolloutId id = world.rollout(version, World.AP);
+                rollouts.add(id);
+                world.until("the canary runs", () -> world.weight(World.AP) > 0);
+                ap.link.now(FakeLink.Trouble.CUT);
+                world.until("it is rolled back alone", () -> world.weight(World.AP) == 0);
+                world.abort(id);
+                ap.link.now(FakeLink.Trouble.ANSWERS_LOST);
+                world.until("the log has it",
+                        () -> world.events(Event.LocalRollbackReported.class).size() >= rollouts.size());
+                ap.link.now(FakeLink.Trouble.CUT);
+                ap.restart();
+                world.passes(2_000);
+                ap.link.now(FakeLink.Trouble.NONE);
+                world.passes(10_000);
+            }
+            assertThat(world.events(Event.LocalRollbackReported.class)).map(Event.LocalRollbackReported::rollout)
+                    .isEqualTo(rollouts);
+            assertThat(world.events(Event.VersionQuarantined.class)).map(Event.VersionQuarantined::version)
+                    .containsExactly(World.V3);
+        }
+    }
+}
