@@ -1,5 +1,6 @@
 package io.althing.agent;
 
+import io.althing.agent.plan.Gating;
 import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.AnalysisState;
 import io.althing.agent.plan.CheckRecord;
@@ -129,6 +130,7 @@ final class RolloutAnalysis {
                 memory.checks(),
                 memory.earlierChecks(), memory.labels());
         if (!memory.checks().isEmpty()) {
+            analysis.analysis.waive(Gating.leftToPerson(matter.policy(), memory.checks().getLast().step()));
             analysis.note(analysis.analysis.again(memory.checks().getLast(), memory.at().orElse(Instant.EPOCH)));
         }
         analysis.storedAt = memory.at();
@@ -165,6 +167,7 @@ final class RolloutAnalysis {
         boolean goesOn = interruptedIn(newStep, newWeight);
         interrupted = Optional.empty();
         step = newStep;
+        analysis.waive(Gating.leftToPerson(matter.policy(), step));
         weight = newWeight;
         since = now.nanos();
         nextCheck = now.nanos() + interval().toNanos();
@@ -200,7 +203,7 @@ final class RolloutAnalysis {
 
     /** The weight by which bets are fair after each request; 0 if there is none. */
     private int declared() {
-        return full() || counting == Observations.Counting.UNITS && explored().isEmpty() ? weight : 0;
+        return full() || (counting == Observations.Counting.UNITS && explored().isEmpty()) ? weight : 0;
     }
 
     /** Whether the canary has all traffic, and so is judged alone, whoever counts. */

@@ -1,5 +1,6 @@
 package io.althing.canary;
 
+import java.util.Set;
 import io.althing.registry.evidence.EvidenceCombination;
 import io.althing.registry.evidence.LogWealth;
 import java.io.ByteArrayInputStream;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /**
  * Judges one canary in one region. Feed it counts or single observations, close a check whenever convenient, read the
@@ -38,6 +40,7 @@ public final class CanaryAnalysis {
     private long arrivals;
     private Optional<Instant> startedAt = Optional.empty();
     private LogWealth peak = LogWealth.ONE;
+    private Set<String> waived = Set.of();
 
     /** Nothing seen yet. */
     public CanaryAnalysis(CanarySettings settings) {
@@ -222,8 +225,13 @@ public final class CanaryAnalysis {
         Check.Totals totals = totals();
         Duration elapsed = lasted(time);
         Verdict verdict = new VerdictRule(settings, evidence, totals)
-                .verdict(new VerdictRule.Circumstances(ratio, unevenLabels(), elapsed, silent));
+                .verdict(new VerdictRule.Circumstances(ratio, unevenLabels(), elapsed, silent, waived));
         return new Check(time, counts, totals, verdict, evidence);
+    }
+
+    /** From now on these metrics need not be shown to be within their margins, and nothing is promised of them. Not part of a snapshot. */
+    public void waive(List<String> names) {
+        waived = new TreeSet<>(names);
     }
 
     /** Why means say nothing about safety: too much of one lay below 0, and was counted as 0. */

@@ -1,5 +1,6 @@
 package io.althing.canary;
 
+import java.util.Set;
 import io.althing.registry.evidence.LogWealth;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -17,7 +18,8 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
     private static final LogWealth RATIO_BOUND = LogWealth.bound(1_000);
 
     /** What besides the evidence matters. */
-    record Circumstances(SampleRatio ratio, Optional<String> unevenLabels, Duration elapsed, boolean silent) {}
+    record Circumstances(SampleRatio ratio, Optional<String> unevenLabels, Duration elapsed, boolean silent,
+            Set<String> waived) {}
 
     Verdict verdict(Circumstances now) {
         if (now.ratio().evidence().atLeast(RATIO_BOUND)) {
@@ -37,7 +39,8 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
         for (MetricSettings metric : settings.metrics()) {
             if (metric.gating() && metric.limits().promoteWithin().isPresent()) {
                 judged = true;
-                if (!evidence.of(metric.name()).peak().promote().atLeast(bound(settings.alpha().promote()))) {
+                if (!now.waived().contains(metric.name())
+                        && !evidence.of(metric.name()).peak().promote().atLeast(bound(settings.alpha().promote()))) {
                     open.add(metric.name());
                 }
             }
@@ -45,7 +48,8 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
         boolean enough = Math.min(totals.stepCanary(), totals.stepStable()) >= settings.minSampleSize();
         if (judged && open.isEmpty() && enough) {
             return new Verdict.Promote("every gating metric is within its margin, wrong at most once in "
-                    + inverse(settings.alpha().promote()));
+                    + inverse(settings.alpha().promote())
+                    + (now.waived().isEmpty() ? "" : "; not judged: " + String.join(", ", now.waived())));
         }
         if (now.elapsed().compareTo(settings.maxDuration()) >= 0) {
             return new Verdict.Inconclusive(

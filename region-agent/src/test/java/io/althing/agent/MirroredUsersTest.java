@@ -27,6 +27,14 @@ class MirroredUsersTest extends UsersStory {
     }
 
     @Test
+    void after_copies_alone_business_metrics_are_left_to_the_person() {
+        policy("shadow: {mirror: 50, duration: 5s}", BRISK,
+                ERRORS + ", {name: bought, kind: rate, bad: decrease, promoteWithin: {absolute: 0.06}}");
+        assertThat(world.part(rollsOutFor(8), AP).promotable()).isTrue();
+        assertThat(world.station(AP).status().analyses().getFirst().state().words()).endsWith("not judged: bought");
+    }
+
+    @Test
     void a_version_that_sells_less_is_not_proven_safe_by_copies() {
         copiesProveNothing();
     }

@@ -1,6 +1,8 @@
 package io.althing.agent.plan;
 
 import java.util.List;
+import io.althing.canary.StepStart;
+import io.althing.registry.rules.Policies;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.MetricRule;
 import io.althing.registry.MetricNames;
@@ -11,6 +13,17 @@ public final class Gating {
 
     static List<MetricRule> metrics(RegionPolicy policy) {
         return policy.analysis().metrics().stream().filter(rule -> rule.mode() != MetricRule.Mode.DRY_RUN).toList();
+    }
+
+    /** The business metrics, if this step is mirrored and a person then gives everybody the version: no step can judge them. Else none. */
+    public static List<String> leftToPerson(RegionPolicy policy, int step) {
+        boolean shadow = step < policy.steps().size() && policy.steps().get(step) instanceof RegionPolicy.Step.Mirror
+                && Policies.waitsForPerson(policy, step)
+                && Policies.nextWeightStep(policy, step).stream()
+                        .allMatch(next -> Policies.weightAt(policy, next) == StepStart.FULL);
+        return metrics(policy).stream()
+                .filter(rule -> shadow && MetricNames.source(rule) == MetricNames.Source.BUSINESS).map(MetricRule::name)
+                .toList();
     }
 
     /** Whether one of them is made from this source. */
