@@ -16,6 +16,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.Table;
 import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.Registry;
+import io.althing.registry.rules.Silence;
 import io.althing.registry.rules.StepGates;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,6 +67,10 @@ public final class RolloutPlanner {
         var draft = new Draft(state, new Applied(0, now, now));
         policies.due(state).ifPresent(draft::offer);
         draft.clock |= !state.range(Table.DEADLINES, "", Optional.empty(), 1).isEmpty();
+        List<Region> awaited = Silence.awaited(state);
+        draft.clock |= !awaited.isEmpty();
+        awaited.stream().filter(region -> Silence.tooLong(state, region))
+                .forEach(region -> draft.offer(new Plan.Due("give-up/" + region, new Command.GiveUpRegion(region))));
         for (ActiveRollout active : state.all(Table.ACTIVE_ROLLOUTS, "")) {
             state.get(Table.ROLLOUTS, active.rollout().value()).ifPresent(draft::rollout);
         }

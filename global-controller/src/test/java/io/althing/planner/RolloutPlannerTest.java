@@ -3,9 +3,9 @@ package io.althing.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Actor;
 import io.althing.registry.Command;
+import io.althing.registry.GlobalPolicy;
 import io.althing.registry.MapState;
 import io.althing.registry.NodeId;
 import io.althing.registry.Papers;
@@ -13,6 +13,7 @@ import io.althing.registry.PolicySet;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
+import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
@@ -138,5 +139,17 @@ class RolloutPlannerTest {
 
     private void carryOut(Town town) {
         plan(town).due().forEach(due -> town.does(planner.actor(), due.command()));
+    }
+
+    @Test
+    void a_region_that_stays_silent_while_it_has_steps_left_is_given_up() {
+        Town town = Town.serving();
+        town.rollout(Town.V2);
+        carryOut(town);
+        town.confirmAll();
+        town.passes(GlobalPolicy.REGION_LOST_AFTER);
+        List.of(Town.US, Town.EU).forEach(r -> town.does(Town.agent(r), new Command.SendHeartbeat(r)));
+        assertThat(plan(town).clock()).isTrue();
+        assertThat(commands(town)).containsExactly(new Command.GiveUpRegion(Town.AP));
     }
 }

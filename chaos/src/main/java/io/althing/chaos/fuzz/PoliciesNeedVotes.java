@@ -3,9 +3,11 @@ package io.althing.chaos.fuzz;
 import io.althing.registry.Event;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.Region;
+import io.althing.registry.RegionRecord;
 import io.althing.registry.Table;
 import io.althing.registry.rules.Policies;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -27,6 +29,7 @@ final class PoliciesNeedVotes implements Promise {
             } else if (event instanceof Event.CandidateVoted e && e.vote().accept()) {
                 yes.add(e.vote().region());
             } else if (event instanceof Event.PolicySetActivated e) {
+                yes.retainAll(present(moment));
                 int needed = needed(moment);
                 if (yes.size() < needed) {
                     wrong.accept("policy set " + e.policySet() + " became active with the votes of " + yes + ", "
@@ -38,7 +41,7 @@ final class PoliciesNeedVotes implements Promise {
     }
 
     private int needed(Moment moment) {
-        int regions = moment.state().all(Table.REGIONS, "").size();
+        int regions = present(moment).size();
         GlobalPolicy.QuorumRule rule = active == 0
                 ? GlobalPolicy.QuorumRule.ALL
                 : Policies.global(moment.state(), active).policyQuorum();
@@ -47,5 +50,10 @@ final class PoliciesNeedVotes implements Promise {
             case MAJORITY -> regions / 2 + 1;
             case ANY -> 1;
         };
+    }
+
+    private static List<Region> present(Moment moment) {
+        return moment.state().all(Table.REGIONS, "").stream().filter(r -> !r.absent()).map(RegionRecord::region)
+                .toList();
     }
 }

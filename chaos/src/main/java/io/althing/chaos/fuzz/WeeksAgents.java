@@ -26,6 +26,7 @@ import io.althing.registry.VersionId;
 import io.althing.registry.Vote;
 import io.althing.registry.rules.PolicyRules;
 import io.althing.registry.rules.Retention;
+import io.althing.registry.rules.Silence;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -76,6 +77,10 @@ final class WeeksAgents {
             command = command.or(() -> files(state, region, model.name()))
                     .or(() -> serving(state, region, model.name(), now, willing))
                     .or(() -> judging(state, region, model.name(), willing));
+        }
+        boolean urgent = Silence.warning(state, region).isPresent();
+        if (Silence.heartbeatDue(state, region).isPresent() && (urgent || (command.isEmpty() && dice.chance(0.1)))) {
+            command = Optional.of(new Command.SendHeartbeat(region));
         }
         return command.map(said -> Ask.of(Callers.agent(region), said));
     }
