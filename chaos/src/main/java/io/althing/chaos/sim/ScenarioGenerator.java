@@ -116,6 +116,8 @@ final class ScenarioGenerator {
     }
 
     private void rollout(long at) {
+        // agreed time passes while a rollout runs, and hours of ticks show nothing new
+        at(at + 3 * LONGEST_ROLLOUT, new Step.Abort());
         at(at, new Step.Rollout(1 + dice.below(VERSIONS - 1), dice.chance(0.2)));
         if (dice.chance(0.2)) {
             at(at + dice.between(100, 2_000), new Step.Approve(true));
