@@ -4,6 +4,7 @@ import io.althing.agent.plan.AgentTime;
 import io.althing.registry.Blob;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
+import io.althing.serving.ActualWeights;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.PrometheusSource;
@@ -72,6 +73,11 @@ public final class PrometheusObservations implements Observations {
     @Override
     public Counting counting() {
         return parts.counting();
+    }
+
+    @Override
+    public void serves(ActualWeights actual) {
+        parts.own().serves(actual);
     }
 
     @Override
