@@ -8,11 +8,15 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /** A log behind HTTP, as C2SP tlog-tiles serves it. Safe for use by many threads. */
 public final class HttpTiles implements TileSource {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final long WHOLE_MINUTES = 3;
 
     private final HttpClient client;
     private final URI prefix;
@@ -61,16 +65,24 @@ public final class HttpTiles implements TileSource {
         URI address = prefix.resolve(path);
         HttpRequest.Builder request = HttpRequest.newBuilder(address).timeout(TIMEOUT);
         token.get().ifPresent(secret -> request.header("Authorization", "Bearer " + secret));
+        // the request's own time limit ends with the answer's head
+        var asked = client.sendAsync(request.GET().build(), HttpResponse.BodyHandlers.ofByteArray());
         try {
-            HttpResponse<byte[]> response = client.send(request.GET().build(), HttpResponse.BodyHandlers.ofByteArray());
+            HttpResponse<byte[]> response = asked.get(WHOLE_MINUTES, TimeUnit.MINUTES);
             return switch (response.statusCode()) {
                 case 200 -> Optional.of(response.body());
                 case 404 -> Optional.empty();
                 default -> throw new IOException(address + " answered " + response.statusCode());
             };
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException cause ? cause : new IOException(address + " cannot be read", e);
+        } catch (TimeoutException e) {
+            throw new IOException(address + " did not finish its answer in " + WHOLE_MINUTES + " minutes", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for " + address);
+        } finally {
+            asked.cancel(true);
         }
     }
 }
