@@ -2,6 +2,7 @@ package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
@@ -9,13 +10,19 @@ import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.TextTable;
 import io.althing.client.UserError;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code althing status}: each region as it sees itself. */
 @Command(name = "status", description = "Show every region's node, leader, lag and what it serves. Exit code 0 if every region answers and has a leader.")
 final class StatusCommand implements Callable<Integer> {
+    private static final Pattern CLOCK_AHEAD = Pattern.compile("^althing_clock_ahead_seconds\\S* (-?[0-9.E]+)$",
+            Pattern.MULTILINE);
+
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
@@ -26,7 +33,11 @@ final class StatusCommand implements Callable<Integer> {
         boolean well = true;
         for (ApiClient.Place place : client.places()) {
             JsonNode status = ask(client.only(place.region()));
-            nodes.addObject().put("region", place.region()).put("api", place.api().toString()).set("status", status);
+            ObjectNode node = nodes.addObject().put("region", place.region()).put("api", place.api().toString())
+                    .set("status", status);
+            if (!status.has("error")) {
+                clockAhead(client.only(place.region())).ifPresent(millis -> node.put("clockAheadMillis", millis));
+            }
             well &= status.hasNonNull("leader");
         }
         if (cluster.json()) {
@@ -47,6 +58,18 @@ final class StatusCommand implements Callable<Integer> {
         }
     }
 
+    /** In milliseconds, from the figure that the alert reads; empty if the node does not show its metrics to this caller. */
+    private static Optional<Long> clockAhead(ApiClient region) {
+        try {
+            return CLOCK_AHEAD
+                    .matcher(new String(region.send(ApiRequest.get("/metrics")).body(), StandardCharsets.UTF_8))
+                    .results().findFirst()
+                    .map(found -> Math.round(1000 * Double.parseDouble(found.group(1))));
+        } catch (UserError e) {
+            return Optional.empty();
+        }
+    }
+
     private void print(ArrayNode nodes) {
         TextTable table = new TextTable("REGION", "API", "NODE", "ROLE", "TERM", "APPLIED", "LOG", "AUDIT ENTRIES",
                 "LEVEL");
@@ -58,6 +81,14 @@ final class StatusCommand implements Callable<Integer> {
                     level(s));
         }
         table.print(cluster.out(), "no regions");
+        for (JsonNode node : nodes) {
+            long ahead = node.path("clockAheadMillis").asLong();
+            if (ahead != 0) {
+                cluster.out().println("The clock of " + Views.text(node.path("status"), "node") + " is "
+                        + Math.abs(ahead) + " ms " + (ahead > 0 ? "ahead of" : "behind")
+                        + " the other nodes'. A node more than 500 ms from the majority does not lead. Set the clock, and check the time service (NTP).");
+            }
+        }
     }
 
     /** The cluster's feature level as the node has it, and what its build knows if that is more. */

@@ -16,7 +16,7 @@ public enum ProcessExit {
     WRONG_CLUSTER(12),
     /** A port it must listen on is taken. */
     PORT_IN_USE(13),
-    /** The cluster has met this node before, but its data directory is empty. */
+    /** The cluster has met this node before, but its data directory is empty or an old copy. */
     WIPED(14),
     /** A key that signs the audit log is not the one that genesis or the trust policy names. */
     WRONG_KEY(15),

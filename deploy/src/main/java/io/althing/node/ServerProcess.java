@@ -73,6 +73,10 @@ final class ServerProcess {
                         Divergence.REMEDY);
                 exit.reason = ProcessExit.DIVERGED;
             }
+            case OLD_COPY -> {
+                LOG.error("{} stopped itself: {}", what, fatal.detail());
+                exit.reason = ProcessExit.WIPED;
+            }
             case BUILD_TOO_OLD -> {
                 LOG.error("{} stopped itself because it cannot apply an entry of the log: {}", what, fatal.detail());
                 exit.reason = ProcessExit.BUILD_TOO_OLD;

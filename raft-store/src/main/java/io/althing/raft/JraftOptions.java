@@ -1,7 +1,6 @@
 package io.althing.raft;
 
 import com.alipay.sofa.jraft.conf.Configuration;
-import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import com.alipay.sofa.jraft.storage.snapshot.ThroughputSnapshotThrottle;
@@ -27,8 +26,9 @@ public final class JraftOptions {
         setIfAbsent("com.google.protobuf.use_unsafe_pre22_gencode", "true");
     }
 
-    public static NodeOptions node(RaftSettings settings, RaftTransport transport, Path raftDir, Configuration seeds) {
-        NodeOptions options = new TransportNodeOptions(transport);
+    public static TransportNodeOptions node(RaftSettings settings, RaftTransport transport, Path raftDir,
+            Configuration seeds) {
+        TransportNodeOptions options = new TransportNodeOptions(transport);
         options.setInitialConf(seeds);
         options.setLogUri(raftDir.resolve("log").toString());
         options.setRaftMetaUri(raftDir.resolve("meta").toString());

@@ -13,7 +13,6 @@ import io.althing.raft.proto.IdentityResponse;
 import io.althing.registry.NodeId;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -106,34 +105,13 @@ final class MembershipChanges {
 
     /** Which voter or learner keeps the cluster below the feature level, a clause; empty if every build knows it. Any member may ask. */
     CompletableFuture<Optional<String>> lacking(int level) {
-        return levels.lacking(level, members());
+        return levels.lacking(level, PeerNames.members(node.getCurrentConf()));
     }
 
     /** On the leader: acts if every voter and learner says now that its build knows the level. The members stay as they are meanwhile. */
     <T> CompletableFuture<T> ifAllKnow(int level, Supplier<CompletableFuture<T>> act) {
         return exclusively(() -> lacking(level)
                 .thenCompose(why -> why.map(MembershipChanges::<T>refuse).orElseGet(act)));
-    }
-
-    /** Asks every other member for its clock and tells the cluster's how far those that answer are ahead of this machine's own. */
-    CompletableFuture<Void> compareClocks(InstantSource own, ClusterClock clock) {
-        List<Member> members = members();
-        List<CompletableFuture<Optional<Long>>> asked = members.stream()
-                .filter(member -> !member.equals(desk.identity().self())).map(member -> ahead(member, own)).toList();
-        return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new)).thenRun(() -> clock.compared(
-                asked.stream().map(CompletableFuture::join).flatMap(Optional::stream).toList(), members.size()));
-    }
-
-    private CompletableFuture<Optional<Long>> ahead(Member member, InstantSource own) {
-        long before = own.millis();
-        return links.clock(member, IDENTITY_TIMEOUT)
-                .thenApply(theirs -> theirs.map(millis -> millis - (before + own.millis()) / 2))
-                .exceptionally(silent -> Optional.empty());
-    }
-
-    private List<Member> members() {
-        Configuration conf = node.getCurrentConf();
-        return Stream.concat(conf.getPeers().stream(), conf.getLearners().stream()).map(PeerNames::member).toList();
     }
 
     /**

@@ -19,10 +19,11 @@ import org.slf4j.LoggerFactory;
  * @param background hashes snapshots
  * @param leadership tells of leadership, in order
  * @param ticker retries and expires
+ * @param progress tells and stores how far the nodes have come
  */
 record NodeExecutors(ExecutorService rpc, ExecutorService results, ExecutorService background,
         ExecutorService leadership,
-        ScheduledExecutorService ticker) {
+        ScheduledExecutorService ticker, ScheduledExecutorService progress) {
     private static final Logger LOG = LoggerFactory.getLogger(NodeExecutors.class);
     private static final Duration MOST_WAITED = Duration.ofSeconds(5);
 
@@ -31,7 +32,8 @@ record NodeExecutors(ExecutorService rpc, ExecutorService results, ExecutorServi
                 Executors.newSingleThreadExecutor(named(self, "results")),
                 Executors.newSingleThreadExecutor(named(self, "snapshot")),
                 Executors.newSingleThreadExecutor(named(self, "leadership")),
-                Executors.newSingleThreadScheduledExecutor(named(self, "ticker")));
+                Executors.newSingleThreadScheduledExecutor(named(self, "ticker")),
+                Executors.newSingleThreadScheduledExecutor(named(self, "progress")));
     }
 
     private static ThreadFactory named(Member self, String role) {
@@ -40,8 +42,9 @@ record NodeExecutors(ExecutorService rpc, ExecutorService results, ExecutorServi
 
     /** Takes nothing more, and waits until everything that may still speak to another node has been done, unless it hangs. */
     void finish() {
-        List.of(ticker, leadership, background, rpc).forEach(ExecutorService::shutdown);
+        List.of(ticker, progress, leadership, background, rpc).forEach(ExecutorService::shutdown);
         awaitEnd(rpc, "requests of other nodes");
+        awaitEnd(progress, "notes of progress");
         results.shutdown();
         awaitEnd(results, "results of proposals");
     }

@@ -1,8 +1,11 @@
 package io.althing.raft;
 
+import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.althing.raft.formation.Member;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Members as JRaft's peers. JRaft treats a peer's "ip" as text and splits on colons, so the whole {@code node.region@host} goes there,
@@ -10,6 +13,11 @@ import io.althing.raft.formation.Member;
  */
 final class PeerNames {
     private PeerNames() {}
+
+    /** Voters, then learners. */
+    static List<Member> members(Configuration conf) {
+        return Stream.concat(conf.getPeers().stream(), conf.getLearners().stream()).map(PeerNames::member).toList();
+    }
 
     static Endpoint endpoint(Member member) {
         String host = member.address().host().replace(':', '_');

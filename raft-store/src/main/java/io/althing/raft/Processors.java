@@ -1,5 +1,6 @@
 package io.althing.raft;
 
+import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.Connection;
 import com.alipay.sofa.jraft.rpc.RaftServerService;
@@ -21,7 +22,6 @@ import com.alipay.sofa.jraft.rpc.impl.core.ReadIndexRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.RequestVoteRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.TimeoutNowRequestProcessor;
 import com.google.protobuf.Message;
-import io.althing.raft.formation.IdentityService;
 import io.althing.raft.proto.IdentityRequest;
 import io.althing.raft.proto.IdentityResponse;
 import java.io.IOException;
@@ -29,7 +29,6 @@ import java.time.InstantSource;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -95,21 +94,33 @@ final class Processors {
         }
     }
 
-    /** Hears only candidates that this node's newest configuration knows. */
+    /** Hears only candidates that this node's newest configuration knows, and that do not know this node to be an old copy. */
     private static final class MembersVote extends RequestVoteRequestProcessor {
         private final NonMembers strangers;
+        private final OldCopyCheck copies;
 
-        MembersVote(Executor executor, NonMembers strangers) {
+        MembersVote(Executor executor, NonMembers strangers, OldCopyCheck copies) {
             super(executor);
+            this.copies = copies;
             this.strangers = strangers;
         }
 
         @Override
         public @Nullable Message processRequest0(RaftServerService service, RequestVoteRequest request,
                 RpcRequestClosure done) {
-            return strangers.turnedAway(request.getServerId(), "its call for votes")
-                    ? refuse(done, request.getServerId())
-                    : super.processRequest0(service, request, done);
+            if (strangers.turnedAway(request.getServerId(), "its call for votes")) {
+                return refuse(done, request.getServerId());
+            }
+            var unused = copies.mayVoteWith(PeerNames.member(PeerId.parsePeer(request.getServerId())))
+                    .thenAccept(may -> {
+                        if (may) {
+                            done.sendResponse(super.processRequest0(service, request, done));
+                        } else {
+                            done.run(new com.alipay.sofa.jraft.Status(RaftError.EAGAIN,
+                                    "this node's data may be an old copy"));
+                        }
+                    });
+            return null;
         }
     }
 
@@ -182,12 +193,12 @@ final class Processors {
     }
 
     /** Answers who this node is, from before Raft starts. */
-    private record Identity(Supplier<IdentityService> desk,
+    private record Identity(OldCopyCheck copies,
             Executor executor) implements RpcProcessor<IdentityRequest> {
         @Override
         public void handleRequest(RpcContext context, IdentityRequest request) {
             try {
-                context.sendResponse(desk.get().answer(request));
+                context.sendResponse(copies.answer(request));
             } catch (IllegalArgumentException e) {
                 LOG.warn("{} sent a malformed identity request ({}); check what runs there",
                         context.getRemoteAddress(),
@@ -212,7 +223,7 @@ final class Processors {
      * @param clock this machine's own
      */
     record Reads(NodeView view, LongSupplier nanos, BooleanSupplier membershipStable, NonMembers strangers,
-            Supplier<IdentityService> desk, InstantSource clock) {}
+            OldCopyCheck copies, InstantSource clock) {}
 
     static void register(RpcServer server, Executor executor, Reads reads, RpcProcessor<?> forward) {
         AppendEntriesRequestProcessor append = new HearingAppendEntries(executor, reads.view, reads.nanos);
@@ -220,11 +231,11 @@ final class Processors {
         server.registerProcessor(append);
         server.registerProcessor(new GetFileRequestProcessor(executor));
         server.registerProcessor(new InstallSnapshotRequestProcessor(executor));
-        server.registerProcessor(new MembersVote(executor, reads.strangers));
+        server.registerProcessor(new MembersVote(executor, reads.strangers, reads.copies));
         server.registerProcessor(new ClockPing(reads.clock));
         server.registerProcessor(new MembersTimeoutNow(executor, reads.strangers));
         server.registerProcessor(new MembersReadIndex(executor, reads));
-        server.registerProcessor(new Identity(reads.desk, executor));
+        server.registerProcessor(new Identity(reads.copies, executor));
         server.registerProcessor(forward);
     }
 }

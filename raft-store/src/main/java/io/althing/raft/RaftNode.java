@@ -44,7 +44,7 @@ public final class RaftNode<R> {
      * What a node needs from the process around it.
      *
      * @param clock stamps entries while this node leads
-     * @param random draws this node's incarnation on its first start
+     * @param random draws this node's incarnation on its first start, and an id for each start
      * @param onFatal called once, on a thread of its own, when the node can do no more; it should end the process with a distinct code
      * @param links what goes wrong between this node and others; only a drill's own main class passes anything but none
      */
@@ -75,7 +75,7 @@ public final class RaftNode<R> {
      * Starts the node and returns once it takes part in Raft. On the first start of a cluster's seed this waits, without limit, until
      * every other seed has been started; an interrupt or {@link #stop} ends the wait.
      *
-     * @throws StartRefused if the data directory is not this node's or has lost its log, or the address cannot be bound
+     * @throws StartRefused if the data directory is not this node's, has lost its log or is an old copy, or the address cannot be bound
      */
     public void start() throws IOException, StartRefused, InterruptedException {
         RunningNode<R> node = new RunningNode<>(config, machine, codec, hooks, transport);
@@ -165,9 +165,9 @@ public final class RaftNode<R> {
         return with(node -> node.membership().remove(id));
     }
 
-    /** On the leader: asks another voter to lead. Completes when the handover has begun; watch {@link #status}. */
+    /** On the leader: asks another voter to lead, unless its clock is wrong. Completes when the handover has begun; watch {@link #status}. */
     public CompletableFuture<Void> transferLeadership(NodeId id) {
-        return with(node -> node.membership().transfer(id));
+        return with(node -> node.transfer(id));
     }
 
     /**
@@ -187,12 +187,12 @@ public final class RaftNode<R> {
     }
 
     /**
-     * By how much this machine's clock is ahead of those of most members (negative: behind); zero up to ten seconds, and if nobody answers.
+     * By how much this machine's clock is ahead of those of most members (negative: behind); zero up to 500 ms, and if nobody answers.
      * Entries are dated by most members' clocks.
      */
     public Duration clockAhead() {
         RunningNode<R> node = running.get();
-        return node == null ? Duration.ZERO : node.clock().ahead();
+        return node == null ? Duration.ZERO : node.clocks().ahead();
     }
 
     /** Takes a snapshot of this node now; completes when it is on disk. */

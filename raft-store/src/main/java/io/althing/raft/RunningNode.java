@@ -1,5 +1,6 @@
 package io.althing.raft;
 
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.RaftServiceFactory;
 import com.alipay.sofa.jraft.conf.Configuration;
@@ -11,8 +12,11 @@ import io.althing.raft.ProposalClosure.Outcome;
 import io.althing.raft.formation.Formation;
 import io.althing.raft.formation.IdentityService;
 import io.althing.raft.formation.RaftNodeConfig;
+import io.althing.raft.formation.RaftSettings;
 import io.althing.raft.formation.StartRefused;
 import io.althing.raft.transport.RaftTransport;
+import io.althing.raft.transport.TransportNodeOptions;
+import io.althing.registry.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,10 +52,12 @@ final class RunningNode<R> {
     private final AtomicReference<@Nullable Raft<R>> raft = new AtomicReference<>();
     private final NodeEvents events;
     private final ClusterClock clock;
+    private final ClockWatch clocks;
     private final NodeExecutors executors;
     private final CompletableFuture<Void> known = new CompletableFuture<>();
     private @Nullable RpcServer server;
     private @Nullable RaftLinks links;
+    private Runnable storeProgress = () -> {};
 
     /** What exists once Raft runs. */
     private record Raft<R>(NodeImpl node, Appender<R> appender, Proposer<R> proposer, Reader<R> reader,
@@ -67,8 +73,9 @@ final class RunningNode<R> {
         this.seeds = seeds(config);
         this.storage = new StorageFactory(seeds);
         this.clock = new ClusterClock(hooks.clock(), System::nanoTime);
+        this.clocks = new ClockWatch(config.self().node(), hooks.clock(), clock);
         this.executors = NodeExecutors.create(config.self(), config.settings().limits().rpcThreads());
-        this.events = new NodeEvents(view, executors.leadership(), hooks, () -> tick(Proposer::tick),
+        this.events = new NodeEvents(view, executors.leadership(), hooks, this::leaderChanged,
                 index -> Optional.ofNullable(raft.get()).ifPresent(r -> r.news.applied(index)));
     }
 
@@ -83,14 +90,19 @@ final class RunningNode<R> {
         IdentityService desk = formation.open(hooks.random());
         boolean started = false;
         try {
-            NodeOptions options = JraftOptions.node(config.settings(), transport, raftDir, seeds);
-            listen(desk);
+            OldCopyCheck copies = new OldCopyCheck(config, desk, storage, this::fence);
+            TransportNodeOptions options = JraftOptions.node(config.settings(), transport, raftDir, seeds);
+            options.wrapClients(client -> new CandidateClient(client, call -> mayCall(call, copies)));
+            listen(copies);
             RaftLinks asking = new RaftLinks(transport, options, executors.rpc());
             links = asking;
             boolean fresh = formation.complete(desk,
                     (peer, question) -> asking.ask(peer, question, config.settings().timing().rpc()), stopping);
             Files.createDirectories(raftDir);
             NodeImpl node = startRaft(options, desk, asking);
+            if (!view.fenced()) {
+                watch(copies, node, asking);
+            }
             if (fresh && config.genesis().seeds().getFirst().node().equals(config.self().node())) {
                 var unused = executors.ticker().schedule(() -> FirstElection.stand(node),
                         FirstElection.DELAY.toMillis(), TimeUnit.MILLISECONDS);
@@ -101,6 +113,36 @@ final class RunningNode<R> {
                 stop();
             }
         }
+    }
+
+    private void watch(OldCopyCheck copies, NodeImpl node, RaftLinks asking) throws IOException, StartRefused {
+        try {
+            copies.begin(node, asking, hooks.random().nextLong());
+        } catch (IllegalStateException stopped) {
+            LOG.debug("an error has stopped Raft, and is reported by itself", stopped);
+            return;
+        }
+        storeProgress = copies::store;
+        var unused = executors.progress().scheduleWithFixedDelay(() -> {
+            var unusedAnswers = copies.tell(node);
+            copies.store();
+        }, 0, OldCopyCheck.EVERY.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** A node whose clock is wrong leaves two rounds of an election to the others, then stands: its log may be the only one that can win. */
+    private CompletableFuture<Boolean> mayCall(RequestVoteRequest call, OldCopyCheck copies) {
+        RaftSettings.Timing timing = config.settings().timing();
+        boolean yields = call.getPreVote() && clocks.wrong()
+                && System.nanoTime() - view.leaderHeardNanos() < 2
+                        * timing.election().plus(timing.electionSpread()).toNanos();
+        return yields
+                ? CompletableFuture.completedFuture(false)
+                : copies.mayVoteWith(PeerNames.member(PeerId.parsePeer(call.getPeerId())));
+    }
+
+    private void leaderChanged() {
+        tick(Proposer::tick);
+        later(Duration.ZERO, this::compareClocks);
     }
 
     /** What a seed takes for the first configuration; a joiner waits to be told one. */
@@ -122,25 +164,25 @@ final class RunningNode<R> {
         }
     }
 
-    private void listen(IdentityService desk) throws StartRefused, InterruptedException {
+    private void listen(OldCopyCheck copies) throws StartRefused, InterruptedException {
         // a process that has just ended may hold the port a moment longer
         Optional<RpcServer> listening = Optional.empty();
         for (int attempt = 0; attempt < LISTEN_ATTEMPTS && listening.isEmpty(); attempt++) {
             if (attempt > 0) {
                 TimeUnit.MILLISECONDS.sleep(100);
             }
-            listening = tryListen(desk);
+            listening = tryListen(copies);
         }
         server = listening.orElseThrow(
                 () -> new StartRefused(StartRefused.Kind.ADDRESS, "cannot listen on " + config.network().listen()
                         + " for other nodes; is it in use, or not this machine's?"));
     }
 
-    private Optional<RpcServer> tryListen(IdentityService desk) {
+    private Optional<RpcServer> tryListen(OldCopyCheck copies) {
         RpcServer listening = transport.newServer();
         NonMembers strangers = new NonMembers(storage::isMember, System::nanoTime);
         Processors.register(listening, executors.rpc(),
-                new Processors.Reads(view, System::nanoTime, storage::membershipStable, strangers, () -> desk,
+                new Processors.Reads(view, System::nanoTime, storage::membershipStable, strangers, copies,
                         hooks.clock()),
                 new ForwardProcessor<>(config.genesis().clusterId(),
                         () -> Optional.ofNullable(raft.get()).map(Raft::appender), codec,
@@ -219,14 +261,23 @@ final class RunningNode<R> {
 
     private void compareClocks() {
         try {
-            var unused = raft().membership.compareClocks(hooks.clock(), clock);
+            Raft<R> r = raft.get();
+            if (r != null && links != null) {
+                var unused = clocks.compare(r.node, links, r.membership);
+            }
         } catch (RuntimeException | Error e) {
             LOG.warn("the members' clocks were not compared; trying again in {}", ClusterClock.EVERY, e);
         }
     }
 
-    ClusterClock clock() {
-        return clock;
+    ClockWatch clocks() {
+        return clocks;
+    }
+
+    CompletableFuture<Void> transfer(NodeId to) {
+        return clocks.objection(to)
+                .map(why -> CompletableFuture.<Void>failedFuture(new AdminFailure(AdminFailure.Kind.REFUSED, why)))
+                .orElseGet(() -> membership().transfer(to));
     }
 
     private void snapshotIfDue() {
@@ -268,6 +319,7 @@ final class RunningNode<R> {
         }
         // whoever serves a request or hears of an answer may need the wire until he is done
         executors.finish();
+        storeProgress.run();
         transport.close();
     }
 

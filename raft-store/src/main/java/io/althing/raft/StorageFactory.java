@@ -4,11 +4,16 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.conf.ConfigurationManager;
 import com.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
+import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.option.RaftMetaStorageOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
+import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
+import com.alipay.sofa.jraft.storage.impl.LocalRaftMetaStorage;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
@@ -17,12 +22,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** JRaft's storages, and a window on the log's last configuration, which JRaft itself does not show while two are joint. */
 final class StorageFactory extends DefaultJRaftServiceFactory {
     private final Configuration seeds;
     private volatile ConfigurationManager configurations = new ConfigurationManager();
+    private volatile LogId lastWritten = new LogId();
+    private volatile long termFound;
+    private volatile long termOnDisk;
 
     /** @param seeds the members before the log has any */
     StorageFactory(Configuration seeds) {
@@ -39,6 +48,63 @@ final class StorageFactory extends DefaultJRaftServiceFactory {
             configurations = opts.getConfigurationManager();
             return super.init(opts);
         }
+
+        @Override
+        public int appendEntries(List<LogEntry> entries) {
+            int written = super.appendEntries(entries);
+            if (written > 0) {
+                lastWritten = entries.get(written - 1).getId().copy();
+            }
+            return written;
+        }
+    }
+
+    private final class WatchedVotes extends LocalRaftMetaStorage {
+        WatchedVotes(String path, RaftOptions raftOptions) {
+            super(path, raftOptions);
+        }
+
+        @Override
+        public boolean init(RaftMetaStorageOptions opts) {
+            boolean read = noted(super.init(opts));
+            termFound = termOnDisk;
+            return read;
+        }
+
+        @Override
+        public boolean setTermAndVotedFor(long term, PeerId candidate) {
+            return noted(super.setTermAndVotedFor(term, candidate));
+        }
+
+        private boolean noted(boolean onDisk) {
+            if (onDisk) {
+                termOnDisk = getTerm();
+            }
+            return onDisk;
+        }
+    }
+
+    @Override
+    public RaftMetaStorage createRaftMetaStorage(String uri, RaftOptions raftOptions) {
+        return new WatchedVotes(uri, raftOptions);
+    }
+
+    /** The term that was on disk at the start. */
+    long termFound() {
+        return termFound;
+    }
+
+    long termOnDisk() {
+        return termOnDisk;
+    }
+
+    /**
+     * Up to which index the committed entries are surely on this disk; 0 if unknown. Others may commit an entry before it is written here, and a
+     * tail of an earlier term may still be in its place.
+     */
+    long onDisk(long committed) {
+        LogId last = lastWritten;
+        return last.getTerm() == termOnDisk ? Math.min(committed, last.getIndex()) : 0;
     }
 
     /** JRaft links files that an older snapshot has in common with one that it fetches, but makes no directory for the links. */

@@ -7,7 +7,9 @@ import io.althing.registry.NodeId;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -69,21 +71,29 @@ class ClusterClockTest {
     }
 
     @Test
-    void a_leader_whose_clock_is_days_ahead_does_not_hold_the_time_of_the_log_still(@TempDir Path dir)
-            throws Exception {
+    void a_node_whose_clock_is_days_ahead_leads_only_while_no_other_can(@TempDir Path dir) {
         try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startAll()) {
             String wrong = cluster.awaitFollower();
             cluster.stop(wrong);
             cluster.clock(() -> Instant.now().plus(Duration.ofDays(3))).start(wrong);
             await("the clocks to be compared", () -> cluster.node(wrong).clockAhead().toHours() >= 71);
+            List<String> right = Stream.of("n1", "n2", "n3").filter(name -> !name.equals(wrong)).toList();
+            String leader = cluster.awaitLeader().equals(right.getLast()) ? right.getLast() : right.getFirst();
+            String behind = right.get(1 - right.indexOf(leader));
+            cluster.stop(behind);
+            cluster.clock(InstantSource.system()).start(behind);
+            await("a transfer to be refused", () -> cluster.node(behind).transferLeadership(new NodeId(wrong))
+                    .handle((done, failure) -> String.valueOf(failure)).join().contains("ms ahead of the majority's"));
 
-            await(wrong + " to lead", () -> {
-                var unused = cluster.node(cluster.awaitLeader()).transferLeadership(new NodeId(wrong));
-                return cluster.awaitLeader().equals(wrong);
-            });
-            cluster.put(wrong, "r1", "a", "1");
+            cluster.stop(behind);
+            cluster.put(leader, "r1", "a", "1");
+            cluster.stop(leader);
+            cluster.start(behind);
+            cluster.put(wrong, "r2", "a", "2");
 
-            assertThat(cluster.machine(wrong).applied().getLast().stamp())
+            await("leadership to be handed over", () -> cluster.awaitLeader().equals(behind));
+            await("both writes", () -> cluster.machine(behind).applied().size() >= 2);
+            assertThat(cluster.machine(behind).applied().getLast().stamp())
                     .isBefore(Instant.now().plus(Duration.ofMinutes(1)));
         }
     }

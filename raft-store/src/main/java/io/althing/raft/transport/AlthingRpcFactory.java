@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class AlthingRpcFactory implements RaftRpcFactory {
 
     /** Carries the transport through JRaft's configuration hook; there is nothing to configure. */
-    private record Carrier(RaftTransport transport) implements ConfigHelper<RpcClient> {
+    private record Carrier(TransportNodeOptions options) implements ConfigHelper<RpcClient> {
         @Override
         public void config(RpcClient instance) {
             // made ready by its transport
@@ -28,7 +28,7 @@ public final class AlthingRpcFactory implements RaftRpcFactory {
     @Override
     public RpcClient createRpcClient(@Nullable ConfigHelper<RpcClient> helper) {
         if (helper instanceof Carrier carrier) {
-            return carrier.transport.newClient();
+            return carrier.options.newClient();
         }
         throw new IllegalStateException("an RPC client was asked for outside a node; only nodes have a transport");
     }
@@ -41,7 +41,7 @@ public final class AlthingRpcFactory implements RaftRpcFactory {
     @Override
     public ConfigHelper<RpcClient> defaultJRaftClientConfigHelper(RpcOptions opts) {
         if (opts instanceof TransportNodeOptions options) {
-            return new Carrier(options.transport());
+            return new Carrier(options);
         }
         throw new IllegalStateException("these options carry no transport: " + opts.getClass().getName());
     }
