@@ -1,33 +1,30 @@
 package io.althing.artifacts;
 
-import io.althing.registry.Sha256;
 import io.althing.audit.json.CanonicalJson;
 import io.althing.audit.json.Json;
 import io.althing.registry.ModelName;
-import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
+import io.althing.registry.Sha256;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
 import io.althing.web.Peers;
-import java.net.http.HttpClient;
 import java.io.IOException;
+import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.InstantSource;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * says so in the registry, so that a version becomes ready. Looks through all versions at the start, and again when a rollout, an alias or a
  * policy may need one whose files were deleted; works off every registration as it is applied.
  *
- * <p>Sleeps until something changes; a source that lacks an artifact is asked again after pauses that double up to {@link Plan#longest},
+ * <p>A source that lacks an artifact is asked again after pauses that double up to {@link Plan#longest},
  * or at once when an artifact arrives here. Confirming twice is harmless: the request's id is derived from the version and its revision.
  */
 public final class ArtifactReplicator implements AutoCloseable {
@@ -70,7 +67,7 @@ public final class ArtifactReplicator implements AutoCloseable {
      *
      * @param sources nodes in other regions, asked in this order
      * @param shortest the first pause before a source is asked again
-     * @param longest the longest such pause
+     * @param longest the longest such pause, and the pause between two checks of the files
      * @param timeout in which a source must get on with an artifact, and for each question to the registry
      */
     public record Plan(Peers sources, Duration shortest, Duration longest, Duration timeout) {
@@ -96,6 +93,21 @@ public final class ArtifactReplicator implements AutoCloseable {
         this.told = registry.audit().size();
         this.registration = registry.onApplied(this::applied);
         start("artifact-watch", this::watch);
+        start("artifact-scrub", () -> patrol(new Scrub(store, InstantSource.system())));
+    }
+
+    /** Nobody tells of a file that is deleted or damaged. */
+    private void patrol(Scrub scrub) throws InterruptedException {
+        while (true) {
+            try {
+                scrub.run();
+            } catch (IOException | RuntimeException | Error e) {
+                LOG.warn("the artifacts cannot be checked, trying again in {}: {}", plan.longest(), e.toString());
+            }
+            all.set(true);
+            wake.signal();
+            Thread.sleep(plan.longest());
+        }
     }
 
     private void applied(RegistryStore.AppliedNotice notice) {
@@ -141,8 +153,7 @@ public final class ArtifactReplicator implements AutoCloseable {
     /** Gives the time from which on it may be done again. */
     private long lookThroughAll() throws IOException {
         long began = System.nanoTime();
-        Set<Sha256> held = confirmation.held();
-        read(state -> lacking(state, held)).forEach(key -> see(key, () -> inTurn(key)));
+        confirmation.unfinished().forEach(key -> see(key, () -> inTurn(key)));
         long ended = System.nanoTime();
         return ended + Math.max(plan.shortest().toNanos(), REST * (ended - began));
     }
@@ -159,27 +170,6 @@ public final class ArtifactReplicator implements AutoCloseable {
 
     private <T> T read(Function<RegistryState, T> query) {
         return registry.read(new Consistency.Local(), query).join().value();
-    }
-
-    /** Versions that this region is to keep and whose files this node lacks or has not confirmed. */
-    private List<Key> lacking(RegistryState state, Set<Sha256> held) {
-        Map<ModelName, List<ModelVersion>> forgotten = new HashMap<>();
-        List<Key> found = new ArrayList<>();
-        Optional<String> after = Optional.empty();
-        List<RegistryState.Row<ModelVersion>> rows;
-        do {
-            rows = state.range(Table.VERSIONS, "", after, AT_ONCE);
-            for (RegistryState.Row<ModelVersion> row : rows) {
-                after = Optional.of(row.key());
-                ModelVersion version = row.value();
-                if (!confirmation.isDone(version, held) && !forgotten
-                        .computeIfAbsent(version.model(), model -> confirmation.forgotten(state, model))
-                        .contains(version)) {
-                    found.add(new Key(version.model(), version.version()));
-                }
-            }
-        } while (rows.size() == AT_ONCE);
-        return found;
     }
 
     private void scan(Span span) {

@@ -9,6 +9,7 @@ import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.security.DigestInputStream;
 import java.time.Instant;
@@ -75,23 +76,42 @@ public final class ArtifactStore {
 
     /** The file with these bytes, if this node holds them. */
     public Optional<Path> find(Sha256 digest) {
-        return Optional.of(directory.resolve(digest.value())).filter(Files::isRegularFile);
+        return Optional.of(file(digest)).filter(Files::isRegularFile);
     }
 
     /** Whether this node holds the artifact undamaged: reads the whole file. */
     public boolean holdsWhole(Sha256 digest) throws IOException {
         Optional<Path> found = findToName(digest);
-        if (found.isEmpty()) {
-            return false;
-        }
-        try (var in = new DigestInputStream(Files.newInputStream(found.get()), Sha256.begin())) {
+        return found.isPresent() && digest(found.get()).equals(digest);
+    }
+
+    static Sha256 digest(Path file) throws IOException {
+        try (var in = new DigestInputStream(Files.newInputStream(file), Sha256.begin())) {
             in.transferTo(OutputStream.nullOutputStream());
-            return Sha256.of(in.getMessageDigest()).equals(digest);
+            return Sha256.of(in.getMessageDigest());
         }
     }
 
+    Path file(Sha256 digest) {
+        return directory.resolve(digest.value());
+    }
+
+    /** Keeps a damaged file under another name until a whole one comes; false if it has changed since it was read. */
+    synchronized boolean setAside(Sha256 digest, FileTime read) throws IOException {
+        boolean same = Files.getLastModifiedTime(file(digest)).equals(read);
+        if (same) {
+            Files.move(file(digest), damaged(digest), StandardCopyOption.REPLACE_EXISTING);
+        }
+        return same;
+    }
+
+    private Path damaged(Sha256 digest) {
+        return directory.resolve(digest + ".damaged");
+    }
+
     /** Every artifact that this node holds. */
-    Set<Sha256> held() throws IOException {
+    public Set<Sha256> held() throws IOException {
+        Files.createDirectories(incoming());
         var held = new HashSet<Sha256>();
         try (DirectoryStream<Path> files = artifacts()) {
             files.forEach(file -> held.add(new Sha256(file.getFileName().toString())));
@@ -178,7 +198,8 @@ public final class ArtifactStore {
     }
 
     void publish(Path temporary, Sha256 digest) throws IOException {
-        DurableFiles.publish(temporary, directory.resolve(digest.value()));
+        DurableFiles.publish(temporary, file(digest));
+        Files.deleteIfExists(damaged(digest));
         listeners.forEach(listener -> listener.accept(digest));
     }
 

@@ -1,10 +1,9 @@
 package io.althing.artifacts;
 
-import java.time.InstantSource;
-import io.althing.registry.rules.Retention;
 import io.althing.registry.Actor;
 import io.althing.registry.Artifact;
 import io.althing.registry.Command;
+import io.althing.registry.FeatureLevel;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.NodeId;
@@ -14,15 +13,20 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
+import io.althing.registry.rules.Retention;
 import io.althing.store.Consistency;
 import io.althing.store.Receipt;
 import io.althing.store.RegistryStore;
+import io.althing.store.StoreStatus;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +38,8 @@ public final class Confirmation {
     private final ArtifactStore store;
     private final Voice voice;
     private final ArtifactSources sources;
+    /** Losses that were reported, with the members of that time: another node of the region may hold the files and confirm them again. */
+    private final Map<ArtifactReplicator.Key, List<StoreStatus.MemberStatus>> reported = new ConcurrentHashMap<>();
 
     /** In whose name a node confirms. */
     public record Voice(Region region, NodeId node) {
@@ -56,19 +62,18 @@ public final class Confirmation {
         this.sources = sources;
     }
 
-    /** What this node holds, to be shown to {@link #isDone}. */
-    Set<Sha256> held() throws IOException {
-        return store.held();
-    }
-
-    /** Whether the node holds all files of the version and the region has said so. */
-    boolean isDone(ModelVersion version, Set<Sha256> held) {
-        return version.verifiedIn().contains(voice.region())
-                && version.artifacts().stream().allMatch(artifact -> held.contains(artifact.digest()));
+    /** Versions that this region is to keep and whose files this node lacks or has not confirmed. */
+    List<ArtifactReplicator.Key> unfinished() throws IOException {
+        Set<Sha256> held = store.held();
+        return registry
+                .read(new Consistency.Local(),
+                        state -> KeptVersions.unfinished(state, voice.region(), InstantSource.system().instant(), held))
+                .join().value().stream().map(version -> new ArtifactReplicator.Key(version.model(), version.version()))
+                .toList();
     }
 
     /** The model's versions that the region's policy has it keep no more. */
-    List<ModelVersion> forgotten(RegistryState state, ModelName model) {
+    private List<ModelVersion> forgotten(RegistryState state, ModelName model) {
         return Retention.forgettable(state, voice.region(), model, InstantSource.system().instant());
     }
 
@@ -84,14 +89,30 @@ public final class Confirmation {
             }
             for (Artifact artifact : version.get().artifacts()) {
                 if (store.findToName(artifact.digest()).isEmpty() && !sources.fetch(store, artifact)) {
+                    reportLoss(key, version.get(), timeout);
                     return false;
                 }
             }
+            reported.remove(key);
             return version.get().verifiedIn().contains(voice.region()) || confirm(version.get(), timeout);
         } catch (CompletionException e) {
             LOG.warn("cannot confirm version {} of model {} now ({}); trying again", key.version(), key.model(),
                     String.valueOf(e.getCause()));
             return false;
+        }
+    }
+
+    private void reportLoss(ArtifactReplicator.Key key, ModelVersion version, Duration timeout) {
+        StoreStatus status = registry.status();
+        boolean joined = status.members().stream().anyMatch(member -> member.node().equals(status.node()));
+        if (joined && version.verifiedIn().contains(voice.region()) && status.levels().agreed() >= FeatureLevel.REGIONS
+                && !status.members().equals(reported.get(key))) {
+            LOG.error(
+                    "this node lacks files of {} {}, and no other node gives them; if none has them: althing artifact put FILE",
+                    key.model(), key.version());
+            registry.propose(voice.says("lose", version,
+                    new Command.ReportArtifactsLost(key.model(), key.version(), voice.region())), timeout).join();
+            reported.put(key, status.members());
         }
     }
 
@@ -115,7 +136,7 @@ public final class Confirmation {
 
     /** One try to get recorded requests that a policy names; true if this node has them. Blocks. */
     boolean fetch(Sha256 dataset) throws IOException, InterruptedException {
-        return store.findToName(dataset).isPresent()
+        return store.find(dataset).isPresent()
                 || sources.fetch(store, new Artifact("dataset", "jsonl", dataset, 0));
     }
 }

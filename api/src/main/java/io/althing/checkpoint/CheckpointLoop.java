@@ -7,6 +7,7 @@ import io.althing.checkpoint.PublishedCheckpoint.Offer;
 import io.althing.store.RegistryStore;
 import io.althing.store.StoreStatus;
 import java.io.IOException;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +66,7 @@ final class CheckpointLoop {
         if (status.fenced()) {
             return;
         }
-        if (around.cosigner().isPresent() && !around.cosigner().get().caughtUp()) {
+        if (around.cosigner().isPresent() && !around.cosigner().get().caughtUp() && mayCosign(status)) {
             catchUp(around.cosigner().get());
         }
         beforeRestart = beforeRestart.filter(note -> around.published().offer(note) == Offer.NOT_APPLIED_YET);
@@ -78,6 +79,16 @@ final class CheckpointLoop {
         }
         idle = 0;
         rests = !rests && renewed(status.leads());
+    }
+
+    private boolean mayCosign(StoreStatus status) {
+        return around.settings().cosigning().orElseThrow().mayBegin(status.node(),
+                status.members().stream().map(StoreStatus.MemberStatus::node).toList());
+    }
+
+    /** The APIs that it asks. */
+    List<URI> peers() {
+        return around.peers().stream().map(PeerNode::base).toList();
     }
 
     /** Whether there is a newer checkpoint now. */

@@ -95,6 +95,9 @@ public final class CheckpointService implements AutoCloseable {
 
     private void turn() {
         try {
+            if (!loop.peers().equals(settings.peers().addresses())) {
+                loop.goOn(surroundings(new TrustCheck(settings.trust().active())));
+            }
             loop.turn();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -3,6 +3,7 @@ package io.althing.checkpoint;
 import io.althing.audit.note.NoteKey;
 import io.althing.audit.note.NoteSigner;
 import io.althing.audit.witness.CosignStore;
+import io.althing.registry.NodeId;
 import io.althing.web.Peers;
 import java.net.URI;
 import java.nio.file.Path;
@@ -32,8 +33,19 @@ public record CheckpointSettings(NoteSigner log, TrustVersions trust, Optional<C
      * A region's cosigning key and what it signed so far.
      *
      * @param memory durable; used by nobody else
+     * @param after the node that cosigns with the same key as long as it is a member
      */
-    public record Cosigning(NoteSigner key, CosignStore memory, Clock clock) {}
+    public record Cosigning(NoteSigner key, CosignStore memory, Clock clock, Optional<NodeId> after) {
+        /** On the only node with this key. */
+        public Cosigning(NoteSigner key, CosignStore memory, Clock clock) {
+            this(key, memory, clock, Optional.empty());
+        }
+
+        /** A node that has not joined yet does not know who is a member. */
+        boolean mayBegin(NodeId self, List<NodeId> members) {
+            return after.isEmpty() || (members.contains(self) && !members.contains(after.get()));
+        }
+    }
 
     /**
      * A witness of another operator.

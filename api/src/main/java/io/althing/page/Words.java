@@ -162,7 +162,7 @@ public final class Words {
             case Event.TagDeleted e -> Optional.empty();
             case Event.ArtifactsVerified e -> Optional.of(e.region() + " has " + e.model() + " " + e.version());
             case Event.ArtifactsForgotten e ->
-                Optional.of(e.region() + " deletes the files of " + e.model() + " " + e.version());
+                Optional.of(e.region() + " no longer holds the files of " + e.model() + " " + e.version());
             case Event.AliasDeleted e -> Optional.empty();
             case Event.RegionPolicyProposed e ->
                 Optional.of(e.policy().region() + " proposes its policy" + in(e.commit()));

@@ -1,9 +1,11 @@
 package io.althing.resource;
 
 import io.althing.artifacts.ArtifactStore;
+import io.althing.artifacts.KeptVersions;
 import io.althing.audit.json.Json;
 import io.althing.http.Answer;
 import io.althing.http.ApiContext;
+import io.althing.http.Call;
 import io.althing.http.ProblemException;
 import io.althing.http.Problems;
 import io.althing.http.Rereading;
@@ -11,6 +13,7 @@ import io.althing.http.Resource;
 import io.althing.http.Routes;
 import io.althing.registry.Actor;
 import io.althing.registry.Sha256;
+import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
@@ -36,8 +39,15 @@ final class ArtifactResource implements Resource {
 
     @Override
     public void bind(Routes routes) {
+        routes.plain(HttpMethod.GET, "/v1/cluster/lacking", this::lacking);
         routes.stream(HttpMethod.PUT, PATH, context -> guarded(routes, context, () -> put(routes, context)));
         routes.stream(HttpMethod.GET, PATH, context -> guarded(routes, context, () -> get(routes, context)));
+    }
+
+    private Future<Answer> lacking(Call call) {
+        return call.aside(store::held).compose(
+                held -> call.read(state -> KeptVersions.lacking(state, api.region(), api.clock().instant(), held)))
+                .map(read -> call.answer(read, Pages.whole(read.value().stream().map(call.wire()::json).toList())));
     }
 
     private static void guarded(Routes routes, RoutingContext context, Runnable work) {

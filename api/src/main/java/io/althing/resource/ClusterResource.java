@@ -13,11 +13,14 @@ import io.althing.registry.Command.MembershipChange;
 import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
+import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.store.Read;
 import io.althing.store.Receipt;
 import io.althing.store.StoreStatus;
 import io.vertx.core.Future;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -28,6 +31,8 @@ import java.util.function.Supplier;
 
 /** The replication group: how it stands and how administrators change it. A change that took effect is recorded in the log. */
 final class ClusterResource implements Resource {
+    private static final int NAMED = 10;
+
     private final ApiContext api;
     private final Membership membership;
 
@@ -81,7 +86,7 @@ final class ClusterResource implements Resource {
                 .map(read -> {
                     if (!read.value().contains(region.value())) {
                         throw Problems.invalidField("region", "there is no region '" + region
-                                + "'; regions are fixed when a cluster is formed, and this one has "
+                                + "'; `althing region add` makes one. This cluster has "
                                 + String.join(", ", read.value())).asException();
                     }
                     return true;
@@ -109,9 +114,33 @@ final class ClusterResource implements Resource {
                 throw Problems.notFound("member", node.value()).asException();
             }
             return known
-                    .map(member -> change(call, member, MembershipChange.REMOVED, () -> gone(node)))
+                    .map(member -> requireOtherHolders(call, member)
+                            .compose(safe -> change(call, member, MembershipChange.REMOVED, () -> gone(node))))
                     .orElseGet(() -> act(call, () -> membership.remove(node)).map(done -> status()));
         });
+    }
+
+    private static Future<Boolean> requireOtherHolders(Call call, Genesis.Member leaving) {
+        return call.read(state -> heldOnlyBy(state, leaving)).map(read -> {
+            List<String> lost = read.value();
+            if (!lost.isEmpty() && !call.query("acceptLoss", Boolean::parseBoolean).orElse(false)) {
+                throw Problem.of("not-now", 409, leaving.node() + " is the last node with the files of "
+                        + String.join(", ", lost.subList(0, Math.min(NAMED, lost.size())))
+                        + (lost.size() > NAMED ? " and " + (lost.size() - NAMED) + " more versions" : "")
+                        + ". Let another region fetch them, upload them with `althing artifact put FILE`, or give them up with --accept-loss")
+                        .with("rule", "last-holder").asException();
+            }
+            return true;
+        });
+    }
+
+    private static List<String> heldOnlyBy(RegistryState state, Genesis.Member leaving) {
+        List<Region> staying = state.all(Table.MEMBERS, "").stream().filter(member -> !member.equals(leaving))
+                .map(Genesis.Member::region).toList();
+        return state.all(Table.VERSIONS, "").stream()
+                .filter(version -> version.verifiedIn().contains(leaving.region())
+                        && Collections.disjoint(version.verifiedIn(), staying))
+                .map(version -> version.model() + " " + version.version()).toList();
     }
 
     /** Takes the node out, unless an earlier request did that and could not record it. */

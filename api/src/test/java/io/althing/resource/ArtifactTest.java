@@ -3,17 +3,19 @@ package io.althing.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.althing.registry.RegionPolicy;
-import io.althing.registry.Papers;
-import io.althing.artifacts.ArtifactSweep;
 import io.althing.artifacts.ArtifactReplicator;
+import io.althing.artifacts.ArtifactSweep;
 import io.althing.artifacts.Confirmation;
 import io.althing.registry.Artifact;
 import io.althing.registry.Blob;
 import io.althing.registry.Command;
+import io.althing.registry.FeatureLevel;
+import io.althing.registry.Genesis;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.NodeId;
+import io.althing.registry.Papers;
 import io.althing.registry.Region;
+import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
@@ -24,7 +26,6 @@ import io.althing.store.Consistency;
 import io.althing.store.ForwardingStore;
 import io.althing.store.RegistryStore;
 import io.althing.web.Peers;
-import java.time.Instant;
 import java.math.BigDecimal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -35,6 +36,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -247,6 +249,53 @@ class ArtifactTest {
             await("v", v -> v.verifiedIn().contains(Town.US));
             replicate(after, Town.US, List.of(region.base()));
             awaitFile(after);
+        }
+    }
+
+    @Test
+    void a_file_that_is_deleted_while_the_node_runs_is_fetched_again() throws Exception {
+        put(PATH, BYTES);
+        register("v");
+        try (TestRegion other = TestRegion.start(data.resolve("other"))) {
+            replicate(other, Town.US, List.of(region.base()));
+            await("v", v -> v.verifiedIn().contains(Town.US));
+            Files.delete(other.artifacts().find(DIGEST).orElseThrow());
+            awaitFile(other);
+        }
+    }
+
+    @Test
+    void a_damaged_file_that_nobody_else_has_is_not_verified_until_it_is_uploaded_again() throws Exception {
+        newestLevel();
+        put(PATH, BYTES);
+        register("v");
+        replicate(region, Town.EU, List.of());
+        await("v", v -> v.verifiedIn().contains(Town.EU));
+        Files.write(region.artifacts().find(DIGEST).orElseThrow(), new byte[1]);
+        await("v", v -> v.verifiedIn().isEmpty());
+        assertThat(region.anyone().get("/v1/cluster/lacking").json().getJsonArray("items")).hasSize(1);
+
+        put(PATH, BYTES);
+        await("v", v -> v.verifiedIn().contains(Town.EU));
+        assertThat(region.anyone().get("/v1/cluster/lacking").json().getJsonArray("items")).isEmpty();
+    }
+
+    @Test
+    void the_last_node_with_a_file_is_removed_only_if_the_loss_is_accepted() {
+        newestLevel();
+        register("v");
+        Genesis.Member holder = Town.genesis().seeds().getLast();
+        region.propose(Town.node(holder.region()),
+                new Command.ConfirmArtifacts(Town.DIGITS, new VersionId("v"), holder.region()));
+        String path = "/v1/cluster/members/" + holder.node();
+        assertThat(region.as(Town.ADMIN).delete(path).body()).contains("last-holder", "digits v", "--accept-loss");
+        assertThat(region.as(Town.ADMIN).delete(path + "?acceptLoss=true").status()).isEqualTo(200);
+        assertThat(version("v").verifiedIn()).isEmpty();
+    }
+
+    private void newestLevel() {
+        for (int level = region.store().status().levels().agreed() + 1; level <= FeatureLevel.REGIONS; level++) {
+            region.propose(Town.node(Town.AP), new Command.RaiseFeatureLevel(level));
         }
     }
 

@@ -114,7 +114,8 @@ record AuditKeys(NoteSigner log, TrustVersions trust, Optional<NoteSigner> cosig
             outside.add(outside(witness));
         }
         Optional<Cosigning> cosigning = cosigner
-                .flatMap(key -> memory.map(kept -> new Cosigning(key, kept, Clock.systemUTC())));
+                .flatMap(key -> memory
+                        .map(kept -> new Cosigning(key, kept, Clock.systemUTC(), config.raft().replaces())));
         return new CheckpointSettings(log, trust, cosigning, peers, outside,
                 directory(config).resolve("published"), CheckpointSettings.Pace.standard());
     }

@@ -2,6 +2,7 @@ package io.althing.node;
 
 import io.althing.http.Anonymous;
 import io.althing.registry.Actor;
+import io.althing.registry.NodeId;
 import io.althing.security.OpenId;
 import java.net.URI;
 import java.nio.file.Path;
@@ -33,8 +34,12 @@ public record NodeConfig(String node, String region,
      * @param listen host:port for its peers
      * @param dial where a peer is reached if not at the address genesis gives, node to host:port
      * @param timing regional (to 30 ms) by default, continental (to 100 ms) or global (to 250 ms)
+     * @param advertise host:port at which the others reach a node that is no seed; {@code listen} by default
+     * @param join members, each node.region@host:port, that a node which is no seed asks before its first start; the seeds by default
+     * @param replaces the node whose place this one takes; it cosigns only once that one is no member
      */
-    public record Raft(String listen, SortedMap<String, String> dial, Optional<Timing> timing) {}
+    public record Raft(String listen, SortedMap<String, String> dial, Optional<Timing> timing,
+            Optional<String> advertise, List<String> join, Optional<NodeId> replaces) {}
 
     /** How far apart the voters are. */
     public enum Timing {
@@ -66,7 +71,7 @@ public record NodeConfig(String node, String region,
      * The HTTP API.
      *
      * @param host the address to listen on
-     * @param peers bases of the other nodes' APIs
+     * @param peers bases of the other nodes' APIs; see {@link MemberApis} for members that join later
      * @param token the file with the token that this node shows the others
      * @param anonymous what callers without a token may read: nothing by default, audit-log or everything
      * @param certificate its certificate and intermediate ones, PEM, if not the node's own of {@code transport}

@@ -112,7 +112,7 @@ public final class NodeMain implements AutoCloseable {
         format.mark();
         RaftWiring wiring = RaftWiring.of(config, genesis);
         var tokens = new TokenFile(config.tokens(), new Region(config.region()), clock);
-        Peers peers = peers(config);
+        Peers configured = peers(config);
         var artifacts = new ArtifactStore(config.data().resolve("artifacts"), ArtifactStore.Limits.leaving(
                 DiskRoom.reserve(Files.getFileStore(config.data()).getTotalSpace()) + DiskReserve.BYTES));
 
@@ -123,6 +123,8 @@ public final class NodeMain implements AutoCloseable {
                 ArchiveWatch.store(config)));
         birth.watch(raft);
         raft.start();
+        var apis = new MemberApis(config, genesis);
+        Peers peers = configured.at(() -> apis.of(raft.status().members()));
         var checks = stack.push(new Checks());
         DiskWatch disk = diskWatch(config, raft).start(checks);
         var replica = new RaftReplica(raft);

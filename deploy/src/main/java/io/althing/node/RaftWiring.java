@@ -20,11 +20,16 @@ record RaftWiring(RaftNodeConfig config) {
             HostPort listen = HostPort.parse(node.raft().listen());
             NodeId id = new NodeId(node.node());
             Member self = seeds.stream().filter(s -> s.node().equals(id)).findFirst()
-                    .orElseGet(() -> new Member(id, new Region(node.region()), listen));
+                    .orElseGet(() -> new Member(id, new Region(node.region()),
+                            node.raft().advertise().map(HostPort::parse).orElse(listen)));
+            List<Member> join = node.raft().join().stream().map(Member::parse).filter(other -> !other.node().equals(id))
+                    .toList();
             Map<NodeId, HostPort> dial = new TreeMap<>();
             node.raft().dial().forEach((peer, address) -> dial.put(new NodeId(peer), HostPort.parse(address)));
             return new RaftWiring(
-                    new RaftNodeConfig(self, new ClusterSeeds(genesis.clusterId(), seeds),
+                    new RaftNodeConfig(self,
+                            new ClusterSeeds(genesis.clusterId(),
+                                    join.isEmpty() || seeds.contains(self) ? seeds : join),
                             node.data(),
                             new RaftNodeConfig.Network(listen, dial, node.toPeers().files()),
                             settings(node.raft().timing().orElse(NodeConfig.Timing.REGIONAL))));

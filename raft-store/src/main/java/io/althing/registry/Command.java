@@ -144,6 +144,10 @@ public sealed interface Command {
     @CommandRule(by = By.REGION, effect = Effect.SAFE)
     record ForgetArtifacts(ModelName model, VersionId version, Region region) implements OfModel, OfRegion {}
 
+    /** A region's node lacks artifacts of the version that the region had confirmed, and cannot fetch them now. */
+    @CommandRule(by = By.REGION, effect = Effect.SAFE, since = FeatureLevel.REGIONS)
+    record ReportArtifactsLost(ModelName model, VersionId version, Region region) implements OfModel, OfRegion {}
+
     /** A version that failed may be rolled out and gone back to again. */
     @CommandRule(by = By.OPERATOR, effect = Effect.FORWARD)
     record LiftQuarantine(ModelName model, VersionId version, @Most(1000) String reason) implements OfModel {}

@@ -6,19 +6,30 @@ import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
  * APIs of a cluster's nodes, as one of its processes asks them.
  *
- * @param addresses bases of their APIs
+ * @param current gives the bases of their APIs, which change with the members
  * @param token what the process shows them, since they answer nobody they do not know
  * @param tls how their certificates are checked; empty to do as the platform does
  */
-public record Peers(List<URI> addresses, Optional<SharedSecret> token, Optional<SSLContext> tls) {
-    /** Copies the list. */
-    public Peers {
-        addresses = List.copyOf(addresses);
+public record Peers(Supplier<List<URI>> current, Optional<SharedSecret> token, Optional<SSLContext> tls) {
+    /** Always the same ones. */
+    public Peers(List<URI> addresses, Optional<SharedSecret> token, Optional<SSLContext> tls) {
+        this(() -> List.copyOf(addresses), token, tls);
+    }
+
+    /** The bases of their APIs now. */
+    public List<URI> addresses() {
+        return current.get();
+    }
+
+    /** The same token and certificates for other addresses. */
+    public Peers at(Supplier<List<URI>> addresses) {
+        return new Peers(addresses, token, tls);
     }
 
     /** A node without others. */

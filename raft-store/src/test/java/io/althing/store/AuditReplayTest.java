@@ -232,6 +232,7 @@ class AuditReplayTest {
         town.does(Town.ADMIN, new Command.RecordMembership(new NodeId("node-eu-west"), Town.EU, "127.0.0.1:11",
                 Command.MembershipChange.REMOVED, ""));
         town.does(Town.ADMIN, new Command.RemoveRegion(Town.EU, "retired"));
+        town.does(Town.node(Town.AP), new Command.ReportArtifactsLost(Town.DIGITS, Town.V2, Town.AP));
         return town;
     }
 

@@ -31,7 +31,7 @@ final class Evolution {
     static void apply(Draft draft, Event event, Applied at) {
         switch (event) {
             case Event.ClusterFormed e -> formed(draft, e, at);
-            case Event.MembershipChanged e -> membership(draft, e);
+            case Event.MembershipChanged e -> membership(draft, e, at);
             case Event.FeatureLevelRaised e -> raised(draft, e, at);
             case Event.RegionKeysSet e ->
                 draft.update(Table.REGIONS, e.region().value(), r -> r.withKeys(e.publicKeys(), at.index()));
@@ -150,8 +150,12 @@ final class Evolution {
                 RegionRecord.active(region, List.of(key), at.index())));
     }
 
-    private static void membership(Draft draft, Event.MembershipChanged event) {
+    private static void membership(Draft draft, Event.MembershipChanged event, Applied at) {
         if (event.change() == Command.MembershipChange.REMOVED) {
+            if (FeatureLevel.agreed(draft) >= FeatureLevel.REGIONS && draft.all(Table.MEMBERS, "").stream()
+                    .noneMatch(m -> m.region().equals(event.region()) && !m.node().equals(event.node()))) {
+                RegionEvolution.holdsNothing(draft, event.region(), at);
+            }
             draft.delete(Table.MEMBERS, event.node().value());
         } else {
             draft.put(Table.MEMBERS, event.node().value(),

@@ -35,6 +35,7 @@ final class ModelDecisions {
             case Command.RegisterVersion c -> register(asked, c);
             case Command.ConfirmArtifacts c -> confirm(asked, c);
             case Command.ForgetArtifacts c -> forget(asked, c);
+            case Command.ReportArtifactsLost c -> lose(asked, c);
             case Command.LiftQuarantine c -> lift(asked, c);
             case Command.MoveAlias c -> moveAlias(asked, c);
             case Command.DeleteAlias c -> deleteAlias(asked, c);
@@ -162,6 +163,16 @@ final class ModelDecisions {
         List<Region> holders = found.get().verifiedIn().stream().filter(r -> !r.equals(command.region())).toList();
         return DecisionContext.accept(new Event.ArtifactsForgotten(command.model(), command.version(),
                 command.region(), found.get().ready() && majority(asked, holders)));
+    }
+
+    /** The version stays ready: agents keep their own copy of what a rollback needs. */
+    static Outcome lose(DecisionContext asked, Command.ReportArtifactsLost command) {
+        return asked.state().get(Table.VERSIONS, Table.key(command.model(), command.version()))
+                .filter(v -> v.verifiedIn().contains(command.region()))
+                .map(v -> DecisionContext
+                        .accept(new Event.ArtifactsForgotten(v.model(), v.version(), command.region(), v.ready())))
+                .orElseGet(() -> DecisionContext.notNow("not-verified",
+                        command.model() + " " + command.version() + " is not verified in " + command.region()));
     }
 
     static Outcome lift(DecisionContext asked, Command.LiftQuarantine command) {

@@ -3,7 +3,6 @@ package io.althing.registry.rules;
 import io.althing.registry.Applied;
 import io.althing.registry.Event;
 import io.althing.registry.Heartbeat;
-import io.althing.registry.ModelVersion;
 import io.althing.registry.Region;
 import io.althing.registry.Served;
 import io.althing.registry.Table;
@@ -31,15 +30,19 @@ final class RegionEvolution {
 
     /** Its parts of rollouts, its votes and its journal marks stay. */
     static void removed(Draft draft, Region region, Applied at) {
-        List<ModelVersion> held = draft.all(Table.VERSIONS, "").stream().filter(v -> v.verifiedIn().contains(region))
-                .toList();
+
         List<Served> served = draft.all(Table.SERVED, "").stream().filter(s -> s.region().equals(region)).toList();
         Regions.targets(draft, region).forEach(t -> draft.delete(Table.TARGETS, Table.key(t.model(), region)));
         served.forEach(s -> draft.delete(Table.SERVED, Table.key(s.model(), region, s.version())));
-        held.forEach(v -> draft.put(Table.VERSIONS, Table.key(v.model(), v.version()),
-                v.verified(v.verifiedIn().stream().filter(r -> !r.equals(region)).toList(), v.ready(), at.index())));
+        holdsNothing(draft, region, at);
         draft.delete(Table.REGION_POLICIES, region.value());
         draft.delete(Table.HEARTBEATS, region.value());
         draft.delete(Table.REGIONS, region.value());
+    }
+
+    static void holdsNothing(Draft draft, Region region, Applied at) {
+        draft.all(Table.VERSIONS, "").stream().filter(v -> v.verifiedIn().contains(region)).forEach(v -> draft.put(
+                Table.VERSIONS, Table.key(v.model(), v.version()),
+                v.verified(v.verifiedIn().stream().filter(r -> !r.equals(region)).toList(), v.ready(), at.index())));
     }
 }

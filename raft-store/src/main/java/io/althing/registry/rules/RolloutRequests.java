@@ -134,6 +134,10 @@ final class RolloutRequests {
             return Optional.of(DecisionContext.refuse(new Rejection.AlreadyExists("rollout", command.rollout().value(),
                     "a rollout has this id already")));
         }
+        if (version.ready() && version.verifiedIn().isEmpty()) {
+            return Optional.of(DecisionContext.notNow("not-ready", "no region holds the files of version '"
+                    + version.version() + "' any more; upload them again: althing artifact put FILE"));
+        }
         if (!version.ready()) {
             return Optional.of(DecisionContext.notNow("not-ready", "version '" + version.version() + "' is verified in "
                     + version.verifiedIn() + " only; it is ready once regions forming a majority hold its artifacts"));
