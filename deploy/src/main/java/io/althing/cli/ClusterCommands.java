@@ -5,8 +5,14 @@ import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.JsonNodes;
 import io.althing.client.TextTable;
+import io.althing.node.MachinePort;
+import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,7 +21,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code althing cluster …}: the registry's members. */
 @Command(name = "cluster", mixinStandardHelpOptions = true, description = "Form a cluster and change its members.", subcommands = {
-        ClusterInitCommand.class, ClusterTrustCommand.class})
+        ClusterInitCommand.class, ClusterAddCommand.class, ClusterReplaceCommand.class, ClusterTrustCommand.class})
 final class ClusterCommands {
     @Command(description = "Show the members as a region sees them.")
     int status(@Mixin ClusterOptions cluster) {
@@ -32,7 +38,7 @@ final class ClusterCommands {
 
     @Command(description = "Ask another voter to lead.")
     int transfer(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "NODE") NodeId node) {
-        return cluster.print(cluster.client("admin").need(ApiRequest
+        return cluster.print(everyNode(cluster).client().need(ApiRequest
                 .post("/v1/cluster/transfer", JsonNodes.object().put("node", node.value()))
                 .withKey(UUID.randomUUID().toString())),
                 (json, out) -> out.println(node + " is asked to lead; `althing cluster status` shows who does"));
@@ -52,19 +58,35 @@ final class ClusterCommands {
     }
 
     @Command(description = "Remove a member. Its name can never be used again.")
-    int remove(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "NODE") NodeId node) {
-        ApiRequest call = ApiRequest.delete("/v1/cluster/members/" + node).withKey(UUID.randomUUID().toString());
-        return done(cluster, cluster.client("admin").need(call));
+    int remove(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "NODE") NodeId node,
+            @Option(names = "--accept-loss", description = "also if it is the last node with the files of a version") boolean acceptLoss)
+            throws IOException {
+        var members = new Members(cluster, "admin");
+        List<Genesis.Member> before = members.all();
+        ApiResponse answer = members.remove(node, acceptLoss);
+        Optional<Genesis.Member> gone = before.stream().filter(member -> member.node().equals(node)).findFirst();
+        Optional<Genesis.Member> next = gone.flatMap(old -> before.stream()
+                .filter(member -> member.region().equals(old.region()) && !member.equals(old)).findFirst());
+        if (next.isPresent()) {
+            cluster.directory().move(gone.orElseThrow(), next.get(), Set.of(MachinePort.API));
+        }
+        return done(cluster, answer);
+    }
+
+    private static Members everyNode(ClusterOptions cluster) {
+        var members = new Members(cluster, "admin");
+        var unused = members.all();
+        return members;
     }
 
     @Command(description = "Take a snapshot on the region asked (--via).")
     int snapshot(@Mixin ClusterOptions cluster) {
-        return post(cluster, "/v1/cluster/snapshot", JsonNodes.object());
+        return done(cluster,
+                new Members(cluster, "admin").change(ApiRequest.post("/v1/cluster/snapshot", JsonNodes.object())));
     }
 
     private static int post(ClusterOptions cluster, String path, JsonNode body) {
-        ApiRequest call = ApiRequest.post(path, body).withKey(UUID.randomUUID().toString());
-        return done(cluster, cluster.client("admin").need(call));
+        return done(cluster, everyNode(cluster).change(ApiRequest.post(path, body)));
     }
 
     private static int done(ClusterOptions cluster, ApiResponse answer) {

@@ -10,6 +10,7 @@ import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
 import io.althing.client.Trouble;
 import io.althing.client.UserError;
+import io.althing.local.ClusterHome;
 import io.althing.web.SharedSecret;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -64,6 +65,14 @@ public final class ClusterOptions {
     /** The directory of endpoints.json, where a cluster on one machine keeps its other files too. */
     public Path home() {
         return cluster().target().toAbsolutePath().resolveSibling(".").normalize();
+    }
+
+    ClusterHome directory() {
+        return new ClusterHome(cluster().target());
+    }
+
+    boolean asksOneRegion() {
+        return via.isPresent();
     }
 
     /** The cluster that is meant. */

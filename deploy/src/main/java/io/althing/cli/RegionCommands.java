@@ -26,7 +26,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code althing region …}. */
-@Command(name = "region", mixinStandardHelpOptions = true, description = "Show regions; add, hold, release and remove them.")
+@Command(name = "region", mixinStandardHelpOptions = true, description = "Show regions; add, hold, release and remove them.", subcommands = {
+        RegionAddCommand.class, RegionDrainCommand.class, RegionRemoveCommand.class})
 final class RegionCommands {
     @Command(description = "List the regions and what each serves.")
     int list(@Mixin ClusterOptions cluster) {

@@ -7,12 +7,12 @@ import io.althing.client.Endpoints.RegionEndpoint;
 import io.althing.client.GitIgnore;
 import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
+import io.althing.node.MachinePort;
 import io.althing.registry.Genesis;
 import io.althing.registry.Genesis.Member;
 import io.althing.registry.Region;
 import io.althing.security.TokenFileFormat;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,15 +21,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What each machine of a new cluster needs, in a directory of its own that is copied there whole. A node uses three ports in a row: its own for its
- * peers, the next for the API, the one after for the region's gateway. The first node of a region has the region's agent beside it.
+ * What each machine of a new cluster needs, in a directory of its own that is copied there whole. A node uses four ports in a row: its own for its
+ * peers, the next for the API, the one after for the region's gateway, the last for operations. The first node of a region has the region's agent beside it.
  *
  * @param home where genesis, keys, trust policy and certificates were written
  */
 public record MachineFiles(Path home, Genesis genesis) {
-    private static final int API = 1;
-    private static final int GATEWAY = 2;
-    private static final int OPERATIONS = 3;
 
     /** The node's directory. */
     public Path machine(Member member) {
@@ -62,7 +59,8 @@ public record MachineFiles(Path home, Genesis genesis) {
         }
         JsonNodes.writeAtomically(home.resolve("global.yaml"), global(), false);
         new Endpoints(genesis.clusterId(), genesis.regions().stream().map(region -> new RegionEndpoint(region.value(),
-                address("https", first(region), API), address("http", first(region), GATEWAY), Optional.empty(), 0, 0))
+                MachinePort.API.at("https", first(region).peer()), MachinePort.GATEWAY.at("http", first(region).peer()),
+                Optional.empty(), 0, 0))
                 .toList(), Optional.empty(), Optional.of("ca/authorities.pem"))
                 .write(home.resolve("endpoints.json"));
     }
@@ -84,7 +82,8 @@ public record MachineFiles(Path home, Genesis genesis) {
                 """.formatted(regions.getFirst(), others);
     }
 
-    private static String policy(Region region) {
+    /** The policy file that a region begins with. */
+    public static String policy(Region region) {
         return """
                 apiVersion: althing.io/v1
                 kind: RegionPolicy
@@ -125,11 +124,11 @@ public record MachineFiles(Path home, Genesis genesis) {
     private ObjectNode node(Member member) {
         ObjectNode config = JsonNodes.object().put("node", member.node().value()).put("region", member.region().value())
                 .put("genesis", "genesis.json").put("data", "data/node").put("tokens", "token-digests.json");
-        config.putObject("raft").put("listen", "0.0.0.0:" + port(member));
-        ArrayNode peers = config.putObject("api").put("host", "0.0.0.0").put("port", port(member) + API)
+        config.putObject("raft").put("listen", "0.0.0.0:" + MachinePort.RAFT.of(member.peer()));
+        ArrayNode peers = config.putObject("api").put("host", "0.0.0.0").put("port", MachinePort.API.of(member.peer()))
                 .put("token", "node.token").putArray("peers");
         genesis.seeds().stream().filter(other -> !other.equals(member))
-                .forEach(other -> peers.add(address("https", other, API).toString()));
+                .forEach(other -> peers.add(MachinePort.API.at("https", other.peer()).toString()));
         ObjectNode audit = config.putObject("audit").put("log", "keys/log.key");
         if (first(member.region()).equals(member)) {
             audit.put("cosigner", "keys/cosigner.key");
@@ -137,23 +136,16 @@ public record MachineFiles(Path home, Genesis genesis) {
         return config;
     }
 
-    private static ObjectNode agent(Member member) {
+    static ObjectNode agent(Member member) {
         ObjectNode config = JsonNodes.object().put("region", member.region().value())
-                .put("api", "https://127.0.0.1:" + (port(member) + API))
+                .put("api", "https://127.0.0.1:" + MachinePort.API.of(member.peer()))
                 .put("authorities", "tls/authorities.pem").put("token", "agent.token")
                 .put("key", "keys/region.key").put("policy", "policy.yaml").put("data", "data/agent");
-        config.putObject("gateway").put("host", "0.0.0.0").put("port", port(member) + GATEWAY)
+        config.putObject("gateway").put("host", "0.0.0.0").put("port", MachinePort.GATEWAY.of(member.peer()))
                 .put("proxy", "proxy.token");
-        config.putObject("operations").put("port", port(member) + OPERATIONS).put("token", "operations.token");
+        config.putObject("operations").put("port", MachinePort.OPERATIONS.of(member.peer())).put("token",
+                "operations.token");
         return config;
     }
 
-    private static int port(Member member) {
-        return Integer.parseInt(member.peer().substring(member.peer().lastIndexOf(':') + 1));
-    }
-
-    private static URI address(String scheme, Member member, int offset) {
-        return URI.create(scheme + "://" + member.peer().substring(0, member.peer().lastIndexOf(':')) + ":"
-                + (port(member) + offset));
-    }
 }

@@ -38,7 +38,7 @@ public record GenesisFiles(Genesis genesis, Map<Region, SigningKey> regionKeys, 
     private static final Pattern SEED = Pattern.compile("([^.@]+)\\.([^.@]+)@([^@]+:[0-9]+)");
 
     /** What else these words name: the administrators' policy, a key file, and parts of the trust policy. */
-    private static final Set<String> TAKEN = Set.of("global", "log", "regions", "none");
+    public static final Set<String> TAKEN = Set.of("global", "log", "regions", "none");
 
     /** Takes copies of the maps. */
     public GenesisFiles {

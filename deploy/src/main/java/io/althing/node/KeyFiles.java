@@ -31,6 +31,15 @@ public final class KeyFiles {
         return Base64.getEncoder().encodeToString(key.publicKey());
     }
 
+    /**
+    * The public half of the key in a file, raw 32 bytes in base64.
+    *
+    * @throws ConfigException if the file is missing, broken, or readable by others than its owner
+    */
+    public static String publicKey(Path file) throws ConfigException {
+        return publicKey(SigningKey.of(seed(file)));
+    }
+
     /** Writes the private half to a new file that only its owner can read. */
     static void write(Path file, SigningKey key) throws IOException {
         if (Files.exists(file)) {

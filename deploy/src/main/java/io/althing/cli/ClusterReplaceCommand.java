@@ -1,0 +1,123 @@
+package io.althing.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.client.ExitCode;
+import io.althing.client.UserError;
+import io.althing.local.ClusterHome;
+import io.althing.local.NewMachine;
+import io.althing.node.ConfigException;
+import io.althing.node.MachinePort;
+import io.althing.node.NodeConfig;
+import io.althing.registry.Genesis;
+import io.althing.registry.NodeId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code althing cluster replace}. */
+@Command(name = "replace", description = "Replace a machine, running or gone: writes the new one's directory and guides until the old one has left. Repeat the command to go on after a failure.")
+final class ClusterReplaceCommand extends JoiningCommand {
+    @Parameters(paramLabel = "NODE", description = "the node that leaves")
+    private String node = "";
+
+    @Option(names = "--with", required = true, paramLabel = "NODE@HOST:PORT", description = "a new name, and the address at which the others reach the new machine")
+    private String with = "";
+
+    @Override
+    int guide() throws IOException, ConfigException, InterruptedException {
+        ClusterHome home = cluster.directory().required();
+        Path template = from.orElse(home.machine(new NodeId(node)));
+        if (!Files.isDirectory(template) || !home.owner(template).node().value().equals(node)) {
+            throw UserError.usage(template + " is not the directory of a node " + node
+                    + "; `althing cluster status` lists the nodes, and --from names a copy of its directory");
+        }
+        Genesis.Member old = home.owner(template);
+        Genesis.Member fresh = member(with, old.region());
+        var members = new Members(cluster, "admin");
+        if (!isWritten(members, fresh, Optional.of(old.node()))) {
+            write(directory(members, old, fresh, template), fresh);
+        }
+        boolean hasAgent = Files.exists(home.machine(fresh.node()).resolve("agent.json"));
+        if (old.peer().equals(fresh.peer())) {
+            remove(members, old, acceptLoss);
+            until("you to stop " + old.node() + " and its agent, whose address the new machine takes",
+                    () -> members.runs(fresh) || !members.runs(old));
+        }
+        join(members, fresh);
+        if (hasAgent) {
+            awaitAgent(members, fresh);
+            await(() -> unserved(members, fresh));
+            cluster.progress(fresh.node() + " serves: send the users of " + fresh.region() + " to "
+                    + MachinePort.GATEWAY.at("http", fresh.peer()).getAuthority());
+        }
+        home.move(old, fresh, EnumSet.allOf(MachinePort.class));
+        var moved = new Members(cluster, "admin");
+        retire(moved, old, fresh);
+        return done(moved, fresh.region(), fresh.node() + " has replaced " + old.node());
+    }
+
+    private NewMachine directory(Members members, Genesis.Member old, Genesis.Member fresh, Path template)
+            throws IOException, ConfigException {
+        List<Genesis.Member> others = running(members).stream().filter(member -> !member.node().equals(old.node()))
+                .toList();
+        if (others.isEmpty()) {
+            throw new UserError(ExitCode.REFUSED, old.node()
+                    + " is the only node, and a cluster never shrinks to one voter; first: althing cluster add NODE.REGION@HOST:PORT");
+        }
+        for (Genesis.Member other : members.in(old.region())) {
+            Path config = cluster.directory().machine(other.node()).resolve("node.json");
+            if (Files.exists(config) && NodeConfig.read(config).raft().replaces().equals(Optional.of(old.node()))) {
+                throw new UserError(ExitCode.REFUSED, other.node() + " replaces " + old.node()
+                        + " already; replace that one, or first: althing cluster remove " + other.node());
+            }
+        }
+        List<String> keys = members.get("/v1/regions/" + old.region()).path("publicKeys").valueStream()
+                .map(JsonNode::asText).toList();
+        return new NewMachine(cluster.directory(), fresh, template, others).asReplacement(keys,
+                members.find("/v1/policies/" + old.region()).map(members::text));
+    }
+
+    /** By the new agent's own status: the registry's confirmation may be the old agent's. */
+    private Optional<String> unserved(Members members, Genesis.Member fresh) {
+        List<String> served = members.agents(fresh).stream().flatMap(page -> page.path("serving").valueStream())
+                .map(ClusterReplaceCommand::stable).toList();
+        return members.get("/v1/regions/" + fresh.region()).path("serving").valueStream()
+                .filter(target -> target.has("stable") && !served.contains(stable(target))
+                        && !isGivenUp(members, target))
+                .findFirst()
+                .map(target -> "the agent beside " + fresh.node() + " to load " + stable(target));
+    }
+
+    private boolean isGivenUp(Members members, JsonNode target) {
+        return acceptLoss && members
+                .get("/v1/models/" + Views.text(target, "model") + "/versions/" + Views.text(target, "stable"))
+                .path("verifiedIn").isEmpty();
+    }
+
+    private static String stable(JsonNode serving) {
+        return Views.text(serving, "model") + " " + Views.text(serving, "stable");
+    }
+
+    /** The old node stops before it is removed, since the new one cosigns with its key from then on. */
+    private void retire(Members members, Genesis.Member old, Genesis.Member fresh) throws InterruptedException {
+        if (old.peer().equals(fresh.peer())) {
+            return;
+        }
+        until("another node than " + old.node() + " to lead",
+                () -> !members.all().contains(old) || members.relieve(old));
+        await(() -> members.runs(old)
+                ? Optional.of(String.format(Locale.ROOT,
+                        "you to stop the agent and the node of %s; it had %.1f requests/s in the last minute",
+                        old.node(), Members.requestsPerSecond(members.agents(old))))
+                : Optional.empty());
+        await(() -> lacking(members, fresh));
+        remove(members, old, acceptLoss);
+    }
+}

@@ -1,0 +1,132 @@
+package io.althing.cli;
+
+import io.althing.checkpoint.TrustVersions;
+import io.althing.client.ApiProblemException;
+import io.althing.client.ExitCode;
+import io.althing.client.Trouble;
+import io.althing.client.UserError;
+import io.althing.local.ClusterHome;
+import io.althing.node.ConfigException;
+import io.althing.node.TrustFiles;
+import io.althing.registry.Genesis;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * A command of several steps, some of them a person's. It keeps no state of its own: each step looks at the cluster and the files, so the same command goes on after any
+ * failure.
+ */
+abstract class GuidedCommand implements Callable<Integer> {
+    private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final Duration REMINDER = Duration.ofSeconds(15);
+
+    @Mixin
+    ClusterOptions cluster = new ClusterOptions();
+
+    @Option(names = "--timeout", paramLabel = "SECONDS", description = "how long to wait at each step (default: 3600); the same command then goes on from there")
+    private long timeout = 3600;
+
+    /** Takes the steps that are left; the exit code. */
+    abstract int guide() throws IOException, ConfigException, InterruptedException;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        try {
+            return guide();
+        } catch (ConfigException | IllegalArgumentException e) {
+            throw new UserError(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
+        } catch (IOException e) {
+            throw new UserError(ExitCode.USAGE,
+                    Trouble.with(e instanceof FileSystemException named && named.getFile() != null
+                            ? Path.of(named.getFile())
+                            : cluster.home(), e),
+                    e);
+        }
+    }
+
+    /** @param what completes "waiting for" */
+    void until(String what, BooleanSupplier done) throws InterruptedException {
+        await(() -> done.getAsBoolean() ? Optional.empty() : Optional.of(what));
+    }
+
+    /**
+     * Repeats a step, also through elections.
+     *
+     * @param step gives what completes "waiting for"; empty once it is done
+     */
+    void await(Supplier<Optional<String>> step) throws InterruptedException {
+        long began = System.nanoTime();
+        long told = began - REMINDER.toNanos();
+        String last = "";
+        for (Optional<String> open = attempt(step); open.isPresent(); open = attempt(step)) {
+            long now = System.nanoTime();
+            if (Duration.ofNanos(now - began).toSeconds() >= timeout) {
+                throw new UserError(ExitCode.REFUSED,
+                        "still waiting for " + open.get() + "\nThe same command goes on from here.");
+            }
+            if (!open.get().equals(last) && now - told >= REMINDER.toNanos()) {
+                last = open.get();
+                told = now;
+                cluster.progress("waiting for " + last);
+            }
+            Thread.sleep(PAUSE);
+        }
+    }
+
+    private static Optional<String> attempt(Supplier<Optional<String>> step) {
+        try {
+            return step.get();
+        } catch (UserError e) {
+            if (e.exitCode() == ExitCode.UNREACHABLE || e.exitCode() == ExitCode.OUTCOME_UNKNOWN
+                    || (e instanceof ApiProblemException refused
+                            && refused.problem().rule().equals("membership-busy"))) {
+                return Optional.of("the cluster: " + e.text());
+            }
+            throw e;
+        }
+    }
+
+    /** Takes a node out, if it is a member. */
+    void remove(Members members, Genesis.Member member, boolean acceptLoss) throws InterruptedException {
+        until("another node than " + member.node() + " to lead", () -> !members.all().contains(member)
+                || (members.relieve(member) && members.remove(member.node(), acceptLoss).ok()));
+        cluster.progress(member.node() + " is no member any more");
+    }
+
+    /** Waits until every running node has the newest trust policy. A person copies it, so that no token can change whose signatures count. */
+    void spreadTrust(Members members) throws IOException, ConfigException, InterruptedException {
+        ClusterHome home = cluster.directory();
+        TrustVersions trust = home.trust();
+        Path file = home.path().resolve("trust").resolve(trust.newest() + ".tlog-policy");
+        List<Genesis.Member> all = members.all();
+        for (Genesis.Member member : all) {
+            if (Files.isDirectory(home.machine(member.node()))) {
+                TrustFiles.in(home.machine(member.node())).write(trust);
+            }
+            if (!members.runs(member)) {
+                cluster.progress(
+                        member.node() + " does not answer; copy " + file + " into its trust/ before it starts again");
+            }
+        }
+        await(() -> Optional
+                .of(all.stream()
+                        .filter(member -> members.ask(member, "/audit/policy/" + trust.newest())
+                                .filter(answer -> !answer.ok()).isPresent())
+                        .map(member -> member.node().value()).collect(Collectors.joining(", ")))
+                .filter(nodes -> !nodes.isEmpty())
+                .map(nodes -> "you to copy " + file + " into trust/ on " + nodes));
+        cluster.progress(
+                "trust policy " + trust.newest() + " is active; give it to everybody who verifies the audit log");
+    }
+}

@@ -1,0 +1,162 @@
+package io.althing.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.client.ApiRequest;
+import io.althing.client.ApiResponse;
+import io.althing.client.ExitCode;
+import io.althing.client.JsonNodes;
+import io.althing.client.UserError;
+import io.althing.local.ClusterHome;
+import io.althing.local.NewMachine;
+import io.althing.node.ConfigException;
+import io.althing.node.MachinePort;
+import io.althing.node.NodeConfig;
+import io.althing.raft.formation.HostPort;
+import io.althing.registry.Genesis;
+import io.althing.registry.NodeId;
+import io.althing.registry.Region;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** A command that brings a new machine into the cluster. */
+abstract class JoiningCommand extends GuidedCommand {
+    private static final int NAMED = 5;
+
+    @Option(names = "--from", paramLabel = "DIR", description = "take the settings from this copy of a machine's directory (default: from machines/)")
+    Optional<Path> from = Optional.empty();
+
+    @Option(names = "--learner", description = "the new node follows the log without a vote")
+    boolean learner;
+
+    @Option(names = "--accept-loss", description = "go on without the files that no region holds any more")
+    boolean acceptLoss;
+
+    /** @param text {@code node@host:port}, or {@code node.region@host:port} */
+    static Genesis.Member member(String text, Region region) {
+        Matcher parts = Pattern.compile("([^.@]+)(?:\\." + region + ")?@(.+)").matcher(text);
+        if (!parts.matches()) {
+            throw UserError.usage("'" + text + "' is not a new node of " + region + "; write NODE@HOST:PORT");
+        }
+        HostPort address = HostPort.parse(parts.group(2));
+        if (Set.of("0.0.0.0", "[::]").contains(address.host())
+                || MachinePort.OPERATIONS.of(address.toString()) > 65_535) {
+            throw UserError.usage(address
+                    + " will not do: give the address at which the others reach the machine, and the first of four ports");
+        }
+        return new Genesis.Member(new NodeId(parts.group(1)), region, address.toString());
+    }
+
+    /**
+     * Whether an earlier run wrote the machine's directory.
+     *
+     * @throws UserError if its name or address is taken
+     */
+    boolean isWritten(Members members, Genesis.Member member, Optional<NodeId> replaces) throws ConfigException {
+        ClusterHome home = cluster.directory();
+        Path directory = home.machine(member.node());
+        if (Files.exists(directory)) {
+            NodeConfig.Raft raft = NodeConfig.read(directory.resolve("node.json")).raft();
+            if (!home.owner(directory).equals(member) || raft.join().isEmpty() || !raft.replaces().equals(replaces)) {
+                throw UserError.usage(directory
+                        + " was written for another machine. Choose another name; or, if that node was never started, delete the directory");
+            }
+            return true;
+        }
+        List<Genesis.Member> all = members.all();
+        if (Stream.concat(all.stream(), home.genesis().seeds().stream())
+                .anyMatch(other -> other.node().equals(member.node()))) {
+            throw UserError.usage("the name " + member.node() + " has been used in this cluster; choose another");
+        }
+        for (Genesis.Member other : all) {
+            if (other.peer().equals(member.peer()) && !replaces.equals(Optional.of(other.node()))) {
+                throw UserError.usage(member.peer() + " is the address of " + other.node() + "; choose another");
+            }
+        }
+        return false;
+    }
+
+    /** The directory of a member, of the same region if there is one. */
+    Path template(Members members, Region region) {
+        return from.or(() -> Stream.concat(members.in(region).stream(), members.all().stream())
+                .map(member -> cluster.directory().machine(member.node())).filter(Files::isDirectory).findFirst())
+                .orElseThrow(() -> UserError
+                        .usage("machines/ has no directory of a member; name a copy of one with --from"));
+    }
+
+    static List<Genesis.Member> running(Members members) {
+        List<Genesis.Member> running = members.all().stream().filter(members::runs).toList();
+        if (running.isEmpty()) {
+            throw new UserError(ExitCode.UNREACHABLE,
+                    "no member's API answers on the port after its own; run this command where the machines' addresses can be reached");
+        }
+        return running;
+    }
+
+    void write(NewMachine machine, Genesis.Member member) throws IOException {
+        List<String> notes = machine.write();
+        cluster.progress("wrote " + cluster.directory().machine(member.node()));
+        notes.forEach(cluster::progress);
+    }
+
+    /** Waits for the node's start, makes it a learner, waits for log and files, and gives it a vote. */
+    void join(Members members, Genesis.Member member) throws InterruptedException {
+        until("you to start the node: copy " + cluster.directory().machine(member.node()) + " to "
+                + HostPort.parse(member.peer()).host() + " and run there: althing node --config node.json",
+                () -> members.runs(member));
+        ObjectNode named = JsonNodes.object().put("node", member.node().value());
+        await(() -> {
+            if (!members.all().contains(member) || !members.record(member).has("voter")) {
+                members.change(ApiRequest.post("/v1/cluster/learners",
+                        named.deepCopy().put("region", member.region().value()).put("peer", member.peer())));
+            }
+            Optional<String> lacking = lacking(members, member);
+            if (lacking.isEmpty() && !learner && !members.record(member).path("voter").asBoolean()) {
+                members.change(ApiRequest.post("/v1/cluster/voters", named));
+            }
+            return lacking;
+        });
+        cluster.progress(member.node() + " has the log and the files" + (learner ? "" : ", and votes"));
+    }
+
+    Optional<String> lacking(Members members, Genesis.Member member) {
+        Optional<ApiResponse> answer = members.ask(member, "/v1/cluster/lacking");
+        if (answer.filter(ApiResponse::ok).isEmpty()) {
+            return Optional.of(member.node() + " to catch up with the log ("
+                    + answer.map(said -> said.problem().title()).orElse("it does not answer") + ")");
+        }
+        List<JsonNode> versions = answer.orElseThrow().json().path("items").valueStream().toList();
+        List<String> lost = versions.stream().filter(version -> version.path("verifiedIn").isEmpty())
+                .map(version -> Views.text(version, "model") + " " + Views.text(version, "version")).toList();
+        if (versions.size() > lost.size()) {
+            return Optional.of(member.node() + " to fetch files; versions left: " + versions.size());
+        }
+        return lost.isEmpty() || acceptLoss
+                ? Optional.empty()
+                : Optional.of("files that no region holds, of "
+                        + String.join(", ", lost.subList(0, Math.min(NAMED, lost.size())))
+                        + (lost.size() > NAMED ? " and more" : "")
+                        + ": upload them with `althing artifact put FILE`, or give them up with --accept-loss");
+    }
+
+    void awaitAgent(Members members, Genesis.Member member) throws InterruptedException {
+        until("you to start the agent beside " + member.node() + ": althing agent --config agent.json",
+                () -> !members.agents(member).isEmpty());
+    }
+
+    /** Prints the region, after a line for people. */
+    int done(Members members, Region region, String line) {
+        return cluster.print(members.get("/v1/regions/" + region), (json, out) -> {
+            out.println(line);
+            RegionCommands.standing(json, out);
+        });
+    }
+}

@@ -1,0 +1,144 @@
+package io.althing.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.althing.client.ApiClient;
+import io.althing.client.ApiRequest;
+import io.althing.client.ApiResponse;
+import io.althing.client.ExitCode;
+import io.althing.client.JsonNodes;
+import io.althing.client.UserError;
+import io.althing.node.MachinePort;
+import io.althing.registry.Genesis;
+import io.althing.registry.NodeId;
+import io.althing.registry.Region;
+import java.nio.file.Files;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** The cluster's nodes, each asked at its own API: only the leader changes members, and {@code endpoints.json} names one node of a region. */
+final class Members {
+    private final ClusterOptions cluster;
+    private final String scheme;
+    private ApiClient client;
+
+    Members(ClusterOptions cluster, String principal) {
+        this.cluster = cluster;
+        this.client = cluster.client(principal);
+        this.scheme = client.places().getFirst().api().getScheme();
+    }
+
+    ApiClient client() {
+        return client;
+    }
+
+    /** Asks the region last from now on: a removed node answers only when its time is up. */
+    void avoid(Region region) {
+        client = client.asking(client.places().stream()
+                .sorted(Comparator.comparing(place -> place.region().equals(region.value()))).toList());
+    }
+
+    JsonNode get(String path) {
+        return client.need(ApiRequest.get(path)).json();
+    }
+
+    /** Empty if there is no such thing. */
+    Optional<JsonNode> find(String path) {
+        ApiResponse answer = client.send(ApiRequest.get(path));
+        return answer.status() == 404 ? Optional.empty() : Optional.of(answer.orThrow().json());
+    }
+
+    ApiResponse change(ApiRequest call) {
+        return client.need(call.withKey(UUID.randomUUID().toString()));
+    }
+
+    /** The text of a policy as the registry lists it. */
+    byte[] text(JsonNode policy) {
+        return client.need(ApiRequest.get("/v1/blobs/" + policy.path("file").asText())).body();
+    }
+
+    /** Those that the registry records; from now on they are asked, too, after the listed regions. */
+    List<Genesis.Member> all() {
+        List<Genesis.Member> all = get("/v1/regions").path(
+                "items").valueStream().flatMap(
+                        region -> region.path("nodes").valueStream()
+                                .map(node -> new Genesis.Member(new NodeId(node.path("node").asText()),
+                                        new Region(region.path("region").asText()), node.path("peer").asText())))
+                .toList();
+        if (portsInARow() && !cluster.asksOneRegion()) {
+            client = client
+                    .asking(Stream.concat(client.places().stream(), all.stream().map(this::place)).distinct().toList());
+        }
+        return all;
+    }
+
+    List<Genesis.Member> in(Region region) {
+        return all().stream().filter(member -> member.region().equals(region)).toList();
+    }
+
+    private boolean portsInARow() {
+        return Files.isDirectory(cluster.home().resolve("machines"));
+    }
+
+    private ApiClient.Place place(Genesis.Member member) {
+        String region = member.region().value();
+        return new ApiClient.Place(region,
+                portsInARow() ? MachinePort.API.at(scheme, member.peer()) : cluster.endpoints().region(region).api());
+    }
+
+    /** Asks one node; empty if it cannot be reached. */
+    Optional<ApiResponse> ask(Genesis.Member member, String path) {
+        try {
+            return Optional.of(client.asking(List.of(place(member))).send(ApiRequest.get(path)));
+        } catch (UserError e) {
+            if (e.exitCode() != ExitCode.UNREACHABLE) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** A node that has not joined knows no issued token, so one that refuses to tell its name counts as running. */
+    boolean runs(Genesis.Member member) {
+        return ask(member, "/v1/cluster")
+                .filter(answer -> !answer.ok() || answer.json().path("node").asText().equals(member.node().value()))
+                .isPresent();
+    }
+
+    /** The registry's record of the node: it has {@code leads}, and {@code voter} while the node replicates. Missing if there is none. */
+    JsonNode record(Genesis.Member member) {
+        return get("/v1/regions/" + member.region()).path("nodes").valueStream()
+                .filter(node -> node.path("node").asText().equals(member.node().value())).findFirst()
+                .orElseGet(MissingNode::getInstance);
+    }
+
+    /** What agents told this node of late. */
+    List<JsonNode> agents(Genesis.Member member) {
+        return ask(member, "/v1/agents").filter(ApiResponse::ok).stream()
+                .flatMap(answer -> answer.json().path("items").valueStream()).toList();
+    }
+
+    static double requestsPerSecond(List<JsonNode> agents) {
+        return agents.stream().flatMap(page -> page.path("serving").valueStream())
+                .mapToDouble(served -> served.path("requestsPerSecond").asDouble()).sum();
+    }
+
+    /** Whether another node leads; asks one to if not. */
+    boolean relieve(Genesis.Member member) {
+        if (!record(member).path("leads").asBoolean()) {
+            return true;
+        }
+        all().stream().filter(other -> !other.equals(member) && record(other).path("voter").asBoolean() && runs(other))
+                .findFirst()
+                .ifPresent(other -> change(
+                        ApiRequest.post("/v1/cluster/transfer", JsonNodes.object().put("node", other.node().value()))));
+        return false;
+    }
+
+    ApiResponse remove(NodeId node, boolean acceptLoss) {
+        return change(ApiRequest.delete("/v1/cluster/members/" + node + (acceptLoss ? "?acceptLoss=true" : "")));
+    }
+}

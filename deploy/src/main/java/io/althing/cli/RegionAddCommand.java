@@ -1,0 +1,132 @@
+package io.althing.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.client.ApiRequest;
+import io.althing.client.ExitCode;
+import io.althing.client.JsonNodes;
+import io.althing.client.UserError;
+import io.althing.local.ClusterHome;
+import io.althing.local.MachineFiles;
+import io.althing.local.NewMachine;
+import io.althing.node.ConfigException;
+import io.althing.node.GenesisFiles;
+import io.althing.node.KeyFiles;
+import io.althing.node.MachinePort;
+import io.althing.node.TrustChange;
+import io.althing.policy.PolicyFile;
+import io.althing.registry.Genesis;
+import io.althing.registry.Region;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code althing region add}. */
+@Command(name = "add", description = "Open a region: makes its keys and its machine's directory, and guides until it takes part in rollouts. Repeat the command to go on after a failure.")
+final class RegionAddCommand extends JoiningCommand {
+    @Parameters(paramLabel = "REGION")
+    @SuppressWarnings("NullAway.Init") // picocli sets it before the command runs
+    private Region region;
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "why; kept in the audit log")
+    private String reason = "";
+
+    @Option(names = "--node", required = true, paramLabel = "NODE@HOST:PORT", description = "its first node, and the address at which the others reach it")
+    private String node = "";
+
+    @Option(names = "--policy", paramLabel = "FILE", description = "the region's policy (default: the profile 'standard')")
+    private Optional<Path> policy = Optional.empty();
+
+    @Option(names = "--wave", paramLabel = "N", description = "the wave of the global policy that it joins, from 1 (default: it goes after all waves)")
+    private Optional<Integer> wave = Optional.empty();
+
+    @Override
+    int guide() throws IOException, ConfigException, InterruptedException {
+        if (GenesisFiles.TAKEN.contains(region.value())) {
+            throw UserError.usage("a region cannot be called '" + region
+                    + "', which names something else in every cluster; choose another name");
+        }
+        Genesis.Member member = member(node, region);
+        ClusterHome home = cluster.directory().required();
+        var members = new Members(cluster, "admin");
+        var waves = new Waves(cluster, members);
+        wave.ifPresent(waves::require);
+        if (!isWritten(members, member, Optional.empty())) {
+            prepare(home, members, member);
+        }
+        join(members, member);
+        home.list(member);
+        spreadTrust(members);
+        awaitAgent(members, member);
+
+        if (wave.isPresent()) {
+            waves.change(text -> Waves.with(text, region, wave.get()));
+        }
+        await(() -> disagreement(members).or(() -> release(members)
+                ? Optional.empty()
+                : Optional
+                        .of("the regions to agree on the policy of " + region + "; `althing policy show` tells more")));
+        return done(members, region, region + " is added; its users go to "
+                + MachinePort.GATEWAY.at("http", member.peer()).getAuthority() + " once it serves their models");
+    }
+
+    private void prepare(ClusterHome home, Members members, Genesis.Member member) throws IOException, ConfigException {
+        byte[] text = policyText();
+        List<Genesis.Member> running = running(members);
+        Path template = template(members, region);
+        Path key = home.key(region.value());
+        Optional<JsonNode> known = members.find("/v1/regions/" + region);
+        if (known.isEmpty()) {
+            members.change(ApiRequest.post("/v1/regions",
+                    JsonNodes.object().put("region", region.value()).put("reason", reason)
+                            .put("publicKey", Files.exists(key) ? KeyFiles.publicKey(key) : KeyFiles.create(key))));
+        } else if (!known.get().path("nodes").isEmpty() || members.find("/v1/policies/" + region).isPresent()
+                || !KeyFiles.publicKey(key).equals(known.get().at("/publicKeys/0").asText())) {
+            throw new UserError(ExitCode.REFUSED, region
+                    + " is a region already; `althing cluster add` and `althing cluster replace` give it a machine");
+        }
+        if (home.trust().cosigner(region).isEmpty()) {
+            new TrustChange(home.path()).write(new TrustChange.Step.Add(region, Optional.empty()));
+        }
+        write(new NewMachine(home, member, template, running).asFirstOfRegion(text), member);
+    }
+
+    private byte[] policyText() {
+        if (policy.isEmpty()) {
+            return MachineFiles.policy(region).getBytes(StandardCharsets.UTF_8);
+        }
+        PolicyFile.Result read = PolicyFile.read(policy.get());
+        if (read instanceof PolicyFile.Result.ForRegion own && own.policy().region().equals(region)) {
+            return own.file().bytes();
+        }
+        throw UserError.usage(read instanceof PolicyFile.Result.Faulty faulty
+                ? faulty.text()
+                : policy.get() + " is not a RegionPolicy of " + region + "; set its metadata.region");
+    }
+
+    private Optional<String> disagreement(Members members) {
+        Optional<JsonNode> proposed = members.find("/v1/policies/" + region);
+        return proposed.isEmpty()
+                ? Optional.of(region + "'s agent to propose its policy")
+                : proposed.filter(file -> file.has("leftOut")).map(
+                        file -> "you to correct policy.yaml on the new machine: " + file.at("/leftOut/why").asText());
+    }
+
+    /** Asks only when it can succeed, since each refusal is an audit entry. */
+    private boolean release(Members members) {
+        JsonNode now = members.get("/v1/regions/" + region);
+        long active = members.get("/v1/regions/" + region + "/view").path("policySet").asLong();
+        if (now.path("absent").asBoolean()
+                || (active > 0 && !members.get("/v1/policy-sets/" + active).path("files").has(region.value()))) {
+            return false;
+        }
+        return !now.path("paused").asBoolean() || members
+                .change(ApiRequest.post("/v1/regions/" + region + "/release", JsonNodes.object().put("reason", reason)))
+                .ok();
+    }
+}

@@ -1,0 +1,85 @@
+package io.althing.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.client.ApiRequest;
+import io.althing.client.ExitCode;
+import io.althing.client.GitIgnore;
+import io.althing.client.JsonNodes;
+import io.althing.client.UserError;
+import io.althing.local.ClusterHome;
+import io.althing.node.ConfigException;
+import io.althing.node.GenesisFiles;
+import io.althing.node.TrustChange;
+import io.althing.registry.Genesis;
+import io.althing.registry.Region;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code althing region remove}. */
+@Command(name = "remove", description = "Retire a drained or absent region: its nodes, its wave and its cosigner. Repeat the command to go on after a failure.")
+final class RegionRemoveCommand extends GuidedCommand {
+    @Parameters(paramLabel = "REGION")
+    @SuppressWarnings("NullAway.Init") // picocli sets it before the command runs
+    private Region region;
+
+    @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "why; kept in the audit log")
+    private String reason = "";
+
+    @Option(names = "--accept-loss", description = "also if no other region holds the files of a version")
+    private boolean acceptLoss;
+
+    @Override
+    int guide() throws IOException, ConfigException, InterruptedException {
+        ClusterHome home = cluster.directory().required();
+        Path key = home.key(region.value());
+        var members = new Members(cluster, "admin");
+        members.avoid(region);
+        Optional<JsonNode> known = members.find("/v1/regions/" + region);
+        if (known.isPresent()) {
+            leave(members, known.get());
+        } else if (!Files.exists(key) || GenesisFiles.TAKEN.contains(region.value())) {
+            throw new UserError(ExitCode.REFUSED,
+                    "there is no region " + region + "; `althing region list` shows them");
+        }
+        home.unlist(region);
+        new Waves(cluster, members).change(text -> Waves.without(text, region));
+        if (home.trust().cosigner(region).isPresent()) {
+            new TrustChange(home.path()).write(new TrustChange.Step.Remove(region));
+        }
+        spreadTrust(members);
+        if (Files.exists(key)) {
+            Files.move(key, home.key(region + ".removed"), StandardCopyOption.REPLACE_EXISTING);
+            GitIgnore.file(home.key(region + ".removed"));
+        }
+        return cluster.print(JsonNodes.object().put("region", region.value()).put("trustPolicy", home.trust().newest()),
+                (json, out) -> out.println(
+                        region + " is removed; stop its processes and erase its machines, which hold the log's key"));
+    }
+
+    private void leave(Members members, JsonNode known) throws InterruptedException {
+        if (!known.path("absent").asBoolean()
+                && !(known.path("paused").asBoolean() && RegionDrainCommand.served(known).isEmpty())) {
+            throw new UserError(ExitCode.REFUSED, region + " is in service. First: althing region drain " + region
+                    + " --reason TEXT; if its machines are gone: althing region absent " + region + " --reason TEXT");
+        }
+        List<Genesis.Member> voters = members.all().stream()
+                .filter(member -> !member.region().equals(region) && members.record(member).path("voter").asBoolean())
+                .toList();
+        long running = voters.stream().filter(members::runs).count();
+        if (2 * running <= voters.size()) {
+            throw new UserError(ExitCode.REFUSED, "without " + region + " the cluster would have no quorum: " + running
+                    + " of " + voters.size() + " other voters answer. Start or replace the rest first");
+        }
+        for (Genesis.Member member : members.in(region)) {
+            remove(members, member, acceptLoss);
+        }
+        members.change(ApiRequest.post("/v1/regions/" + region + "/remove", JsonNodes.object().put("reason", reason)));
+    }
+}

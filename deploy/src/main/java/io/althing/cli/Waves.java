@@ -1,0 +1,128 @@
+package io.althing.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.client.JsonNodes;
+import io.althing.client.UserError;
+import io.althing.local.GlobalPolicyProposal;
+import io.althing.registry.Region;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.common.FlowStyle;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+
+/** Changes the waves in the text of the global policy that was proposed last. The text around them stays as it is. */
+record Waves(ClusterOptions cluster, Members members) {
+    private static final String PATH = "/v1/policies/global";
+
+    /** @throws UserError unless the wave exists or is the next one */
+    void require(int wave) {
+        int waves = members.find(PATH).flatMap(policy -> find(text(policy))).map(node -> node.getValue().size())
+                .orElse(0);
+        if (waves == 0 || wave < 1 || wave > waves + 1) {
+            throw UserError.usage(waves == 0
+                    ? "the global policy lists no waves; leave --wave out"
+                    : "--wave must be 1 to " + (waves + 1));
+        }
+    }
+
+    /** Proposes the edited text. It replaces {@code global.yaml} only if that file has no changes of its own. */
+    void change(UnaryOperator<String> edit) throws IOException {
+        Optional<String> before = members.find(PATH).map(this::text);
+        Optional<String> after = before.map(edit);
+        if (after.equals(before)) {
+            return;
+        }
+        Path own = cluster.home().resolve("global.yaml");
+        boolean follows = !Files.exists(own) || List.of(before, after).contains(Optional.of(Files.readString(own)));
+        Path file = follows ? own : own.resolveSibling("global.proposed.yaml");
+        JsonNodes.writeAtomically(file, after.orElseThrow(), false);
+        GlobalPolicyProposal.ensure(members.client(), file);
+        cluster.progress("proposed " + file
+                + " with the new waves; if you keep the global policy elsewhere, change it there too");
+    }
+
+    private String text(JsonNode policy) {
+        return new String(members.text(policy), StandardCharsets.UTF_8);
+    }
+
+    /** @param wave from 1; a region that is in a wave stays there */
+    static String with(String text, Region region, int wave) {
+        return edited(text, waves -> {
+            if (waves.stream().noneMatch(regions -> regions.contains(region.value()))) {
+                waves.add(new ArrayList<>());
+                waves.get(Math.min(wave, waves.size()) - 1).add(region.value());
+            }
+        });
+    }
+
+    static String without(String text, Region region) {
+        return edited(text, waves -> waves.forEach(regions -> regions.remove(region.value())));
+    }
+
+    private static String edited(String text, Consumer<List<List<String>>> edit) {
+        return find(text).map(node -> {
+            List<List<String>> waves = read(node);
+            edit.accept(waves);
+            waves.removeIf(List::isEmpty);
+            if (waves.equals(read(node))) {
+                return text;
+            }
+            var start = node.getStartMark().orElseThrow();
+            String indent = " ".repeat(start.getColumn());
+            String written = node.getFlowStyle() == FlowStyle.FLOW
+                    ? waves.toString()
+                    : waves.isEmpty()
+                            ? " []"
+                            : waves.stream().map(wave -> "- " + wave).collect(Collectors.joining("\n" + indent));
+            return text.substring(0, text.offsetByCodePoints(0, start.getIndex())) + written
+                    + text.substring(text.offsetByCodePoints(0, end(node)));
+        }).orElse(text);
+    }
+
+    /** A block's own end lies after the comments that follow it. */
+    private static int end(Node node) {
+        return node instanceof SequenceNode list && list.getFlowStyle() != FlowStyle.FLOW
+                ? end(list.getValue().getLast())
+                : node.getEndMark().orElseThrow().getIndex();
+    }
+
+    private static List<List<String>> read(SequenceNode waves) {
+        List<List<String>> all = new ArrayList<>();
+        for (Node wave : waves.getValue()) {
+            all.add(new ArrayList<>(
+                    ((SequenceNode) wave).getValue().stream().map(name -> ((ScalarNode) name).getValue()).toList()));
+        }
+        return all;
+    }
+
+    private static Optional<SequenceNode> find(String text) {
+        return StreamSupport
+                .stream(new Compose(LoadSettings.builder().build()).composeAllFromString(text).spliterator(), false)
+                .flatMap(root -> field(root, "spec")).flatMap(spec -> field(spec, "waves"))
+                .filter(SequenceNode.class::isInstance).map(SequenceNode.class::cast).findFirst();
+    }
+
+    private static Stream<Node> field(Node node, String name) {
+        return node instanceof MappingNode fields
+                ? fields.getValue().stream()
+                        .filter(field -> field.getKeyNode() instanceof ScalarNode key && key.getValue().equals(name))
+                        .map(NodeTuple::getValueNode)
+                : Stream.empty();
+    }
+}

@@ -1,0 +1,105 @@
+package io.althing.local;
+
+import io.althing.checkpoint.TrustVersions;
+import io.althing.client.Endpoints;
+import io.althing.client.UserError;
+import io.althing.node.ConfigException;
+import io.althing.node.GenesisFiles;
+import io.althing.node.MachinePort;
+import io.althing.node.NodeConfig;
+import io.althing.node.TrustFiles;
+import io.althing.registry.Genesis;
+import io.althing.registry.NodeId;
+import io.althing.registry.Region;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The directory that {@code althing cluster init} wrote, as machines and regions come and go.
+ *
+ * @param endpoints its {@code endpoints.json}
+ */
+public record ClusterHome(Path endpoints) {
+    public Path path() {
+        return endpoints.toAbsolutePath().resolveSibling(".").normalize();
+    }
+
+    /** @throws UserError if it is another directory, such as that of {@code althing up} */
+    public ClusterHome required() {
+        for (String name : List.of("genesis.json", "machines", "keys/log.key", "trust")) {
+            if (!Files.exists(path().resolve(name))) {
+                throw UserError.usage("there is no " + path().resolve(name)
+                        + "; give --target the endpoints.json in the directory that `althing cluster init` wrote, with its keys");
+            }
+        }
+        return this;
+    }
+
+    public Path machine(NodeId node) {
+        return path().resolve("machines").resolve(node.value());
+    }
+
+    /** @param name {@code log}, a region, or a region with {@code .cosigner} */
+    public Path key(String name) {
+        return path().resolve("keys").resolve(name + ".key");
+    }
+
+    public Genesis genesis() throws ConfigException {
+        return GenesisFiles.read(path().resolve("genesis.json"));
+    }
+
+    public TrustVersions trust() throws ConfigException {
+        return TrustFiles.in(path()).read(genesis().origin());
+    }
+
+    /** Whose directory it is. */
+    public Genesis.Member owner(Path machine) throws ConfigException {
+        NodeConfig config = NodeConfig.read(machine.resolve("node.json"));
+        var node = new NodeId(config.node());
+        return genesis().seeds().stream().filter(seed -> seed.node().equals(node)).findFirst()
+                .orElseGet(() -> new Genesis.Member(node, new Region(config.region()),
+                        config.raft().advertise().orElse(config.raft().listen())));
+    }
+
+    /** Lists the member's region in {@code endpoints.json}, unless it is there. */
+    public void list(Genesis.Member member) throws IOException {
+        Endpoints now = Endpoints.read(endpoints);
+        if (!now.names().contains(member.region())) {
+            write(Stream.concat(now.regions().stream(), Stream.of(new Endpoints.RegionEndpoint(member.region().value(),
+                    MachinePort.API.at(now.regions().getFirst().api().getScheme(), member.peer()),
+                    MachinePort.GATEWAY.at("http", member.peer()), Optional.empty(), 0, 0))));
+        }
+    }
+
+    /** Takes the region out of {@code endpoints.json}. */
+    public void unlist(Region region) throws IOException {
+        write(Endpoints.read(endpoints).regions().stream().filter(listed -> !listed.region().equals(region.value())));
+    }
+
+    /** Points addresses of one machine at another. Other addresses, such as a load balancer's, stay. */
+    public void move(Genesis.Member from, Genesis.Member to, Set<MachinePort> ports) throws IOException {
+        UnaryOperator<URI> moved = uri -> ports.stream()
+                .filter(port -> port.at(uri.getScheme(), from.peer()).equals(uri)).findFirst()
+                .map(port -> port.at(uri.getScheme(), to.peer())).orElse(uri);
+        write(Endpoints.read(endpoints).regions().stream().map(listed -> listed.region().equals(from.region().value())
+                ? new Endpoints.RegionEndpoint(listed.region(), moved.apply(listed.api()),
+                        moved.apply(listed.gateway()), listed.operations().map(moved), listed.nodePid(),
+                        listed.agentPid())
+                : listed));
+    }
+
+    private void write(Stream<Endpoints.RegionEndpoint> regions) throws IOException {
+        Endpoints now = Endpoints.read(endpoints);
+        var next = new Endpoints(now.cluster(), regions.toList(), now.control(), now.authorities());
+        if (!next.equals(now)) {
+            next.write(endpoints);
+        }
+    }
+}

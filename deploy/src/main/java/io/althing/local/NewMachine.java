@@ -1,0 +1,249 @@
+package io.althing.local;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.certs.CertificateAuthority;
+import io.althing.certs.NodeDirectory;
+import io.althing.client.GitIgnore;
+import io.althing.client.JsonNodes;
+import io.althing.client.Tokens;
+import io.althing.client.UserError;
+import io.althing.files.EditedText;
+import io.althing.files.Trees;
+import io.althing.node.AgentConfig;
+import io.althing.node.ConfigException;
+import io.althing.node.KeyFiles;
+import io.althing.node.MachinePort;
+import io.althing.node.TrustFiles;
+import io.althing.raft.formation.HostPort;
+import io.althing.registry.Genesis;
+import io.althing.security.TokenEntry;
+import io.althing.security.TokenFileFormat;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+
+/**
+ * The directory of a machine that joins a running cluster. It takes the settings of another machine, with the files that they name. Name, addresses, keys,
+ * certificate and trust policy are its own. The directory appears whole or not at all.
+ */
+public final class NewMachine {
+    private final ClusterHome home;
+    private final Genesis.Member member;
+    private final Path template;
+    private final Genesis.Member former;
+    private final Path draft;
+    private final ObjectNode node;
+    private final Set<String> notes = new LinkedHashSet<>();
+
+    /**
+     * Begins with a node that has no agent and does not cosign.
+     *
+     * @param template the other machine's directory
+     * @param join the members that it asks before its first start
+     */
+    public NewMachine(ClusterHome home, Genesis.Member member, Path template, List<Genesis.Member> join)
+            throws IOException, ConfigException {
+        this.home = home;
+        this.member = member;
+        this.template = template.toAbsolutePath().normalize();
+        this.former = home.owner(template);
+        this.draft = home.machine(member.node()).resolveSibling("." + member.node() + ".part");
+        this.node = settings("node.json");
+        if (Files.exists(draft)) {
+            Trees.delete(draft);
+        }
+        Files.createDirectories(draft);
+        GitIgnore.all(draft);
+        node.put("node", member.node().value()).put("region", member.region().value()).put("genesis",
+                copy(home.path().resolve("genesis.json"), "genesis.json"));
+        node.withObjectProperty("audit").put("log", copy(home.key("log"), "keys/log.key"))
+                .remove(List.of("cosigner", "policies"));
+        TrustFiles.in(draft).write(home.trust());
+        address(join);
+        certify();
+    }
+
+    private void address(List<Genesis.Member> join) throws ConfigException {
+        ObjectNode raft = node.withObjectProperty("raft");
+        raft.put("listen",
+                host(HostPort.parse(raft.path("listen").asText()).host()) + ":" + MachinePort.RAFT.of(member.peer()))
+                .put("advertise", member.peer()).remove("replaces");
+        ArrayNode members = raft.putArray("join");
+        join.forEach(other -> members.add(other.node() + "." + other.region() + "@" + other.peer()));
+        ObjectNode api = listen(node.withObjectProperty("api"), MachinePort.API);
+        List<String> found = home.genesis().seeds().stream().filter(seed -> !raft.path("dial").has(seed.node().value()))
+                .map(seed -> MachinePort.API.at("https", seed.peer()).getAuthority()).toList();
+        api.withArrayProperty("peers").removeIf(peer -> found.contains(URI.create(peer.asText()).getAuthority()));
+    }
+
+    private void certify() throws IOException, ConfigException {
+        if (node.at("/transport/security").asText().equals("plaintext")) {
+            return;
+        }
+        node.remove("transport");
+        Path authority = home.path().resolve("ca");
+        if (CertificateAuthority.exists(authority)) {
+            CertificateAuthority.open(authority, CertificateAuthority.Sources.system()).issue(member.node(),
+                    member.region(), CertificateAuthority.NODE_LIFE, new NodeDirectory(draft.resolve("tls")));
+        } else {
+            notes.add(authority
+                    + " cannot issue certificates: add tls/node.pem, node.key and authorities.pem, with the URI name althing://"
+                    + home.genesis().clusterId() + "/" + member.region() + "/" + member.node());
+        }
+    }
+
+    /**
+     * Gives it the other machine's agent and cosigner, where that has them.
+     *
+     * @param publicKeys with which the region may sign now
+     * @param policy the file that the region proposed last; empty if none
+     */
+    public NewMachine asReplacement(List<String> publicKeys, Optional<byte[]> policy)
+            throws IOException, ConfigException {
+        node.withObjectProperty("raft").put("replaces", former.node().value());
+        if (settings("node.json").path("audit").hasNonNull("cosigner")) {
+            cosign();
+        }
+        if (Files.exists(template.resolve("agent.json"))) {
+            Path key = regionKey(publicKeys);
+            agent(settings("agent.json"), key, policy);
+        }
+        return this;
+    }
+
+    private Path regionKey(List<String> publicKeys) throws ConfigException {
+        Path kept = home.key(member.region().value());
+        List<Path> files = Stream.of(AgentConfig.read(template.resolve("agent.json")).key(), kept).filter(Files::exists)
+                .toList();
+        for (String newest : publicKeys) {
+            for (Path file : files) {
+                if (KeyFiles.publicKey(file).equals(newest)) {
+                    return file;
+                }
+            }
+        }
+        throw UserError.usage(member.region() + " signs with another key than " + kept
+                + "; put its current key there. If that is lost, `althing region key " + member.region()
+                + " FILE` makes a new one");
+    }
+
+    /** Gives it the agent and the cosigner of a new region, whose keys are in the cluster's directory. */
+    public NewMachine asFirstOfRegion(byte[] policy) throws IOException, ConfigException {
+        cosign();
+        var principals = new Principals(List.of(member.region()));
+        Tokens drawn = principals.draw(new Tokens(Map.of()));
+        Tokens kept = Tokens.read(home.path().resolve("tokens.json"));
+        secret("agent.token", drawn.of(Principals.agent(member.region())).orElseThrow());
+        for (String name : List.of(Principals.OPERATIONS, Principals.PROXY)) {
+            secret(name + ".token", kept.of(name).or(() -> drawn.of(name)).orElseThrow());
+        }
+        Stream<TokenEntry> people = TokenFileFormat
+                .read(Files.readAllBytes(template.resolve(node.path("tokens").asText()))).stream()
+                .filter(entry -> entry.region().isEmpty());
+        Stream<TokenEntry> own = principals.digests(drawn).stream().filter(entry -> entry.region().isPresent());
+        secret("token-digests.json", TokenFileFormat.write(Stream.concat(people, own).toList()).strip());
+        node.put("tokens", "token-digests.json");
+        String host = node.at("/api/host").asText();
+        ObjectNode agent = MachineFiles.agent(member).put("api",
+                (node.at("/api/plaintext").asBoolean() ? "http://" : "https://")
+                        + (host.equals("0.0.0.0") || host.contains(":") ? "127.0.0.1" : host) + ":"
+                        + MachinePort.API.of(member.peer()));
+        agent.withObjectProperty("gateway").put("host", host);
+        agent(agent, home.key(member.region().value()), Optional.of(policy));
+        return this;
+    }
+
+    private void cosign() throws IOException, ConfigException {
+        if (home.trust().cosigner(member.region()).isPresent()) {
+            node.withObjectProperty("audit").put("cosigner",
+                    copy(home.key(member.region() + ".cosigner"), "keys/cosigner.key"));
+        }
+    }
+
+    private void agent(ObjectNode agent, Path key, Optional<byte[]> policy) throws IOException {
+        URI api = URI.create(agent.path("api").asText());
+        if (api.getPort() == MachinePort.API.of(former.peer())) {
+            agent.put("api", api.getScheme() + "://" + host(api.getHost()) + ":" + MachinePort.API.of(member.peer()));
+        }
+        agent.put("key", copy(key, "keys/region.key"));
+        listen(agent.withObjectProperty("gateway"), MachinePort.GATEWAY);
+        if (agent.get("operations") instanceof ObjectNode operations) {
+            listen(operations, MachinePort.OPERATIONS);
+        }
+        Path file = draft.resolve(agent.path("policy").asText()).normalize();
+        if (policy.isPresent() && file.startsWith(draft)) {
+            Files.createDirectories(file.getParent());
+            Files.write(file, policy.get());
+        }
+        save(agent, "agent.json");
+    }
+
+    /** Puts the directory in its place, and tells what a person still has to add. */
+    public List<String> write() throws IOException {
+        save(node, "node.json");
+        Files.move(draft, home.machine(member.node()), StandardCopyOption.ATOMIC_MOVE);
+        return List.copyOf(notes);
+    }
+
+    private void save(ObjectNode config, String name) throws IOException {
+        for (String field : List.of("tokens", "token", "secret", "proxy", "certificate", "key", "authorities",
+                "headers", "policy", "directory")) {
+            for (String file : config.findValuesAsText(field)) {
+                if (!carry(file)) {
+                    notes.add(name + " names " + file + ", which must be on the new machine too");
+                }
+            }
+        }
+        secret(name, JsonNodes.pretty(config));
+    }
+
+    /** Whether the file is in the new directory now. */
+    private boolean carry(String file) throws IOException {
+        if (!draft.resolve(file).normalize().startsWith(draft)) {
+            return false;
+        }
+        if (!Files.exists(draft.resolve(file)) && Files.isRegularFile(template.resolve(file))) {
+            copy(template.resolve(file), file);
+        }
+        return Files.exists(draft.resolve(file));
+    }
+
+    private ObjectNode listen(ObjectNode listener, MachinePort port) {
+        if (listener.hasNonNull("host")) {
+            listener.put("host", host(listener.get("host").asText()));
+        }
+        return listener.put("port", port.of(member.peer()));
+    }
+
+    private String host(String configured) {
+        return configured.equals(HostPort.parse(former.peer()).host())
+                ? HostPort.parse(member.peer()).host()
+                : configured;
+    }
+
+    private ObjectNode settings(String name) throws IOException {
+        return (ObjectNode) JsonNodes
+                .tree(new Load(LoadSettings.builder().build()).loadFromString(EditedText.read(template.resolve(name))));
+    }
+
+    private void secret(String name, String text) throws IOException {
+        JsonNodes.writeAtomically(draft.resolve(name), text + "\n", true);
+    }
+
+    private String copy(Path from, String name) throws IOException {
+        Files.createDirectories(draft.resolve(name).getParent());
+        Files.copy(from, draft.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
+        return name;
+    }
+}

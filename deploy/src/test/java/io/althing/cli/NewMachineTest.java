@@ -1,0 +1,88 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.althing.certs.NodeDirectory;
+import io.althing.client.Endpoints;
+import io.althing.local.ClusterHome;
+import io.althing.local.NewMachine;
+import io.althing.node.AgentConfig;
+import io.althing.node.KeyFiles;
+import io.althing.node.MachinePort;
+import io.althing.node.NodeConfig;
+import io.althing.registry.Genesis;
+import io.althing.registry.NodeId;
+import io.althing.registry.Region;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class NewMachineTest {
+    private static final Genesis.Member FRESH = new Genesis.Member(new NodeId("eu-2"), new Region("eu"),
+            "127.0.0.3:24910");
+    private final ClusterHome home;
+    private final Path old;
+    private final Path fresh;
+
+    NewMachineTest(@TempDir Path town) {
+        Althing.commandLine(List.of(), "cluster").setOut(new PrintWriter(new StringWriter())).execute("cluster", "init",
+                town.toString(), "--cluster-id", "town", "--seed", "us-1.us@127.0.0.1:24900", "--seed",
+                "eu-1.eu@127.0.0.2:24900");
+        home = new ClusterHome(town.resolve("endpoints.json"));
+        old = home.machine(new NodeId("eu-1"));
+        fresh = home.machine(FRESH.node());
+    }
+
+    private NewMachine machine() throws Exception {
+        return new NewMachine(home, FRESH, old, home.genesis().seeds().subList(0, 1));
+    }
+
+    @Test
+    void a_replacement_has_its_own_identity_the_current_policy_and_the_operators_settings() throws Exception {
+        Path config = old.resolve("node.json");
+        Files.writeString(config, Files.readString(config).replaceFirst("\\{",
+                "{webhooks: [{name: a, url: 'https://hook.example', secret: a.secret}, {name: b, url: 'https://hook.example', secret: /run/b.secret}],"));
+        Files.writeString(old.resolve("a.secret"), "hush");
+        List<String> notes = machine().asReplacement(List.of(KeyFiles.publicKey(home.key("eu"))),
+                Optional.of("today".getBytes(StandardCharsets.UTF_8))).write();
+
+        NodeConfig node = NodeConfig.read(fresh.resolve("node.json"));
+        assertThat(home.owner(fresh)).isEqualTo(FRESH);
+        assertThat(node.raft().join()).containsExactly("us-1.us@127.0.0.1:24900");
+        assertThat(node.audit().cosigner().orElseThrow()).hasSameBinaryContentAs(home.key("eu.cosigner"));
+        assertThat(node.webhooks().getFirst().secret().orElseThrow()).hasContent("hush");
+        assertThat(notes).singleElement().asString().contains("/run/b.secret");
+        assertThat(new NodeDirectory(fresh.resolve("tls")).identity().toString()).contains("eu-2");
+        AgentConfig agent = AgentConfig.read(fresh.resolve("agent.json"));
+        assertThat(agent.policy()).hasContent("today");
+        assertThat(agent.api()).hasPort(24911);
+    }
+
+    @Test
+    void an_outdated_key_writes_no_directory_and_a_further_node_gets_no_key_of_the_region() throws Exception {
+        assertThatThrownBy(() -> machine().asReplacement(List.of("another"), Optional.empty()))
+                .hasMessageContaining("althing region key eu");
+        assertThat(fresh).doesNotExist();
+        assertThat(machine().write()).isEmpty();
+        assertThat(fresh).isDirectoryNotContaining("glob:**/agent.*");
+        assertThat(fresh.resolve("keys")).isDirectoryNotContaining("glob:**/{region,cosigner}.key");
+    }
+
+    @Test
+    void the_endpoints_follow_a_replacement() throws Exception {
+        home.move(home.owner(old), FRESH, EnumSet.allOf(MachinePort.class));
+        assertThat(Endpoints.read(home.endpoints()).regions()).extracting(region -> region.gateway().getAuthority())
+                .containsExactly("127.0.0.3:24912", "127.0.0.1:24902");
+    }
+}

@@ -1,0 +1,28 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.Region;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class WavesTest {
+    private static final Region NEW = new Region("c");
+
+    @Test
+    void a_region_joins_a_wave_once_and_the_comments_around_stay() {
+        String text = "# ours\nspec:\n  waves: # order\n  - [a]\n  - - b\n  # wait\n  bakeTime: 1s\n";
+        String joined = Waves.with(text, NEW, 2);
+        assertThat(joined).isEqualTo(text.replace("- - b", "- [b, c]"));
+        assertThat(Waves.with(joined, NEW, 1)).isEqualTo(joined);
+    }
+
+    @Test
+    void a_wave_comes_and_goes_with_its_only_region() {
+        String text = "spec: {waves: [[a, b]], bakeTime: 1s}";
+        assertThat(Waves.with(text, NEW, 2)).contains("[[a, b], [c]]");
+        assertThat(Waves.without(Waves.with(text, NEW, 2), NEW)).isEqualTo(text);
+    }
+}
