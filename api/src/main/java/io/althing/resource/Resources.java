@@ -30,7 +30,7 @@ public final class Resources {
                 new HistoryResource(api, new History(api.store(), audit.search(), api.clock())),
                 new AuditResource(audit.search()), new AgentResource(agents, api.store()),
                 new ConsoleResource(api, audit.search(), agents),
-                new ArchiveResource(audit.archive()),
+                new ArchiveResource(audit.archive()), new StateResource(api.store(), checkpoints),
                 new ClusterResource(api, group.membership()), new ReplicaResource(api, group.replica()));
     }
 }

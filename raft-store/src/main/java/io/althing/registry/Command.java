@@ -71,6 +71,10 @@ public sealed interface Command {
             implements
                 OfCluster {}
 
+    /** Gives the model's targets this entry's index, so that gateways that followed a lost part of the log take them. */
+    @CommandRule(by = By.ADMIN, effect = Effect.FORWARD, since = FeatureLevel.REGIONS)
+    record RenewTargets(ModelName model, @Most(1000) String reason) implements OfCluster {}
+
     /** What happened to a member. */
     enum MembershipChange {
         LEARNER_ADDED, VOTER_MADE, REMOVED

@@ -3,9 +3,7 @@ package io.althing.store;
 import io.althing.audit.CompactRange;
 import io.althing.audit.Hash;
 import io.althing.audit.MerkleTree;
-import io.althing.audit.Tile;
 import io.althing.audit.TreeHead;
-import io.althing.audit.TreeNode;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.BuildTooOld;
 import io.althing.codec.Codecs;
@@ -299,18 +297,10 @@ public final class Applier {
         private long append(byte[] entry) {
             long auditIndex = edge.size();
             Hash leaf = MerkleTree.leafHash(entry);
-            CompactRange.Growth growth = edge.append(leaf);
             byte[] key = KeyLayout.entry(auditIndex);
             batch.put(key, entry);
             digest(key, leaf.toBytes());
-            for (TreeNode node : growth.nodes()) {
-                if (node.level() >= LeafTile.HEIGHT) {
-                    batch.put(KeyLayout.node(node.level(), node.index()), node.hash().toBytes());
-                }
-            }
-            leaves.add(auditIndex, leaf)
-                    .ifPresent(tile -> batch.put(KeyLayout.node(0, auditIndex / Tile.FULL), tile));
-            edge = growth.range();
+            edge = leaves.grow(edge, leaf, batch::put);
             return auditIndex;
         }
 

@@ -19,7 +19,7 @@ import java.util.function.Function;
  * log that does not tell the whole truth about the state is found out at the entry where it begins. One thread.
  */
 public final class AuditReplay {
-    private final KeyValue values = new MemoryKeyValue();
+    private final KeyValue values;
     private final Registry registry = new Registry((key, statement, signature) -> false);
     private final AuditEntryCodec entries;
     private final StateCodec states;
@@ -28,6 +28,12 @@ public final class AuditReplay {
 
     /** @param blobs the bulky parts by digest */
     public AuditReplay(Codecs codecs, Function<Sha256, Optional<Blob>> blobs) {
+        this(codecs, blobs, new MemoryKeyValue());
+    }
+
+    /** @param values empty; takes the rows */
+    AuditReplay(Codecs codecs, Function<Sha256, Optional<Blob>> blobs, KeyValue values) {
+        this.values = values;
         this.entries = codecs.entries();
         this.states = codecs.states();
         this.rows = new DecodedRows(states);

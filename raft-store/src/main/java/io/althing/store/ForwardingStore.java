@@ -31,6 +31,11 @@ public abstract class ForwardingStore implements RegistryStore {
     }
 
     @Override
+    public KeyValue.Snapshot snapshot() {
+        return to.snapshot();
+    }
+
+    @Override
     public AuditReader audit() {
         return to.audit();
     }

@@ -1,12 +1,15 @@
 package io.althing.store;
 
+import io.althing.audit.CompactRange;
 import io.althing.audit.Hash;
 import io.althing.audit.MerkleTree;
 import io.althing.audit.Tile;
+import io.althing.audit.TreeNode;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * The leaf hashes of the audit tree: 256 at a time are stored, once the last of them is there. The incomplete tile at the end of the log is
@@ -34,6 +37,18 @@ final class LeafTile {
             tile.add(index++, leaf);
         }
         return tile;
+    }
+
+    /** Appends a leaf to the tree with this edge, hands on the keys and values to store, and gives the new edge. */
+    CompactRange grow(CompactRange edge, Hash leaf, BiConsumer<byte[], byte[]> put) {
+        CompactRange.Growth growth = edge.append(leaf);
+        for (TreeNode node : growth.nodes()) {
+            if (node.level() >= HEIGHT) {
+                put.accept(KeyLayout.node(node.level(), node.index()), node.hash().toBytes());
+            }
+        }
+        add(edge.size(), leaf).ifPresent(tile -> put.accept(KeyLayout.node(0, edge.size() / Tile.FULL), tile));
+        return growth.range();
     }
 
     /** Adds the next leaf; gives the stored form of the tile if this completes it. */

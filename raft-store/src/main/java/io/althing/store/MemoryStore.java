@@ -98,6 +98,11 @@ public final class MemoryStore implements RegistryStore {
     }
 
     @Override
+    public KeyValue.Snapshot snapshot() {
+        return values.snapshot();
+    }
+
+    @Override
     public AuditReader audit() {
         return audit;
     }

@@ -40,6 +40,15 @@ public interface RegistryStore extends AutoCloseable {
     AuditReader audit();
 
     /**
+     * This replica's stored state as it is now, for a backup; the caller closes it.
+     *
+     * @throws UnsupportedOperationException if the store is simulated
+     */
+    default KeyValue.Snapshot snapshot() {
+        throw new UnsupportedOperationException("this store cannot be backed up");
+    }
+
+    /**
      * Registers a listener that is told, on one thread of the store and in order, of every applied index; it must be quick. Nothing is
      * told twice while registered; what happened before registration is to be read from {@link #audit}.
      */

@@ -211,7 +211,13 @@ class AuditReplayTest {
     static List<Town> stories() {
         return List.of(aGoodVersion(), aBadVersion(), anUndecidedRollbackVoteAndTheRedButton(),
                 policiesRefusedAndPausesPassed(), aVersionThatCannotBeLoadedAndOneThatFailedAndServesAgain(),
-                aClosedWindowAndAnAnalysisWithoutResult(), anUpgrade(), regionsThatComeAndGo());
+                aClosedWindowAndAnAnalysisWithoutResult(), anUpgrade(), regionsThatComeAndGo(), aRestore());
+    }
+
+    private static Town aRestore() {
+        Town town = Town.serving();
+        town.does(Town.ADMIN, new Command.RenewTargets(Town.DIGITS, "restored"));
+        return town;
     }
 
     private static Town regionsThatComeAndGo() {

@@ -60,7 +60,7 @@ public final class Formation {
             check(found.get());
             return new IdentityService(file, found.get(), level);
         }
-        if (holdsAnything(raftDir)) {
+        if (holdsLogOrVotes(raftDir)) {
             throw new StartRefused(StartRefused.Kind.DAMAGED,
                     raftDir + " holds a log but " + config.dataDir() + " holds no identity file; restore it, or "
                             + remedy());
@@ -206,12 +206,13 @@ public final class Formation {
         return answer.getStage() == IdentityResponse.Stage.FORMED;
     }
 
-    private static boolean holdsAnything(Path dir) throws IOException {
+    /** A snapshot alone is what a restore leaves. */
+    private static boolean holdsLogOrVotes(Path dir) throws IOException {
         if (!Files.isDirectory(dir)) {
             return false;
         }
         try (Stream<Path> entries = Files.list(dir)) {
-            return entries.findAny().isPresent();
+            return entries.anyMatch(entry -> !entry.endsWith("snapshot"));
         }
     }
 }

@@ -20,6 +20,7 @@ import io.althing.store.AuditReader;
 import io.althing.store.Consistency;
 import io.althing.store.DigestMark;
 import io.althing.store.EarlierState;
+import io.althing.store.KeyValue;
 import io.althing.store.KeyValueFault;
 import io.althing.store.Levels;
 import io.althing.store.Read;
@@ -179,6 +180,11 @@ public final class JraftStore implements RegistryStore {
     /** How many of the oldest audit entries were moved to a cold store by this replica or the one its snapshot came from. */
     public long coldEntries() {
         return machine.applier().coldEntries();
+    }
+
+    @Override
+    public KeyValue.Snapshot snapshot() {
+        return machine.snapshot();
     }
 
     @Override

@@ -91,6 +91,10 @@ final class RegistryStateMachine implements ReplicatedStateMachine<Receipt>, Aut
         }
     }
 
+    KeyValue.Snapshot snapshot() {
+        return replica.values().snapshot();
+    }
+
     Applier applier() {
         return replica.applier();
     }

@@ -8,6 +8,7 @@ import io.althing.registry.Outcome;
 import io.althing.registry.Rejection;
 import io.althing.registry.Table;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Forming the cluster, who belongs to it, and the passing of time. */
@@ -22,6 +23,7 @@ final class ClusterDecisions {
             case Command.FormCluster c -> form(asked, c);
             case Command.RecordMembership c -> membership(asked, c);
             case Command.RaiseFeatureLevel c -> raise(asked, c);
+            case Command.RenewTargets c -> renew(asked, c);
             case Command.SetRegionKeys c -> keys(asked, c);
             case Command.NoteDelivery c -> DecisionContext.accept(new Event.DeliveryNoted(c.webhook(), c.next()));
             case Command.IssueToken c -> TokenDecisions.issue(asked, c);
@@ -65,6 +67,16 @@ final class ClusterDecisions {
                 ? DecisionContext.accept(new Event.RegionKeysSet(command.region(), command.publicKeys()))
                 : DecisionContext.invalid("publicKeys", command.publicKeys(),
                         "a region without a key could say nothing any more; give one, or two while one follows the other");
+    }
+
+    private static Outcome renew(DecisionContext asked, Command.RenewTargets command) {
+        List<Event> events = asked.state().all(Table.TARGETS, command.model() + "/").stream()
+                .<Event>map(
+                        t -> new Event.TargetChanged(t.model(), t.region(), t.stable(), t.canary(), command.reason()))
+                .toList();
+        return events.isEmpty()
+                ? DecisionContext.noSuch("served model", command.model())
+                : DecisionContext.accept(events);
     }
 
     static Outcome raise(DecisionContext asked, Command.RaiseFeatureLevel command) {
