@@ -38,7 +38,8 @@ public final class Althing {
             ArtifactCommands.class, AliasCommands.class,
             RolloutCommands.class, RollbackCommand.class, VoteCommands.class, PolicyCommands.class,
             RegionCommands.class,
-            AuditCommand.class, ClusterCommands.class, CertsCommands.class, TokenCommands.class, NodeCommand.class,
+            AuditCommand.class, ClusterCommands.class, BackupCommands.class, RestoreCommand.class, RecoverCommand.class,
+            CertsCommands.class, TokenCommands.class, NodeCommand.class,
             AgentCommand.class,
             UpCommand.class, DemoCommand.class, ContextCommands.class, CompletionCommand.class, TrainCommand.class,
             HelpCommand.class);

@@ -1,0 +1,198 @@
+package io.althing.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.althing.audit.MerkleTree;
+import io.althing.audit.TreeHead;
+import io.althing.audit.TreeReader;
+import io.althing.chaos.cluster.FreePorts;
+import io.althing.codec.Codecs;
+import io.althing.node.ConfigException;
+import io.althing.raft.FirstSnapshot;
+import io.althing.raft.LeadershipListener;
+import io.althing.raft.RaftNode;
+import io.althing.raft.formation.ClusterSeeds;
+import io.althing.raft.formation.Member;
+import io.althing.raft.formation.RaftNodeConfig;
+import io.althing.raft.formation.RaftSettings;
+import io.althing.raft.registry.JraftStore;
+import io.althing.registry.Command;
+import io.althing.registry.Genesis;
+import io.althing.registry.NodeId;
+import io.althing.registry.Proposal;
+import io.althing.registry.Sha256;
+import io.althing.registry.Table;
+import io.althing.registry.Town;
+import io.althing.registry.VersionId;
+import io.althing.registry.rules.Registry;
+import io.althing.resource.StateResource;
+import io.althing.serving.FenceStore;
+import io.althing.store.Consistency;
+import io.althing.store.Ed25519Check;
+import io.althing.store.WriteSet;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class BackupTest {
+    private static final long LATER = 1_000_000;
+
+    private final Town town = Town.serving();
+    private Instant now = Town.NOON;
+    private Path dir;
+    private OldCluster old;
+    private Backups backups;
+
+    @BeforeEach
+    void start(@TempDir Path temporary) throws IOException {
+        dir = temporary;
+        old = new OldCluster(dir.resolve("old"));
+        backups = new Backups(new DirectoryStorage(dir.resolve("place")), line -> {});
+        town.live(Town.V2);
+        old.follow(town);
+    }
+
+    @AfterEach
+    void stop() {
+        old.close();
+    }
+
+    @Test
+    void a_file_that_arrives_damaged_is_named_and_the_next_backup_copies_it_alone() throws IOException {
+        String path = "/v1/artifacts/" + Sha256.of("v3");
+        old.answers.put(path, new byte[2]);
+        assertThat(take().backup().summary()).contains("no region gave it: digits v3");
+        old.answers.put(path, "v3".getBytes(StandardCharsets.UTF_8));
+        assertThat(take().copied()).isEqualTo(1);
+        assertThat(backups.chosen(Optional.empty()).complete()).isTrue();
+    }
+
+    @Test
+    void a_state_that_the_checkpoint_does_not_prove_makes_no_backup() throws IOException {
+        old.publish(new TreeHead(old.applier.auditSize(), MerkleTree.EMPTY_ROOT));
+        assertThatThrownBy(this::take).hasMessageContaining("not the one that the checkpoint signs");
+        old.values.write(new WriteSet().delete("smodel\0digits".getBytes(StandardCharsets.UTF_8)));
+        old.publish(old.applier.auditHead());
+        assertThatThrownBy(this::take).hasMessageContaining("rows differ");
+        old.answers.computeIfPresent(StateResource.PATH, (path, bytes) -> Arrays.copyOf(bytes, bytes.length / 2));
+        assertThatThrownBy(this::take).hasMessageContaining("ends early");
+        assertThat(backups.names()).isEmpty();
+    }
+
+    @Test
+    void verification_names_damaged_and_missing_files_and_another_clusters_trust_policy() throws IOException {
+        Manifest backup = take().backup();
+        Files.writeString(dir.resolve("place/artifacts/" + Sha256.of("v1")), "xx");
+        Files.delete(dir.resolve("place/artifacts/" + Sha256.of("v2")));
+        new OldCluster(dir.resolve("other")).close();
+        try (Scratch work = Scratch.in(dir); VerifiedState state = backups.state(backup, work)) {
+            assertThat(backups.faults(backup, state).toString()).contains("v1 model.onnx) is damaged",
+                    "v2 model.onnx) is missing");
+            assertThat(backups.fill(dir.resolve("node"), backup, state)).hasSize(2);
+            assertThat(dir.resolve("node/artifacts").toFile().list()).containsExactly(Sha256.of("v3").value());
+            assertThatThrownBy(() -> state.requireTrusted(dir.resolve("other/trust")))
+                    .hasMessageContaining("another cluster's");
+        }
+    }
+
+    @Test
+    void a_node_starts_from_a_backup_with_its_archived_and_its_uncosigned_entries() throws Exception {
+        for (int i = 0; i < 256; i++) {
+            town.does(Town.OPERATOR, new Command.SetTag(Town.DIGITS, "n", "" + i));
+        }
+        old.follow(town);
+        old.publish(old.tree().head(old.applier.auditSize() - 3));
+        assertThat(old.applier.coldEntries()).isPositive();
+        Manifest backup = take().backup();
+        assertThat(backup.summary()).contains("last 3 entries were not cosigned");
+        Member self = Member.parse("new.eu-west@127.0.0.1:" + FreePorts.draw(1).getFirst());
+        try (Scratch work = Scratch.in(dir); VerifiedState state = backups.state(backup, work)) {
+            new Amendments(state, backup, plan("new", Optional.empty(), Town.V2), now).apply(Map.of());
+            FirstSnapshot.write(dir.resolve("node"), state.values(), List.of(self));
+        }
+        var config = RaftNodeConfig.direct(self, new ClusterSeeds("town", List.of(self)), dir.resolve("node"),
+                RaftSettings.defaults());
+        try (var node = new JraftStore(config, new Registry(new Ed25519Check()), Codecs.create(),
+                new RaftNode.Hooks(() -> now, new SplittableRandom(1), LeadershipListener.none(), fatal -> {}))) {
+            node.start();
+            assertThat(node.propose(new Proposal("next", Town.OPERATOR, self.node(), Optional.empty(),
+                    new Command.SetTag(Town.DIGITS, "n", "more")), Duration.ofMinutes(1)).join().index())
+                    .isGreaterThan(LATER);
+            assertThat(new TreeReader(node.audit()).inclusion(5, backup.entries()))
+                    .isEqualTo(old.tree().inclusion(5, backup.entries()));
+            assertThat(node.read(new Consistency.Local(), rows -> rows.all(Table.TARGETS, "")).join().value())
+                    .hasSize(3).allMatch(target -> target.index() > LATER && target.names(Town.V2));
+            assertThat(node.read(new Consistency.Local(), rows -> rows.all(Table.MEMBERS, "")).join().value())
+                    .isEqualTo(seeds("new"));
+        }
+    }
+
+    @Test
+    void a_version_that_one_agent_went_back_from_after_the_backup_serves_nowhere() throws Exception {
+        Restore.Restored restored = restore(plan("new", Optional.of(dir.resolve("old")), Town.V1));
+        assertThat(restored.serving()).extracting(Restore.Serving::version).containsOnly(Optional.of(Town.V1));
+        assertThat(restored.notes().toString()).contains("digits v2 is rolled back and quarantined");
+        for (String kept : List.of("agent.token", "token-digests.json", "keys/cosigner.key")) {
+            assertThat(dir.resolve("new/machines/new-eu-west/" + kept))
+                    .hasSameTextualContentAs(dir.resolve("old/machines/node-eu-west/" + kept));
+        }
+    }
+
+    @Test
+    void an_unfinished_rollout_is_aborted_and_a_later_promotion_is_told_also_without_the_old_keys() throws Exception {
+        town.advance(town.rollout(Town.V3), Town.AP);
+        old.follow(town);
+        Restore.Restored restored = restore(plan("new", Optional.empty(), Town.V3));
+        assertThat(restored.serving()).extracting(Restore.Serving::version).containsOnly(Optional.of(Town.V2));
+        assertThat(restored.notes().toString()).contains("digits v3 is aborted",
+                "eu-west serves digits v3 now, and will serve v2");
+        assertThat(dir.resolve("new/machines/new-eu-west/trust/5.tlog-policy")).exists();
+    }
+
+    @Test
+    void an_old_name_is_refused_and_the_next_try_takes_a_persons_word_on_rollbacks() throws Exception {
+        assertThatThrownBy(() -> restore(plan("node", Optional.empty(), Town.V2))).hasMessageContaining("new name");
+        assertThat(dir.resolve("new")).doesNotExist();
+        var both = Stream.of(Town.V2, Town.V1).map(version -> new Restore.Version(Town.DIGITS, version)).toList();
+        assertThat(restore(new Restore.Plan(dir.resolve("new"), seeds("new"), Optional.empty(), Map.of(), both, "fire"))
+                .serving())
+                .hasSize(3).allMatch(row -> row.version().isEmpty());
+    }
+
+    private BackupRun.Taken take() throws IOException {
+        now = now.plusSeconds(1);
+        return new BackupRun(backups, old.client(), () -> now).take(Optional.empty());
+    }
+
+    private Restore.Restored restore(Restore.Plan plan) throws IOException, ConfigException {
+        return new Restore(backups, () -> now).run(take().backup(), plan);
+    }
+
+    private Restore.Plan plan(String names, Optional<Path> secrets, VersionId inEurope) {
+        return new Restore.Plan(dir.resolve("new"), seeds(names), secrets,
+                Map.of(Town.EU, List.of(new FenceStore.Fence(Town.DIGITS, LATER, Optional.of(inEurope)))), List.of(),
+                "fire");
+    }
+
+    private static List<Genesis.Member> seeds(String names) {
+        return Town.REGIONS.stream().map(region -> new Genesis.Member(new NodeId(names + "-" + region), region,
+                "127.0.0.1:" + (7700 + 10 * Town.REGIONS.indexOf(region)))).toList();
+    }
+}

@@ -1,0 +1,180 @@
+package io.althing.backup;
+
+import io.althing.client.ExitCode;
+import io.althing.client.UserError;
+import io.althing.registry.Actor;
+import io.althing.registry.Command;
+import io.althing.registry.FeatureLevel;
+import io.althing.registry.Genesis;
+import io.althing.registry.ModelName;
+import io.althing.registry.Proposal;
+import io.althing.registry.Region;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Rejection;
+import io.althing.registry.Rollout;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.Table;
+import io.althing.registry.VersionId;
+import io.althing.serving.FenceStore;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The entries that a restore appends to a backup's log before any node runs. They are ordinary commands of the actor {@code restore}. */
+final class Amendments {
+    private static final Actor RESTORE = new Actor("restore", Actor.Kind.SERVICE, Optional.empty(),
+            List.of(Actor.Role.ADMIN, Actor.Role.OPERATOR, Actor.Role.NODE, Actor.Role.CONTROLLER), "offline",
+            Optional.empty());
+    /** More than any cluster writes, so an index taken from the clock is above all that a lost log, or an earlier restore, has reached. */
+    private static final long INDEXES_A_SECOND = 100_000;
+
+    private final VerifiedState state;
+    private final RegistryState rows;
+    private final Restore.Plan plan;
+    private final Instant now;
+    private final long backupIndex;
+    private final String reason;
+    private final List<String> notes = new ArrayList<>();
+    private long index;
+
+    Amendments(VerifiedState state, Manifest backup, Restore.Plan plan, Instant now) {
+        this.state = state;
+        this.rows = state.rows();
+        this.plan = plan;
+        this.now = now;
+        this.backupIndex = state.index();
+        this.reason = "restored from backup " + backup.name() + " of " + backup.entries() + " entries: "
+                + plan.reason();
+        long seen = plan.fences().values().stream().flatMap(List::stream).mapToLong(FenceStore.Fence::highestIndex)
+                .reduce(backupIndex, Math::max);
+        this.index = Math.max(seen, now.getEpochSecond() * INDEXES_A_SECOND);
+    }
+
+    /**
+     * @param keys the public keys of the agents that the restore prepares
+     * @return what was changed, and what a person has to look at
+     */
+    List<String> apply(Map<Region, String> keys) {
+        rows.all(Table.MEMBERS, "").forEach(old -> record(old, Command.MembershipChange.REMOVED));
+        plan.seeds().forEach(seed -> record(seed, Command.MembershipChange.VOTER_MADE));
+        for (int level = FeatureLevel.agreed(rows) + 1; level <= FeatureLevel.REGIONS; level++) {
+            require(new Command.RaiseFeatureLevel(level));
+        }
+        keys.forEach(this::key);
+        List<Left> left = left();
+        left.forEach(this::follow);
+        left.stream().filter(one -> one.to().isPresent()).map(Left::version).distinct()
+                .forEach(version -> quarantine(version, "an agent went back from it after the backup"));
+        plan.rolledBack().forEach(version -> quarantine(version, "named by --rolled-back"));
+        unfinished().forEach(this::abort);
+        rows.all(Table.TARGETS, "").stream().map(ServingTarget::model).distinct()
+                .forEach(model -> require(new Command.RenewTargets(model, reason)));
+        plan.fences().forEach((region, fences) -> fences.forEach(fence -> compare(region, fence)));
+        return List.copyOf(notes);
+    }
+
+    private void record(Genesis.Member member, Command.MembershipChange change) {
+        require(new Command.RecordMembership(member.node(), member.region(), member.peer(), change, reason));
+    }
+
+    private void key(Region region, String key) {
+        if (!rows.get(Table.REGIONS, region.value()).orElseThrow().publicKeys().contains(key)) {
+            require(new Command.SetRegionKeys(region, List.of(key)));
+            notes.add(region + " has another key than in the backup: its agents need the new keys/region.key");
+        }
+    }
+
+    /** A region left its stable version after the backup, for one that it had served before or for none. */
+    private record Left(Region region, Restore.Version version, Optional<VersionId> to) {}
+
+    private List<Left> left() {
+        List<Left> left = new ArrayList<>();
+        plan.fences().forEach((region, fences) -> fences.stream()
+                .filter(fence -> fence.highestIndex() > backupIndex && isEarlier(region, fence))
+                .forEach(fence -> stable(fence.model(), region)
+                        .filter(version -> !fence.stable().equals(Optional.of(version)))
+                        .ifPresent(version -> left
+                                .add(new Left(region, new Restore.Version(fence.model(), version), fence.stable())))));
+        return left;
+    }
+
+    private boolean isEarlier(Region region, FenceStore.Fence fence) {
+        return fence.stable().map(version -> rows.all(Table.SERVED, fence.model() + "/").stream()
+                .anyMatch(served -> served.region().equals(region) && served.version().equals(version)
+                        && !served.retired())
+                && unfinished().stream().noneMatch(r -> r.model().equals(fence.model()) && r.version().equals(version)))
+                .orElse(true);
+    }
+
+    private void follow(Left left) {
+        ModelName model = left.version().model();
+        if (left.to().isEmpty()) {
+            require(new Command.StopServing(model, List.of(left.region()), reason));
+            notes.add(left.region() + " stopped serving " + model + " after the backup, and does not serve it now");
+        } else {
+            // if the registry refuses that goal, the quarantine chooses one
+            var unused = ask(new Command.RollbackModel(model, Optional.of(left.version().id()), left.to(),
+                    List.of(left.region()), reason));
+        }
+    }
+
+    private void quarantine(Restore.Version version, String why) {
+        if (rows.get(Table.VERSIONS, Table.key(version.model(), version.id())).isEmpty()) {
+            throw UserError.usage("--rolled-back: the backup has no " + version + "; correct it, or leave it out");
+        }
+        Optional<Rejection> refused = ask(new Command.RollbackModel(version.model(), Optional.of(version.id()),
+                Optional.empty(), List.of(), reason));
+        List<Region> stuck = rows.all(Table.TARGETS, version.model() + "/").stream()
+                .filter(target -> target.names(version.id())).map(ServingTarget::region).toList();
+        notes.add(version + (refused.isEmpty() ? " is rolled back and quarantined: " : " is served nowhere: ") + why);
+        if (!stuck.isEmpty()) {
+            require(new Command.StopServing(version.model(), stuck, reason));
+            notes.add(stuck + " had no other version of " + version.model() + ", and will serve none");
+        }
+    }
+
+    private List<Rollout> unfinished() {
+        return Stream.concat(rows.all(Table.ACTIVE_ROLLOUTS, "").stream(), rows.all(Table.LATEST_ROLLOUTS, "").stream())
+                .distinct().flatMap(active -> rows.get(Table.ROLLOUTS, active.rollout().value()).stream())
+                .filter(rollout -> rollout.state().active() || rollout.state().analysed()).toList();
+    }
+
+    private void abort(Rollout rollout) {
+        if (ask(new Command.AbortRollout(rollout.id(), reason)).isEmpty()) {
+            notes.add(
+                    "the rollout of " + rollout.model() + " " + rollout.version() + " is aborted, since the backup does"
+                            + " not know its end. To try again: althing rollout start " + rollout.model() + " "
+                            + rollout.version());
+        }
+    }
+
+    private void compare(Region region, FenceStore.Fence fence) {
+        Optional<VersionId> target = stable(fence.model(), region);
+        fence.stable().filter(version -> !target.equals(fence.stable())).ifPresent(version -> notes.add(region
+                + " serves "
+                + fence.model() + " " + version + " now, and will serve " + target
+                        .map(next -> next + ". If that was rolled back meanwhile, restore again with --rolled-back "
+                                + fence.model() + ":" + next)
+                        .orElse("no version of it. Register it and roll it out again")));
+    }
+
+    private Optional<VersionId> stable(ModelName model, Region region) {
+        return rows.get(Table.TARGETS, Table.key(model, region)).flatMap(ServingTarget::stable);
+    }
+
+    private void require(Command command) {
+        ask(command).ifPresent(why -> {
+            throw new UserError(ExitCode.REFUSED, "the restored registry refuses " + command + ": " + why);
+        });
+    }
+
+    private Optional<Rejection> ask(Command command) {
+        index++;
+        return state.apply(
+                new Proposal("restore/" + index, RESTORE, plan.seeds().getFirst().node(), Optional.empty(), command),
+                index, now);
+    }
+}

@@ -1,0 +1,151 @@
+package io.althing.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.client.ApiClient;
+import io.althing.client.ExitCode;
+import io.althing.client.JsonNodes;
+import io.althing.client.UserError;
+import io.althing.codec.RecordJson;
+import io.althing.registry.Sha256;
+import io.althing.resource.StateResource;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.ConnectException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Takes a backup: the state from one node, then each artifact that the place lacks from any node, then the manifest. */
+public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock) {
+    private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
+    /** Downloads may pause as long as so many bytes take on the slowest line: about a minute. */
+    private static final long PAUSE_BYTES = 3 << 20;
+
+    /** @param copied how many artifacts the place did not have yet */
+    public record Taken(Manifest backup, long copied) {}
+
+    /** @param survivor the region whose replica is taken as it is; empty for one that has every acknowledged write */
+    public Taken take(Optional<String> survivor) throws IOException {
+        Storage storage = backups.storage();
+        List<String> earlier = backups.names();
+        try (Scratch staging = storage.staging(); Scratch work = Scratch.temporary()) {
+            Instant at = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+            Path image = staging.path().resolve("state");
+            String region = fetchState(survivor, image);
+            backups.progress().accept("verifying the state of " + region);
+            try (VerifiedState state = VerifiedState.read(image, work.path())) {
+                String id = state.genesis().clusterId();
+                if (!earlier.isEmpty() && !backups.manifest(earlier.getLast()).cluster().equals(id)) {
+                    throw UserError
+                            .usage(storage + " holds another cluster's backups; give " + id + " a place of its own");
+                }
+                List<NamedFile> named = NamedFile.in(state.rows());
+                Map<String, Long> stored = storage.list(Backups.ARTIFACTS);
+                long copied = copy(named, stored, staging.path().resolve("artifact"));
+                List<NamedFile> missing = named.stream().filter(file -> !stored.containsKey(file.digest().value()))
+                        .toList();
+                var backup = new Manifest(NAME.format(at), id, at, region, state.index(), state.head().size(),
+                        state.head().root().base64(), state.cosigned(), digest(image), named.size() - missing.size(),
+                        named.stream().mapToLong(file -> stored.getOrDefault(file.digest().value(), 0L)).sum(),
+                        missing);
+                storage.move(image, Backups.stateFile(backup.name()));
+                storage.move(
+                        Files.write(staging.path().resolve("manifest"), new RecordJson().write(Manifest.class, backup)),
+                        Backups.MANIFESTS + "/" + backup.name() + Backups.JSON);
+                return new Taken(backup, copied);
+            }
+        }
+    }
+
+    private String fetchState(Optional<String> survivor, Path into) throws IOException {
+        var tried = new StringBuilder();
+        for (ApiClient.Place place : survivor.map(cluster::only).orElse(cluster).places()) {
+            Optional<String> failure = fetch(place,
+                    StateResource.PATH + (survivor.isPresent() ? "?consistency=local" : ""), into);
+            if (failure.isEmpty()) {
+                return place.region();
+            }
+            JsonNode problem = problem(into);
+            if (Set.of(401, 403).contains(problem.path("status").asInt())) {
+                throw new UserError(ExitCode.REFUSED, problem.path("detail").asText());
+            }
+            tried.append("\n  ").append(problem.has("detail")
+                    ? place.region() + ": " + problem.path("detail").asText()
+                    : failure.get());
+        }
+        throw new UserError(ExitCode.UNREACHABLE, "no region gives its state"
+                + (survivor.isPresent() ? "" : "; if a majority is lost for good, see `althing recover --help`")
+                + tried);
+    }
+
+    private static JsonNode problem(Path answer) {
+        try {
+            return JsonNodes.mapper().readTree(answer.toFile());
+        } catch (IOException none) {
+            return JsonNodes.object();
+        }
+    }
+
+    /** @param stored kept up to date */
+    private long copy(List<NamedFile> named, Map<String, Long> stored, Path part) throws IOException {
+        named.forEach(file -> stored.computeIfPresent(file.digest().value(),
+                (digest, size) -> file.size().orElse(size).equals(size) ? size : null));
+        List<NamedFile> lacking = named.stream().filter(file -> !stored.containsKey(file.digest().value())).toList();
+        List<ApiClient.Place> sources = new ArrayList<>(cluster.places());
+        long copied = 0;
+        for (int i = 0; i < lacking.size(); i++) {
+            NamedFile file = lacking.get(i);
+            Consumer<String> progress = file.kept() ? backups.progress() : line -> {};
+            progress.accept("copying " + (i + 1) + " of " + lacking.size() + ": " + file.use());
+            if (fetchArtifact(sources, file, part, progress)) {
+                stored.put(file.digest().value(), Files.size(part));
+                backups.storage().move(part, file.name());
+                copied++;
+            }
+        }
+        return copied;
+    }
+
+    /** A source that fails goes to the end of the list. */
+    private boolean fetchArtifact(List<ApiClient.Place> sources, NamedFile file, Path into, Consumer<String> progress)
+            throws IOException {
+        for (int tries = 0; tries < sources.size(); tries++) {
+            Optional<String> failure = fetch(sources.getFirst(), "/v1/artifacts/" + file.digest(), into);
+            if (failure.isEmpty() && digest(into).equals(file.digest())) {
+                return true;
+            }
+            progress.accept("  " + failure.orElse(sources.getFirst().region() + " has a damaged copy"));
+            Collections.rotate(sources, -1);
+        }
+        return false;
+    }
+
+    /** Why it failed, if it did. */
+    private Optional<String> fetch(ApiClient.Place place, String path, Path into) throws IOException {
+        Files.deleteIfExists(into);
+        try {
+            cluster.asking(List.of(place)).fetch(path, into, PAUSE_BYTES);
+            return Optional.empty();
+        } catch (UserError e) {
+            return Optional.of(e.text().lines().toList().getLast().strip()
+                    .replace(ConnectException.class.getName(), "nobody listens at " + place.api()));
+        }
+    }
+
+    private static Sha256 digest(Path file) throws IOException {
+        return Backups.digest(Files.newInputStream(file), OutputStream.nullOutputStream());
+    }
+}

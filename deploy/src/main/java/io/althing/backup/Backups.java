@@ -1,0 +1,141 @@
+package io.althing.backup;
+
+import io.althing.client.UserError;
+import io.althing.codec.RecordJson;
+import io.althing.registry.Sha256;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * The backups of one cluster in one place: {@code backups/NAME.json}, {@code states/NAME.gz}, and {@code artifacts/SHA256}, which all share.
+ *
+ * @param progress told a line for each long step
+ */
+public record Backups(Storage storage, Consumer<String> progress) {
+    static final String ARTIFACTS = "artifacts";
+    static final String MANIFESTS = "backups";
+    static final String JSON = ".json";
+
+    static String stateFile(String name) {
+        return "states/" + name + ".gz";
+    }
+
+    /** The oldest first. */
+    public List<String> names() throws IOException {
+        return storage.list(MANIFESTS).keySet().stream().filter(file -> file.endsWith(JSON) && !file.startsWith("."))
+                .map(file -> file.substring(0, file.length() - JSON.length())).toList();
+    }
+
+    /** The named backup, or else the newest. */
+    public Manifest chosen(Optional<String> name) throws IOException {
+        List<String> names = names();
+        if (names.isEmpty()) {
+            throw UserError.usage("there is no backup in " + storage + "; `althing backup " + storage + "` makes one");
+        }
+        if (!names.contains(name.orElse(names.getLast()))) {
+            throw UserError.usage(
+                    "there is no backup '" + name.orElseThrow() + "'; see `althing backup list " + storage + "`");
+        }
+        return manifest(name.orElse(names.getLast()));
+    }
+
+    public Manifest manifest(String name) throws IOException {
+        String file = MANIFESTS + "/" + name + JSON;
+        try (InputStream in = storage.open(file)) {
+            return new RecordJson().read(Manifest.class, in.readAllBytes(), RecordJson.Reading.TOLERANT);
+        } catch (RecordJson.Problem | IllegalArgumentException e) {
+            throw new IOException(
+                    file + " is damaged (" + e.getMessage() + "); delete it, or name another with --backup", e);
+        }
+    }
+
+    /** Unpacks and verifies the backup's registry. */
+    public VerifiedState state(Manifest backup, Scratch work) throws IOException {
+        progress.accept("verifying the " + backup.entries() + " audit entries of backup " + backup.name());
+        Path file = work.path().resolve("state.gz");
+        if (!download(stateFile(backup.name()), file).equals(backup.state())) {
+            throw new IOException(stateFile(backup.name()) + " is damaged; name an earlier backup with --backup");
+        }
+        VerifiedState state = VerifiedState.read(file, work.path());
+        if (!state.head().root().base64().equals(backup.root()) || state.head().size() != backup.entries()
+                || state.cosigned() != backup.cosigned() || state.index() != backup.index()) {
+            state.close();
+            throw new IOException("the manifest of backup " + backup.name() + " describes another state than it names");
+        }
+        return state;
+    }
+
+    /** Reads every artifact; a line for each that is missing or damaged. */
+    public List<String> faults(Manifest backup, VerifiedState state) throws IOException {
+        Set<String> stored = storage.list(ARTIFACTS).keySet();
+        List<String> faults = new ArrayList<>();
+        for (NamedFile file : files(backup, state)) {
+            progress.accept("verifying " + file.use());
+            if (!stored.contains(file.digest().value())) {
+                faults.add(file.name() + " (" + file.use() + ") is missing");
+            } else if (!digest(storage.open(file.name()), OutputStream.nullOutputStream()).equals(file.digest())) {
+                faults.add(file.name() + " (" + file.use() + ") is damaged");
+            }
+        }
+        return faults;
+    }
+
+    /**
+     * Puts the artifacts that a node's data directory lacks there. One that is missing or damaged does not keep the others out.
+     *
+     * @return a line for each of those
+     */
+    public List<String> fill(Path data, Manifest backup, VerifiedState state) throws IOException {
+        Set<String> stored = storage.list(ARTIFACTS).keySet();
+        List<String> faults = new ArrayList<>();
+        var node = new DirectoryStorage(data);
+        try (Scratch staging = node.staging()) {
+            Path part = staging.path().resolve("part");
+            for (NamedFile file : files(backup, state)) {
+                if (Files.exists(data.resolve(file.name()))) {
+                    continue;
+                }
+                progress.accept("copying " + file.use());
+                if (stored.contains(file.digest().value()) && download(file.name(), part).equals(file.digest())) {
+                    node.move(part, file.name());
+                } else {
+                    faults.add(file.use() + " is missing or damaged in the backup");
+                }
+            }
+        }
+        return faults;
+    }
+
+    private static List<NamedFile> files(Manifest backup, VerifiedState state) {
+        Set<NamedFile> missing = Set.copyOf(backup.missing());
+        return NamedFile.in(state.rows()).stream().filter(file -> !missing.contains(file)).toList();
+    }
+
+    private Sha256 download(String name, Path to) throws IOException {
+        try (OutputStream out = Files.newOutputStream(to)) {
+            return digest(storage.open(name), out);
+        }
+    }
+
+    /** Closes the input. */
+    static Sha256 digest(InputStream in, OutputStream copy) throws IOException {
+        MessageDigest digest = Sha256.begin();
+        byte[] buffer = new byte[1 << 18];
+        try (in) {
+            for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
+                digest.update(buffer, 0, n);
+                copy.write(buffer, 0, n);
+            }
+        }
+        return Sha256.of(digest);
+    }
+}

@@ -1,0 +1,62 @@
+package io.althing.backup;
+
+import io.althing.files.DurableFiles;
+import io.althing.files.Trees;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Backups in a directory. */
+public record DirectoryStorage(Path root) implements Storage {
+    private static final Duration ABANDONED = Duration.ofDays(1);
+
+    @Override
+    public SortedMap<String, Long> list(String folder) throws IOException {
+        SortedMap<String, Long> sizes = new TreeMap<>();
+        if (!Files.notExists(root.resolve(folder))) {
+            try (Stream<Path> files = Files.list(root.resolve(folder))) {
+                files.forEach(file -> sizes.put(file.getFileName().toString(), file.toFile().length()));
+            }
+        }
+        return sizes;
+    }
+
+    @Override
+    public InputStream open(String name) throws IOException {
+        return Files.newInputStream(root.resolve(name));
+    }
+
+    @Override
+    public void move(Path file, String name) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.force(true);
+        }
+        Files.createDirectories(root.resolve(name).resolveSibling(""));
+        DurableFiles.publish(file, root.resolve(name));
+    }
+
+    /** Also deletes what killed commands left behind. */
+    @Override
+    public Scratch staging() throws IOException {
+        Path staging = root.resolve(".staging");
+        for (String left : list(".staging").keySet()) {
+            if (staging.resolve(left).toFile().lastModified() < Instant.now().minus(ABANDONED).toEpochMilli()) {
+                Trees.delete(staging.resolve(left));
+            }
+        }
+        return Scratch.in(staging);
+    }
+
+    @Override
+    public String toString() {
+        return root.toString();
+    }
+}

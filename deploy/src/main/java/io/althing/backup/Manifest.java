@@ -1,0 +1,44 @@
+package io.althing.backup;
+
+import io.althing.registry.Sha256;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/**
+ * What a backup holds. It is written last: without it there is no backup.
+ *
+ * @param name sorts by time
+ * @param region whose node gave the state
+ * @param index the last log index in it
+ * @param entries size of its audit log
+ * @param root of its audit log, in base64
+ * @param cosigned how many of the entries a cosigned checkpoint covers
+ * @param state digest of the file with the state
+ * @param files how many artifacts it has
+ * @param bytes their size
+ * @param missing artifacts that the registry names and no region gave
+ */
+public record Manifest(String name, String cluster, Instant at, String region, long index, long entries, String root,
+        long cosigned, Sha256 state, long files, long bytes, List<NamedFile> missing) {
+
+    /** For people. */
+    public String summary() {
+        return "backup " + name + " of " + cluster + ": " + entries + " audit entries, root " + root + ", " + files
+                + " files, " + size(bytes)
+                + (cosigned < entries ? "\n  the last " + (entries - cosigned) + " entries were not cosigned yet" : "")
+                + missing.stream().filter(NamedFile::kept)
+                        .map(file -> "\n  missing, since no region gave it: " + file.use())
+                        .collect(Collectors.joining());
+    }
+
+    /** Whether it has every file that the regions were to keep. */
+    public boolean complete() {
+        return missing.stream().noneMatch(NamedFile::kept);
+    }
+
+    public static String size(long bytes) {
+        return String.format(Locale.ROOT, "%.1f MiB", bytes / (double) (1 << 20));
+    }
+}

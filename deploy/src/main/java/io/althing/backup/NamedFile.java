@@ -1,0 +1,50 @@
+package io.althing.backup;
+
+import io.althing.registry.ModelVersion;
+import io.althing.registry.RegionPolicyFile;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Sha256;
+import io.althing.registry.Table;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * An artifact that the registry names.
+ *
+ * @param use what it is, for people
+ * @param size in bytes, where the registry knows it
+ * @param kept false if it was never uploaded, or every region has deleted it by its policy
+ */
+public record NamedFile(Sha256 digest, String use, Optional<Long> size, boolean kept) {
+    private static final int AT_ONCE = 256;
+
+    /** The files of all versions, and the recorded requests of policies; each digest once. */
+    static List<NamedFile> in(RegistryState state) {
+        Map<Sha256, NamedFile> files = new LinkedHashMap<>();
+        var rows = state.range(Table.VERSIONS, "", Optional.empty(), AT_ONCE);
+        while (!rows.isEmpty()) {
+            rows.stream().flatMap(row -> of(row.value()))
+                    .forEach(file -> files.merge(file.digest, file, (one, other) -> one.kept ? one : other));
+            rows = state.range(Table.VERSIONS, "", Optional.of(rows.getLast().key()), AT_ONCE);
+        }
+        state.all(Table.REGION_POLICIES, "").stream().map(RegionPolicyFile::policy)
+                .flatMap(policy -> Stream.concat(Stream.of(policy), policy.forModels().stream()))
+                .forEach(policy -> policy.validation().ifPresent(validation -> files.putIfAbsent(validation.dataset(),
+                        new NamedFile(validation.dataset(), "recorded requests of " + policy.region(), Optional.empty(),
+                                true))));
+        return List.copyOf(files.values());
+    }
+
+    private static Stream<NamedFile> of(ModelVersion version) {
+        return version.artifacts().stream().map(file -> new NamedFile(file.digest(),
+                version.model() + " " + version.version() + " " + file.name(), Optional.of(file.size()),
+                !version.verifiedIn().isEmpty()));
+    }
+
+    String name() {
+        return Backups.ARTIFACTS + "/" + digest;
+    }
+}

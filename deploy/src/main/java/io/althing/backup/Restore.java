@@ -1,0 +1,122 @@
+package io.althing.backup;
+
+import io.althing.client.UserError;
+import io.althing.files.DurableFiles;
+import io.althing.files.Trees;
+import io.althing.node.ConfigException;
+import io.althing.raft.FirstSnapshot;
+import io.althing.raft.formation.HostPort;
+import io.althing.raft.formation.Member;
+import io.althing.registry.Genesis;
+import io.althing.registry.ModelName;
+import io.althing.registry.NodeId;
+import io.althing.registry.Region;
+import io.althing.registry.RegionRecord;
+import io.althing.registry.Table;
+import io.althing.registry.VersionId;
+import io.althing.serving.FenceStore;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Makes a new cluster's directory from a backup, laid out as by {@code althing cluster init}, with data for each node. It is built beside its
+ * place and renamed when it is whole; artifacts that a failed run has copied are not copied again.
+ */
+public record Restore(Backups backups, InstantSource clock) {
+    /**
+     * @param secrets the old cluster's directory; empty to make new keys, certificates and tokens
+     * @param fences what surviving agents remember
+     * @param rolledBack versions that people know were rolled back after the backup
+     */
+    public record Plan(Path directory, List<Genesis.Member> seeds, Optional<Path> secrets,
+            Map<Region, List<FenceStore.Fence>> fences, List<Version> rolledBack, String reason) {}
+
+    public record Version(ModelName model, VersionId id) {
+        @Override
+        public String toString() {
+            return model + " " + id;
+        }
+    }
+
+    /**
+     * @param serving what the regions will serve
+     * @param notes what the restore changed, and what a person has to look at
+     * @param faults artifacts that the backup should have and has not
+     */
+    public record Restored(Manifest backup, List<Serving> serving, List<String> notes, List<String> faults) {}
+
+    public record Serving(ModelName model, Region region, Optional<VersionId> version) {}
+
+    public Restored run(Manifest backup, Plan plan) throws IOException, ConfigException {
+        Path directory = plan.directory().toAbsolutePath().normalize();
+        Path unfinished = directory.resolveSibling("." + directory.getFileName() + ".unfinished");
+        Trees.delete(unfinished.resolve("work"));
+        Restored restored;
+        try (Scratch work = Scratch.in(unfinished.resolve("work")); VerifiedState state = backups.state(backup, work)) {
+            check(plan, state);
+            var home = new RestoredHome(Files.createDirectory(work.path().resolve("home")), state, plan);
+            List<String> notes = new ArrayList<>(home.write());
+            notes.addAll(new Amendments(state, backup, plan, clock.instant().truncatedTo(ChronoUnit.MILLIS))
+                    .apply(home.regionKeys()));
+            List<String> faults = backups.fill(unfinished, backup, state);
+            List<Member> voters = plan.seeds().stream()
+                    .map(seed -> new Member(seed.node(), seed.region(), HostPort.parse(seed.peer()))).toList();
+            for (Genesis.Member seed : plan.seeds()) {
+                FirstSnapshot.write(home.data(seed), state.values(), voters);
+                link(unfinished, home.data(seed));
+            }
+            DurableFiles.publish(home.path(), directory);
+            restored = new Restored(backup, state.rows().all(Table.TARGETS, "").stream()
+                    .map(target -> new Serving(target.model(), target.region(), target.stable())).toList(), notes,
+                    faults);
+        }
+        Trees.delete(unfinished);
+        return restored;
+    }
+
+    private static void check(Plan plan, VerifiedState state) {
+        Set<NodeId> used = Stream.concat(state.genesis().seeds().stream(), state.rows().all(Table.MEMBERS, "").stream())
+                .map(Genesis.Member::node).collect(Collectors.toSet());
+        for (Genesis.Member seed : plan.seeds()) {
+            if (used.contains(seed.node())) {
+                throw UserError.usage("--seed: the old cluster had a node '" + seed.node()
+                        + "'. Give each node a new name, so that an old one that returns is no member");
+            }
+        }
+        List<RegionRecord> regions = state.rows().all(Table.REGIONS, "");
+        List<Region> names = regions.stream().map(RegionRecord::region).toList();
+        List<Region> seeded = plan.seeds().stream().map(Genesis.Member::region).toList();
+        Stream.concat(seeded.stream(), plan.fences().keySet().stream()).filter(region -> !names.contains(region))
+                .findFirst().ifPresent(region -> {
+                    throw UserError.usage("the backup has no region '" + region + "'; it has " + names);
+                });
+        List<Region> lacking = names.stream().filter(region -> !seeded.contains(region)).toList();
+        if (!lacking.isEmpty()) {
+            throw UserError.usage("name a --seed for " + lacking + " too: checkpoints need the regions' cosigners."
+                    + " A node may run on another region's machine until its own is there");
+        }
+    }
+
+    private static void link(Path from, Path data) throws IOException {
+        Path artifacts = Files.createDirectories(data.resolve(Backups.ARTIFACTS));
+        for (String name : new DirectoryStorage(from).list(Backups.ARTIFACTS).keySet()) {
+            Path file = from.resolve(Backups.ARTIFACTS).resolve(name);
+            try {
+                Files.createLink(artifacts.resolve(name), file);
+            } catch (FileSystemException | UnsupportedOperationException noLinks) {
+                Files.copy(file, artifacts.resolve(name));
+            }
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package io.althing.backup;
+
+import io.althing.certs.CertificateAuthority;
+import io.althing.certs.NodeDirectory;
+import io.althing.client.Tokens;
+import io.althing.client.UserError;
+import io.althing.codec.RecordJson;
+import io.althing.files.DurableFiles;
+import io.althing.local.KeptTokens;
+import io.althing.local.MachineFiles;
+import io.althing.node.ConfigException;
+import io.althing.node.KeyFiles;
+import io.althing.node.NodeConfig;
+import io.althing.node.TrustChange;
+import io.althing.node.TrustFiles;
+import io.althing.registry.Blob;
+import io.althing.registry.Genesis;
+import io.althing.registry.GlobalPolicyFile;
+import io.althing.registry.Region;
+import io.althing.registry.RegionPolicyFile;
+import io.althing.registry.Sha256;
+import io.althing.registry.Table;
+import java.io.IOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Keys, certificates, tokens, configurations and policy files of a restored cluster. */
+record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
+
+    /** @return what is left for a person to do */
+    List<String> write() throws IOException, ConfigException {
+        DurableFiles.replace(path.resolve("genesis.json"), new RecordJson().write(Genesis.class, genesis()));
+        if (plan.secrets().isPresent()) {
+            copySecrets(plan.secrets().get());
+        } else {
+            drawSecrets();
+        }
+        boolean issues = CertificateAuthority.exists(path.resolve("ca"));
+        if (issues) {
+            var authority = CertificateAuthority.open(path.resolve("ca"), CertificateAuthority.Sources.system());
+            for (Genesis.Member seed : plan.seeds()) {
+                authority.issue(seed.node(), seed.region(), CertificateAuthority.NODE_LIFE,
+                        new NodeDirectory(path.resolve("certs").resolve(seed.node().value())));
+            }
+        }
+        Tokens kept = Tokens.read(path.resolve("tokens.json"));
+        machines().write();
+        KeptTokens.write(machines(), kept);
+        for (Genesis.Member seed : plan.seeds()) {
+            TrustFiles.in(machines().machine(seed)).write(TrustFiles.in(path).read(state.genesis().origin()));
+        }
+        policies();
+        return issues
+                ? List.of()
+                : List.of("the old directory has no authority of its own: give each node tls/node.pem,"
+                        + " node.key and authorities.pem from your PKI, for its new name");
+    }
+
+    /** The first genesis with the new seeds. */
+    private Genesis genesis() {
+        Genesis first = state.genesis();
+        SortedMap<Region, String> keys = new TreeMap<>();
+        state.rows().all(Table.REGIONS, "")
+                .forEach(region -> keys.put(region.region(), region.publicKeys().getFirst()));
+        return new Genesis(first.clusterId(), first.origin(), plan.seeds(), keys, first.logKey());
+    }
+
+    private MachineFiles machines() {
+        return new MachineFiles(path, genesis());
+    }
+
+    private void copySecrets(Path old) throws IOException, ConfigException {
+        List<String> needed = new ArrayList<>(List.of("trust", "tokens.json", "keys/log.key"));
+        genesis().regions().forEach(
+                region -> needed.addAll(List.of("keys/" + region + ".key", "keys/" + region + ".cosigner.key")));
+        for (String name : needed) {
+            if (!Files.exists(old.resolve(name))) {
+                throw UserError.usage("--secrets: there is no " + old.resolve(name) + ". Name the directory that"
+                        + " `althing cluster init` wrote; if it is lost, use --new-secrets");
+            }
+        }
+        state.requireTrusted(old.resolve("trust"));
+        for (String name : List.of("trust", "tokens.json", "keys", "ca")) {
+            if (Files.exists(old.resolve(name))) {
+                try (Stream<Path> files = Files.walk(old.resolve(name), FileVisitOption.FOLLOW_LINKS)) {
+                    for (Path file : files.toList()) {
+                        Files.copy(file, path.resolve(old.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+                    }
+                }
+            }
+        }
+    }
+
+    private void drawSecrets() throws IOException, ConfigException {
+        TrustFiles.in(path).write(state.trust());
+        var trust = new TrustChange(path);
+        trust.write(new TrustChange.Step.ReplaceLog());
+        for (Region region : genesis().regions()) {
+            trust.write(state.trust().cosigner(region).isPresent()
+                    ? new TrustChange.Step.ReplaceCosigner(region)
+                    : new TrustChange.Step.Add(region, Optional.empty()));
+            KeyFiles.create(key(region));
+        }
+        CertificateAuthority.create(path.resolve("ca"), state.genesis().clusterId(),
+                CertificateAuthority.AUTHORITY_LIFE,
+                CertificateAuthority.Sources.system());
+    }
+
+    /** An agent proposes the file that it finds, so that must be the one that the registry has. */
+    private void policies() throws IOException {
+        replace(path.resolve("global.yaml"),
+                state.rows().all(Table.GLOBAL_POLICIES, "").stream().findFirst().map(GlobalPolicyFile::file));
+        for (Genesis.Member seed : plan.seeds()) {
+            replace(machines().machine(seed).resolve("policy.yaml"),
+                    state.rows().get(Table.REGION_POLICIES, seed.region().value()).map(RegionPolicyFile::file));
+        }
+    }
+
+    private void replace(Path file, Optional<Sha256> content) throws IOException {
+        Optional<Blob> text = content.flatMap(digest -> state.rows().get(Table.BLOBS, digest.value()));
+        if (text.isPresent() && Files.exists(file)) {
+            DurableFiles.replace(file, text.get().bytes());
+        }
+    }
+
+    Map<Region, String> regionKeys() throws ConfigException {
+        Map<Region, String> keys = new TreeMap<>();
+        for (Region region : genesis().regions()) {
+            keys.put(region, KeyFiles.publicKey(key(region)));
+        }
+        return keys;
+    }
+
+    private Path key(Region region) {
+        return path.resolve("keys/" + region + ".key");
+    }
+
+    Path data(Genesis.Member seed) throws ConfigException {
+        return NodeConfig.read(machines().machine(seed).resolve("node.json")).data();
+    }
+}

@@ -1,0 +1,116 @@
+package io.althing.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.backup.BackupRun;
+import io.althing.backup.Manifest;
+import io.althing.backup.Scratch;
+import io.althing.backup.VerifiedState;
+import io.althing.client.ExitCode;
+import io.althing.client.JsonNodes;
+import io.althing.client.TextTable;
+import io.althing.client.UserError;
+import io.althing.node.NodeConfig;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code althing backup …}. */
+@Command(name = "backup", description = "Back a running cluster up: registry, audit log, and the files that the place lacks. Keys and tokens are left out.")
+final class BackupCommands implements Callable<Integer> {
+    static final String WHICH = "one that `althing backup list` shows (default: the newest)";
+
+    @Mixin
+    private ClusterOptions cluster = new ClusterOptions();
+
+    @Mixin
+    private BackupPlace to = new BackupPlace();
+
+    @Override
+    public Integer call() {
+        return to.with(cluster::progress, backups -> {
+            BackupRun.Taken taken = new BackupRun(backups, cluster.client("admin"), Clock.systemUTC())
+                    .take(Optional.empty());
+            cluster.print(BackupPlace.json(BackupRun.Taken.class, taken), (json, out) -> out
+                    .println(taken.backup().summary() + "\n  files copied to " + backups.storage() + ": "
+                            + taken.copied()));
+            return taken.backup().complete() ? ExitCode.OK : ExitCode.REFUSED;
+        });
+    }
+
+    @Command(mixinStandardHelpOptions = true, description = "List the backups in a place, the oldest first.")
+    int list(@Mixin Output output, @Mixin BackupPlace place) {
+        return place.with(output::progress, backups -> {
+            ObjectNode json = JsonNodes.object();
+            ArrayNode items = json.putArray("items");
+            var table = new TextTable("BACKUP", "CLUSTER", "ENTRIES", "FILES", "SIZE", "COMPLETE");
+            for (String name : backups.names()) {
+                Manifest backup = backups.manifest(name);
+                items.add(BackupPlace.json(Manifest.class, backup));
+                table.row(name, backup.cluster(), backup.entries(), backup.files(), Manifest.size(backup.bytes()),
+                        backup.complete() ? "yes" : "no");
+            }
+            output.print(() -> json, out -> table.print(out, "no backups in " + backups.storage()));
+            return ExitCode.OK;
+        });
+    }
+
+    @Command(mixinStandardHelpOptions = true, description = "Prove a backup without a cluster: signatures, every audit entry, the registry, every file.")
+    int verify(@Mixin Output output, @Mixin BackupPlace place,
+            @Option(names = "--backup", paramLabel = "NAME", description = WHICH) Optional<String> name,
+            @Option(names = "--policy", paramLabel = "DIR", description = "your copy of the cluster's trust/; without it the exit code is 5 at best") Optional<Path> policy) {
+        return place.with(output::progress, backups -> {
+            Manifest backup = backups.chosen(name);
+            try (Scratch work = Scratch.temporary(); VerifiedState state = backups.state(backup, work)) {
+                if (policy.isPresent()) {
+                    state.requireTrusted(policy.get());
+                }
+                requireNone(backups.faults(backup, state),
+                        "delete damaged files there, then back up again: that copies them anew");
+            }
+            print(output, backup, "verified " + backup.summary()
+                    + (policy.isPresent()
+                            ? ""
+                            : "\n  only its own trust policy vouches for it; name yours with --policy"));
+            if (!backup.complete()) {
+                return ExitCode.REFUSED;
+            }
+            return policy.isPresent() ? ExitCode.OK : ExitCode.UNVOUCHED;
+        });
+    }
+
+    @Command(mixinStandardHelpOptions = true, description = "Give a node a backup's files, so that it need not fetch them from other regions.")
+    int seed(@Mixin Output output, @Mixin BackupPlace place,
+            @Option(names = "--backup", paramLabel = "NAME", description = WHICH) Optional<String> name,
+            @Option(names = "--config", required = true, paramLabel = "FILE", description = "the node's node.json") Path config) {
+        return place.with(output::progress, backups -> {
+            NodeConfig node = NodeConfig.read(config);
+            Manifest backup = backups.chosen(name);
+            try (Scratch work = Scratch.temporary(); VerifiedState state = backups.state(backup, work)) {
+                state.requireTrusted(node.audit().policies().orElseGet(() -> node.genesis().resolveSibling("trust")));
+                requireNone(backups.fill(node.data(), backup, state),
+                        "the node has all other files, and fetches these from other regions");
+            }
+            print(output, backup, node.node() + " has the " + backup.files() + " files of backup " + backup.name());
+            return ExitCode.OK;
+        });
+    }
+
+    private static void requireNone(List<String> faults, String remedy) {
+        if (!faults.isEmpty()) {
+            throw new UserError(ExitCode.REFUSED, String.join("\n  ", faults) + "\n  " + remedy);
+        }
+    }
+
+    private static void print(Output output, Manifest backup, String text) throws IOException {
+        JsonNode json = JsonNodes.object().set("backup", BackupPlace.json(Manifest.class, backup));
+        output.print(() -> json, out -> out.println(text));
+    }
+}

@@ -1,0 +1,124 @@
+package io.althing.cli;
+
+import io.althing.backup.Restore;
+import io.althing.client.ExitCode;
+import io.althing.client.TextTable;
+import io.althing.client.UserError;
+import io.althing.raft.formation.Member;
+import io.althing.registry.Genesis;
+import io.althing.registry.ModelName;
+import io.althing.registry.Region;
+import io.althing.registry.VersionId;
+import io.althing.serving.FenceStore;
+import io.althing.serving.FileFenceStore;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import picocli.CommandLine.Option;
+
+/** What {@code restore} and {@code recover} need to know of the new cluster. */
+final class RestoreOptions {
+    private static final int LONGEST_REASON = 500;
+
+    @Option(names = "--into", required = true, paramLabel = "DIR", description = "a new directory for the cluster's files")
+    private Path directory = Path.of("");
+
+    @Option(names = "--seed", required = true, paramLabel = "NODE.REGION@HOST:PORT", description = "a node under a new name; at least one for each region")
+    private List<String> seeds = List.of();
+
+    @Option(names = "--secrets", paramLabel = "DIR", description = "the old cluster's directory, with keys/, ca/, trust/ and tokens.json")
+    private Optional<Path> secrets = Optional.empty();
+
+    @Option(names = "--new-secrets", description = "that directory is lost, or this is a rehearsal: make new keys, certificates and tokens")
+    private boolean newSecrets;
+
+    @Option(names = "--fences", paramLabel = "REGION=FILE", description = "a surviving agent's data/agent/fences, which tells of later rollbacks; may be repeated")
+    private Map<String, Path> fences = new TreeMap<>();
+
+    @Option(names = "--rolled-back", paramLabel = "MODEL:VERSION", description = "a version that was rolled back later and must not serve again; may be repeated")
+    private List<String> rolledBack = List.of();
+
+    @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "why; kept in the audit log")
+    private String reason = "";
+
+    Restore.Plan plan() throws IOException {
+        if (secrets.isPresent() == newSecrets) {
+            throw UserError.usage(
+                    "a backup holds no keys: give either --secrets with the old cluster's directory, or --new-secrets");
+        }
+        if (reason.isBlank() || reason.length() > LONGEST_REASON) {
+            throw UserError.usage("--reason must have 1 to " + LONGEST_REASON + " characters");
+        }
+        if (Files.exists(directory)) {
+            throw UserError
+                    .usage(directory + " is there already, and a restore overwrites nothing; name a new directory");
+        }
+        try {
+            return new Restore.Plan(directory, members(), secrets, remembered(),
+                    rolledBack.stream().map(RestoreOptions::version).toList(), reason);
+        } catch (IllegalArgumentException e) {
+            throw new UserError(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private List<Genesis.Member> members() {
+        List<Member> members = seeds.stream().map(Member::parse).toList();
+        if (members.stream().map(Member::node).distinct().count() < members.size()
+                || members.stream().map(Member::address).distinct().count() < members.size()) {
+            throw UserError.usage("--seed: give each node a name and an address of its own");
+        }
+        return members.stream().map(seed -> new Genesis.Member(seed.node(), seed.region(), seed.address().toString()))
+                .toList();
+    }
+
+    private Map<Region, List<FenceStore.Fence>> remembered() throws IOException {
+        Map<Region, List<FenceStore.Fence>> all = new TreeMap<>();
+        for (var given : fences.entrySet()) {
+            if (!Files.isRegularFile(given.getValue())) {
+                throw UserError.usage("--fences: there is no file " + given.getValue());
+            }
+            all.put(new Region(given.getKey()), FileFenceStore.open(given.getValue()).all());
+        }
+        return all;
+    }
+
+    private static Restore.Version version(String text) {
+        String[] parts = text.split(":", 2);
+        if (parts.length < 2) {
+            throw UserError.usage("--rolled-back '" + text + "' is not of the form MODEL:VERSION");
+        }
+        return new Restore.Version(new ModelName(parts[0]), new VersionId(parts[1]));
+    }
+
+    void print(Restore.Restored restored, String mayBeMissing, PrintWriter out) {
+        out.println("restored " + restored.backup().summary());
+        restored.faults().forEach(fault -> out.println("  " + fault + "; store it again with `althing artifact put`"));
+        restored.notes().forEach(note -> out.println("  " + note));
+        var table = new TextTable("MODEL", "REGION", "WILL SERVE");
+        restored.serving().forEach(
+                row -> table.row(row.model(), row.region(), row.version().map(VersionId::value).orElse("nothing")));
+        out.println();
+        table.print(out, "no model is served");
+        out.println(
+                """
+
+                        May be missing: %2$s.
+                        That includes rollbacks and revoked tokens. If a version above must not serve, restore again with --rolled-back.
+
+                        Next:
+                          1. Stop every old node for good. Leave the agents running.
+                          2. Copy each of %1$s/machines/ to its machine, whole, and start there: althing node --config node.json
+                          3. Where no agent survived: althing agent --config agent.json
+                          4. althing status --target %1$s/endpoints.json"""
+                        .formatted(directory, mayBeMissing));
+    }
+
+    static int exitCode(Restore.Restored restored) {
+        return restored.faults().isEmpty() && restored.backup().complete() ? ExitCode.OK : ExitCode.REFUSED;
+    }
+}
