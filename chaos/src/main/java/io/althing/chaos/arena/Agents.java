@@ -6,6 +6,7 @@ import io.althing.chaos.cluster.LoopbackCluster;
 import io.althing.chaos.cluster.NodeFiles;
 import io.althing.chaos.cluster.NodeFiles.Place;
 import io.althing.chaos.cluster.Waiting;
+import io.althing.chaos.history.RolloutLine;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
@@ -26,7 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** One {@code althing agent} process for each region, with its gateway, beside the region's first node. */
-public final class Agents implements AutoCloseable {
+public final class Agents implements Gateways, AutoCloseable {
     private static final List<String> FLAGS = List.of("-Xms64m", "-Xmx256m", "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError");
 
@@ -34,6 +35,7 @@ public final class Agents implements AutoCloseable {
     private final Map<String, Home> homes = new LinkedHashMap<>();
     private final Map<String, Running> running = new ConcurrentHashMap<>();
     private final Map<String, Running> seconds = new ConcurrentHashMap<>();
+    private final ApiClient client = new ApiClient(List.of(), Optional.empty());
     private final NodeFiles files;
     private final Network network;
     private final Optional<URI> upstream;
@@ -83,24 +85,39 @@ public final class Agents implements AutoCloseable {
         return home;
     }
 
-    /** The regions, in the order of their nodes. */
+    @Override
     public List<String> regions() {
         return List.copyOf(homes.keySet());
     }
 
-    /** The node that the region's agent asks. */
+    @Override
     public String node(String region) {
         return home(region).node().name();
     }
 
-    /** Where the region's users are served. */
+    @Override
     public URI gateway(String region) {
         return home(region).gateway();
     }
 
-    /** Where the region's labels are told; its agent's token is asked for. */
+    @Override
     public URI operations(String region) {
         return home(region).operations();
+    }
+
+    @Override
+    public String operationsToken(String region) {
+        return files.agentToken(region);
+    }
+
+    @Override
+    public String approverToken() {
+        return files.approverToken();
+    }
+
+    @Override
+    public RolloutLine.Rules rules(String region) {
+        return new RolloutLine.Rules(region, node(region), DrillPolicies.PAUSE_MILLIS, DrillPolicies.PARTITION_MILLIS);
     }
 
     /** The region's journal. */
@@ -185,11 +202,11 @@ public final class Agents implements AutoCloseable {
                         + process.process().exitValue() + "; see " + home(region).directory().resolve("agent.log"));
     }
 
-    /** What {@code GET /status} of the agent says; empty if it does not answer. */
+    @Override
     public Optional<JsonNode> status(String region) {
         try {
-            ApiResponse answer = new ApiClient(List.of(new ApiClient.Place(region, operations(region))),
-                    Optional.of(files.agentToken(region)))
+            ApiResponse answer = client.asking(List.of(new ApiClient.Place(region, operations(region))))
+                    .as(Optional.of(operationsToken(region)))
                     .send(ApiRequest.get("/status").within(Arena.QUICK));
             return answer.ok() && answer.json().has("region") ? Optional.of(answer.json()) : Optional.empty();
         } catch (UserError unreachable) {

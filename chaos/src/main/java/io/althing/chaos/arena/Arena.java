@@ -1,6 +1,8 @@
 package io.althing.chaos.arena;
 
+import io.althing.audit.TileSource;
 import io.althing.chaos.cluster.LoopbackCluster;
+import io.althing.chaos.cluster.NodeFiles;
 import io.althing.chaos.cluster.NodeStatus;
 import io.althing.chaos.cluster.Waiting;
 import io.althing.client.ApiClient;
@@ -13,6 +15,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 
 /**
  * A cluster as a drill sees it, whoever runs its nodes. What clients ask is thread-safe; what hurts comes from one thread.
@@ -87,6 +90,36 @@ public interface Arena extends AutoCloseable {
                 return false;
             }
         });
+    }
+
+    /** How the certificates of the API are checked; empty without an authority of its own. */
+    default Optional<SSLContext> tls() {
+        return Optional.empty();
+    }
+
+    /** The model whose tags and aliases the workload writes. */
+    default String registerModel() {
+        return NodeFiles.MODEL;
+    }
+
+    /** Whether other people use the cluster, before the drill and during it. */
+    default boolean shared() {
+        return false;
+    }
+
+    /** The index of the first audit entry that the drill reads. */
+    default long firstEntry() {
+        return 0;
+    }
+
+    /** A client of all nodes, acting as the administrator. */
+    default ApiClient admin() {
+        return client(nodes().getFirst()).asking(nodes().stream().map(n -> new ApiClient.Place(n, api(n))).toList());
+    }
+
+    /** A node's audit log. */
+    default TileSource log(String node) {
+        return client(node).log(new ApiClient.Place(node, api(node)));
     }
 
     /** A client of one node, acting as the administrator. */

@@ -21,6 +21,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,7 @@ import java.util.stream.StreamSupport;
 
 /** A real model that the gateways serve: versions that read digits, and versions that hardly read any. */
 public final class ServedModel {
-    /** Its name. */
+    /** Its name on a cluster that the drill started. */
     public static final String MODEL = "digits";
 
     /** The version that serves when the drill begins. */
@@ -39,22 +40,51 @@ public final class ServedModel {
     private final Digits digits;
     private final DigitsModels trained;
     private final Optional<URI> upstream;
+    private final String name;
+    private final String mark;
+    private final String globalPolicy;
 
-    private ServedModel(Digits digits, DigitsModels trained, Optional<URI> upstream) {
+    private ServedModel(Digits digits, DigitsModels trained, Optional<URI> upstream, String name, String mark,
+            String globalPolicy) {
         this.digits = digits;
         this.trained = trained;
         this.upstream = upstream;
+        this.name = name;
+        this.mark = mark;
+        this.globalPolicy = globalPolicy;
     }
 
     /** Trains it, in a second or so. */
     public static ServedModel train() {
         Digits digits = Digits.load();
-        return new ServedModel(digits, DigitsModels.train(digits, SEED), Optional.empty());
+        return new ServedModel(digits, DigitsModels.train(digits, SEED), Optional.empty(), MODEL, "",
+                DrillPolicies.global());
     }
 
     /** The same, run by a model server behind the gateways. */
     public ServedModel runBy(URI server) {
-        return new ServedModel(digits, trained, Optional.of(server));
+        return new ServedModel(digits, trained, Optional.of(server), name, mark, globalPolicy);
+    }
+
+    /** The same under another name, with a mark in its versions' names, so that two runs on one cluster never meet. */
+    public ServedModel named(String otherName, String otherMark) {
+        return new ServedModel(digits, trained, upstream, otherName, "-" + otherMark, globalPolicy);
+    }
+
+    /** The same under a global policy with this {@code regionLostAfter}. */
+    public ServedModel losingRegionsAfter(Duration silence) {
+        return new ServedModel(digits, trained, upstream, name, mark,
+                DrillPolicies.global() + "  regionLostAfter: " + silence.toMillis() + "ms\n");
+    }
+
+    /** Its name in the registry. */
+    public String name() {
+        return name;
+    }
+
+    /** The name of a round's version, whose kind is {@code good} or {@code bad}. */
+    public String version(String kind, int round) {
+        return kind + "-" + round + mark;
     }
 
     /** The model server behind the gateways; without one they run the models themselves. */
@@ -76,21 +106,30 @@ public final class ServedModel {
                 .withKey("create-" + MODEL)).orThrow();
         proposeGlobal(admin, arena.cluster().place(arena.nodes().getFirst()).directory());
         agents.startAll();
-        register(admin, FIRST);
         Waiting.until("the regions agree on their policies", LoopbackCluster.STARTING,
                 () -> items(admin, "/v1/policy-sets")
                         .anyMatch(e -> e.path("number").asLong() > 0 && e.path("state").asText().equals("active")));
-        Waiting.until(FIRST + " is ready", LoopbackCluster.STARTING, () -> ready(admin, FIRST));
-        var rollout = Waiting.answer(admin, ApiRequest.post("/v1/rollouts", JsonNodes.object().put("model", MODEL)
-                .put("version", FIRST).put("reason", "the first version")).withKey("first-rollout")).orThrow().json();
-        Waiting.answer(admin.as(Optional.of(agents.files().approverToken())),
-                ApiRequest.post("/v1/rollouts/" + rollout.path("id").asText() + "/approve",
-                        JsonNodes.object().put("meaning", "approve").put("comment", "first"))
-                        .withKey("first-approval").ifMatch(rollout.path("revision").asLong()))
-                .orThrow();
-        Waiting.until("every gateway serves " + FIRST, LoopbackCluster.STARTING,
-                () -> agents.regions().stream().allMatch(region -> agents.status(region).filter(
-                        status -> status.path("serving").path(0).path("stable").asText().equals(FIRST)).isPresent()));
+        serveFirst(admin, agents);
+    }
+
+    /** Registers a good version and returns when every gateway serves it. The model exists and is not served. */
+    public void serveFirst(ApiClient admin, Gateways gateways) throws InterruptedException {
+        String first = version("good", 0);
+        register(admin, first);
+        Waiting.until(first + " is ready", LoopbackCluster.STARTING, () -> ready(admin, first));
+        var rollout = Waiting.answer(admin, ApiRequest.post("/v1/rollouts", JsonNodes.object().put("model", name)
+                .put("version", first).put("reason", "the first version of a drill")).withKey("rollout-" + first))
+                .orThrow().json();
+        if (rollout.path("state").asText().equals("awaiting-approval")) {
+            Waiting.answer(admin.as(Optional.of(gateways.approverToken())),
+                    ApiRequest.post("/v1/rollouts/" + rollout.path("id").asText() + "/approve",
+                            JsonNodes.object().put("meaning", "approve").put("comment", "a drill"))
+                            .withKey("approve-" + first).ifMatch(rollout.path("revision").asLong()))
+                    .orThrow();
+        }
+        Waiting.until("every gateway serves " + first, LoopbackCluster.STARTING,
+                () -> gateways.regions().stream().allMatch(region -> gateways.serving(region, name)
+                        .filter(serving -> serving.path("stable").asText().equals(first)).isPresent()));
     }
 
     /**
@@ -110,13 +149,14 @@ public final class ServedModel {
         body.putObject("lineage").put("dataset", bytes.lineage().dataset().value()).put("trainer",
                 bytes.lineage().trainer());
         body.set("metrics", JsonNodes.tree(bytes.metrics()));
-        client.need(ApiRequest.post("/v1/models/" + MODEL + "/versions", body).withKey("register-" + version));
+        client.need(
+                ApiRequest.post("/v1/models/" + name + "/versions", body).withKey("register-" + name + "-" + version));
     }
 
     /** Whether a version may be rolled out. */
-    public static boolean ready(ApiClient client, String version) {
+    public boolean ready(ApiClient client, String version) {
         ApiResponse answer = client
-                .send(ApiRequest.get("/v1/models/" + MODEL + "/versions/" + version).within(Arena.QUICK));
+                .send(ApiRequest.get("/v1/models/" + name + "/versions/" + version).within(Arena.QUICK));
         return answer.ok() && answer.json().path("ready").asBoolean();
     }
 
@@ -128,13 +168,13 @@ public final class ServedModel {
         }
     }
 
-    private static void proposeGlobal(ApiClient admin, Path directory) throws IOException, InterruptedException {
-        Path file = Files.writeString(directory.resolve("global.yaml"), DrillPolicies.global());
+    private void proposeGlobal(ApiClient admin, Path directory) throws IOException, InterruptedException {
+        Path file = Files.writeString(directory.resolve("global.yaml"), globalPolicy);
         if (!(PolicyFile.read(file) instanceof PolicyFile.Result.ForAll global)) {
             throw new IllegalStateException("the drill's own global policy is not good: " + PolicyFile.read(file));
         }
         var body = JsonNodes.object().put("file",
-                Base64.getEncoder().encodeToString(DrillPolicies.global().getBytes(StandardCharsets.UTF_8)));
+                Base64.getEncoder().encodeToString(globalPolicy.getBytes(StandardCharsets.UTF_8)));
         body.set("policy", JsonNodes.mapper().readTree(new RecordJson().write(GlobalPolicy.class, global.policy())));
         Waiting.answer(admin, ApiRequest.put("/v1/policies/global", body).withKey("global-policy")).orThrow();
     }

@@ -42,7 +42,6 @@ final class RollbackRuns {
     private static final int CANARY_USERS = 12;
     private static final int STABLE_USERS = 28;
 
-    private final ProcessArena arena;
     private final Agents agents;
     private final ApiClient admin;
     private final ApiClient approver;
@@ -50,7 +49,6 @@ final class RollbackRuns {
     private final ApiClient operations;
 
     private RollbackRuns(ProcessArena arena) throws InterruptedException {
-        this.arena = arena;
         this.agents = arena.agents().orElseThrow();
         this.admin = arena.cluster().admin();
         String leader = arena.region(arena.awaitLeader());
@@ -71,7 +69,7 @@ final class RollbackRuns {
         model.register(runs.admin, VERSION);
         Waiting.until("the regions agree on new policies", PATIENCE,
                 () -> Collections.disjoint(before, runs.policies()));
-        Waiting.until(VERSION + " is ready", PATIENCE, () -> ServedModel.ready(runs.admin, VERSION));
+        Waiting.until(VERSION + " is ready", PATIENCE, () -> model.ready(runs.admin, VERSION));
         return runs;
     }
 

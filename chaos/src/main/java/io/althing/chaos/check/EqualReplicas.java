@@ -7,7 +7,7 @@ import java.util.List;
 
 /** All replicas end with one state and one audit tree. */
 final class EqualReplicas implements Checker {
-    private static final String NAME = "equal-replicas";
+    private static final String NAME = HistoryChecks.REPLICAS;
 
     @Override
     public CheckResult check(History history) {

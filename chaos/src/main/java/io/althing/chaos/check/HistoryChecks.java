@@ -1,8 +1,10 @@
 package io.althing.chaos.check;
 
 import io.althing.chaos.history.History;
+import io.althing.chaos.history.Line;
 import io.althing.chaos.history.Operation;
 import java.util.List;
+import java.util.Optional;
 
 /** Every checker, in the order in which their verdicts are read. */
 public final class HistoryChecks {
@@ -15,17 +17,31 @@ public final class HistoryChecks {
     public static final String REPEATED = "repeated-requests";
     /** The name under which it is noted why users got no answer. */
     public static final String USERS = "users-are-served";
+    /** The check that needs the regions' journals. */
+    public static final String JOURNALS = "local-acts";
+    /** The check that needs a moment without writes. */
+    public static final String REPLICAS = "equal-replicas";
+    /** The check that needs the drill's own global policy. */
+    public static final String POLICIES = "policies-agreed";
+
     private static final List<Checker> CHECKERS = List.of(new ExactlyOnce(), Linearizability.bounded(),
             new IndexOrder(), new PrefixReads("read-at-index", Operation.Kind.READ),
             new PrefixReads("local-reads", Operation.Kind.LOCAL_READ), new Leadership(), new Minority(),
             new EventStreams(), new EqualReplicas(), new NotedChecks(AUDIT), new NotedChecks(FAULTS),
             new NotedChecks(REPEATED), new RecoveryCheck(), new TakenBack(), new LateWidening(), new AloneRegions(),
-            new CanariesAlone(), new LocalActs(), new RollbackVotes(), new PolicySets(), new UsersServed());
+            new CanariesAlone(), new LocalActs(), new ReportedRollbacks(), new AbsentRegions(), new RollbackVotes(),
+            new PolicySets(), new UsersServed());
 
     private HistoryChecks() {}
 
     /** One verdict for each promise. */
     public static List<CheckResult> judge(History history) {
-        return CHECKERS.stream().map(checker -> checker.check(history)).toList();
+        return CHECKERS.stream().map(checker -> checker.check(history))
+                .map(result -> unseen(history, result.check()).orElse(result)).toList();
+    }
+
+    static Optional<CheckResult> unseen(History history, String check) {
+        return history.all(Line.Unseen.class).stream().filter(unseen -> unseen.check().equals(check)).findFirst()
+                .map(unseen -> CheckResult.skipped(check, unseen.why()));
     }
 }

@@ -14,7 +14,7 @@ import java.util.Optional;
  * is in its journal; and at the end nothing remains to be told.
  */
 final class LocalActs implements Checker {
-    private static final String NAME = "local-acts";
+    private static final String NAME = HistoryChecks.JOURNALS;
 
     @Override
     public CheckResult check(History history) {
@@ -29,7 +29,8 @@ final class LocalActs implements Checker {
         List<String> violations = new ArrayList<>();
         Map<String, Act> seen = new HashMap<>();
         for (Act act : opened) {
-            String of = act.fact("region") + "/" + act.fact("journal") + "/" + act.fact("sequence");
+            String journal = act.fact("journal").replace("/" + act.fact("rollout"), "");
+            String of = act.fact("region") + "/" + journal + "/" + act.fact("sequence");
             Optional.ofNullable(seen.put(of, act)).ifPresent(before -> violations
                     .add("act " + of + " is in the log twice, at " + before.position() + " and " + act.position()));
             LocalAct local = known.get(of);

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A set of policy files comes into force only when every region has said yes to that very attempt, and none no. */
+/** A set of policy files comes into force only when every region that is not absent has said yes to that very attempt, and none no. */
 final class PolicySets implements Checker {
-    private static final String NAME = "policies-agreed";
+    private static final String NAME = HistoryChecks.POLICIES;
 
     @Override
     public CheckResult check(History history) {
@@ -31,6 +31,8 @@ final class PolicySets implements Checker {
                         yes.remove(act.fact("region"));
                     }
                 }
+                case "region-absent" -> regions.remove(act.fact("region"));
+                case "region-returned" -> regions.add(act.fact("region"));
                 case "candidate-rejected" -> rejected++;
                 case "policy-set-activated" -> {
                     committed++;

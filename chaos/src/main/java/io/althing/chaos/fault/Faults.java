@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 public final class Faults {
     private static final List<Fault> ALL = Stream
             .of(NetworkFaults.all(), ProcessFaults.all(), DiskFaults.all(), ClockFaults.all(), ClusterFaults.all(),
-                    PowerFaults.all(), MessageFaults.all(), CrashFaults.all(), AgentFaults.all())
+                    PowerFaults.all(), MessageFaults.all(), CrashFaults.all(), AgentFaults.all(), RegionFaults.all())
             .flatMap(List::stream)
             .toList();
 
@@ -20,6 +20,11 @@ public final class Faults {
     /** Whether it only asks what clients and administrators may ask, so that nothing is cut, stopped or ended. */
     public static boolean gentle(Fault fault) {
         return GENTLE.contains(fault.name());
+    }
+
+    /** Whether it does something to links between nodes. */
+    public static boolean ofLinks(Fault fault) {
+        return NetworkFaults.all().stream().anyMatch(f -> f.name().equals(fault.name()));
     }
 
     /** All, in the order in which they are listed. */

@@ -15,6 +15,7 @@ import java.util.List;
         @JsonSubTypes.Type(value = Line.Replica.class, name = "replica"),
         @JsonSubTypes.Type(value = Line.Noted.class, name = "noted"),
         @JsonSubTypes.Type(value = Line.Stalled.class, name = "stalled"),
+        @JsonSubTypes.Type(value = Line.Unseen.class, name = "unseen"),
         @JsonSubTypes.Type(value = RolloutLine.Rules.class, name = "rules"),
         @JsonSubTypes.Type(value = RolloutLine.Act.class, name = "act"),
         @JsonSubTypes.Type(value = RolloutLine.Served.class, name = "served"),
@@ -33,6 +34,7 @@ public sealed interface Line
         Line.Entry,
         Line.Replica,
         Line.Noted,
+        Line.Unseen,
         Line.Stalled {
     /**
      * What was run.
@@ -131,6 +133,9 @@ public sealed interface Line
      * @param broken whether a promise was broken, or this is only worth knowing
      */
     record Noted(String check, boolean broken, String what) implements Line {}
+
+    /** A check whose evidence the drill could not see; it is reported as skipped. */
+    record Unseen(String check, String why) implements Line {}
 
     /**
      * How late the drill's own threads were at worst. On a machine that gives them no processor for long, no bound on time means anything.

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -30,12 +31,16 @@ public final class DrillCommands {
 
     /** The scripts that come with Althing. */
     static List<Path> scripts() throws IOException {
+        return files(".yaml");
+    }
+
+    static List<Path> files(String ending) throws IOException {
         Path directory = home().resolve("chaos/drills");
         if (!Files.isDirectory(directory)) {
             return List.of();
         }
         try (Stream<Path> found = Files.list(directory)) {
-            return found.filter(f -> f.toString().endsWith(".yaml")).sorted().toList();
+            return found.filter(f -> f.toString().endsWith(ending)).sorted().toList();
         }
     }
 
@@ -62,6 +67,9 @@ public final class DrillCommands {
                     DrillScript script = DrillScript.read(file);
                     out.printf("%-26s %s%n", script.name(), script.question());
                 }
+                for (ShellDrill drill : ShellDrill.all()) {
+                    out.printf("%-26s %s%n", drill.name(), drill.question());
+                }
             }
             out.flush();
             return ExitCode.OK;
@@ -69,10 +77,13 @@ public final class DrillCommands {
     }
 
     /** {@code althing drill run}. */
-    @Command(name = "run", mixinStandardHelpOptions = true, description = "Run a drill on a cluster of its own, judge it, and write a report.")
+    @Command(name = "run", mixinStandardHelpOptions = true, description = "Run a drill on a cluster of its own or on yours, judge it, and write a report.")
     public static final class Run implements Callable<Integer> {
         @Parameters(index = "0", paramLabel = "NAME|FILE", description = "a drill that `althing drill list` prints, or a file")
         private String which = "";
+
+        @Parameters(index = "1..*", paramLabel = "ARGUMENT", description = "for a drill that is a shell script")
+        private List<String> arguments = List.of();
 
         @Option(names = "--duration", paramLabel = "TIME", description = "instead of the script's, for example 90s")
         private Optional<String> duration = Optional.empty();
@@ -92,6 +103,12 @@ public final class DrillCommands {
         @Option(names = "--dangerous", description = "allow faults that hurt a cluster of your own: kills, pauses, cuts")
         private boolean dangerous;
 
+        @Option(names = "--every", paramLabel = "TIME", description = "start a run this often, for example 6h, each with the next seed; prints a line a run")
+        private Optional<String> every = Optional.empty();
+
+        @Option(names = "--runs", paramLabel = "N", description = "with --every: end after so many runs, with exit code 1 unless all held")
+        private Optional<Long> runs = Optional.empty();
+
         @Option(names = "--keep", description = "keep the cluster's files and logs")
         private boolean keep;
 
@@ -101,33 +118,62 @@ public final class DrillCommands {
 
         @Override
         public Integer call() throws IOException, InterruptedException {
-            DrillScript script = find(which);
-            if (duration.isPresent()) {
-                script = script.lasting(DrillScript.time(duration.get()));
+            Optional<ShellDrill> shell = ShellDrill.all().stream().filter(drill -> drill.name().equals(which))
+                    .findFirst();
+            if (shell.isPresent() && !spec.commandLine().getParseResult().matchedOptions().isEmpty()) {
+                throw UserError.usage(which + " is a shell script and takes no options; see " + shell.get().file());
             }
-            String wanted = network.orElse(script.network());
-            if (!List.of("relays", "namespaces", "any").contains(wanted)) {
-                throw UserError.usage("--network must be relays, namespaces or any, not '" + wanted + "'");
+            if (shell.isEmpty() && !arguments.isEmpty()) {
+                throw UserError.usage("give one drill; only shell scripts take arguments such as " + arguments);
+            }
+            if (runs.filter(n -> n < 1 || every.isEmpty()).isPresent()) {
+                throw UserError.usage("--runs takes a number from 1 and needs --every, as in --every 1h --runs 24");
+            }
+            if (!List.of("relays", "namespaces", "any").contains(network.orElse("any"))) {
+                throw UserError
+                        .usage("--network must be relays, namespaces or any, not '" + network.orElseThrow() + "'");
+            }
+            boolean held = shell.isPresent() ? shell.get().run(arguments) : holds(find(which));
+            return held ? ExitCode.OK : ExitCode.REFUSED;
+        }
+
+        private boolean holds(DrillScript written) throws IOException, InterruptedException {
+            DrillScript script = duration.map(DrillScript::time).map(written::lasting).orElse(written);
+            var printed = new PrintWriter(spec.commandLine().getOut(), true);
+            var dated = new DatedRuns(out.toAbsolutePath(), script.name(), InstantSource.system(), printed::println);
+            DatedRuns.Run run = (directory, number) -> {
+                DrillReport report = once(script, directory, seed + number);
+                if (every.isEmpty()) {
+                    printed.println(report.text() + "report: " + directory.resolve("report.html"));
+                }
+                return report;
+            };
+            if (every.isPresent()) {
+                return dated.repeat(DrillScript.time(every.get()), runs.orElse(Long.MAX_VALUE), run);
+            }
+            if (target.isPresent()) {
+                return dated.once(run, 0).passed();
             }
             Path directory = out.toAbsolutePath().resolve(script.name() + "-" + script.nodes() + "-" + seed);
             if (Files.exists(directory)) {
                 Trees.delete(directory);
             }
-            PrintWriter err = spec.commandLine().getErr();
-            var runner = new Runner(directory, home(), seed, wanted, line -> {
-                err.println("  " + line);
-                err.flush();
-            });
-            DrillReport report = target.isPresent()
-                    ? runner.run(script, TargetFit.arena(target.get(), script, dangerous))
-                    : runner.run(script);
-            if (!keep && report.passed() && target.isEmpty()) {
+            return run.in(directory, 0).passed();
+        }
+
+        private DrillReport once(DrillScript script, Path directory, long drawnBy)
+                throws IOException, InterruptedException {
+            var err = new PrintWriter(spec.commandLine().getErr(), true);
+            var runner = new Runner(directory, home(), drawnBy, network.orElse(script.network()),
+                    line -> err.println("  " + line));
+            if (target.isPresent()) {
+                return TargetRun.run(target.get(), script, dangerous, runner);
+            }
+            DrillReport report = runner.run(script);
+            if (!keep && report.passed()) {
                 Trees.delete(directory.resolve("cluster"));
             }
-            spec.commandLine().getOut().print(report.text());
-            spec.commandLine().getOut().println("report: " + directory.resolve("report.html"));
-            spec.commandLine().getOut().flush();
-            return report.passed() ? ExitCode.OK : ExitCode.REFUSED;
+            return report;
         }
 
         private static DrillScript find(String which) throws IOException {

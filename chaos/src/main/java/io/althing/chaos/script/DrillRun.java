@@ -1,7 +1,7 @@
 package io.althing.chaos.script;
 
-import io.althing.chaos.arena.Agents;
 import io.althing.chaos.arena.Arena;
+import io.althing.chaos.arena.Gateways;
 import io.althing.chaos.arena.HostSetup;
 import io.althing.chaos.arena.Network;
 import io.althing.chaos.arena.ProcessArena;
@@ -60,11 +60,14 @@ public final class DrillRun {
         }
     }
 
+    /** A model whose first version the gateways serve. */
+    record Serving(ServedModel model, Gateways gateways) {}
+
     private record Moment(Duration at, boolean begins, int step) {}
 
     private record Open(Begun fault, long since) {}
 
-    private DrillRun(DrillScript script, Draw draw, Consumer<String> say) {
+    DrillRun(DrillScript script, Draw draw, Consumer<String> say) {
         this.script = script;
         this.draw = draw;
         this.say = say;
@@ -76,12 +79,18 @@ public final class DrillRun {
         HostSetup machine = DrillHosts.fit(script.needs());
         Network network = Networks.open(setting.network(), script.needs(), setting.say());
         var plan = new ProcessArena.Plan(setting.home(), script.nodes(), setting.flags(), machine,
-                script.load().rollouts().map(rollouts -> ServedModel.train()));
+                script.load().rollouts().map(DrillRun::model));
         long before = System.nanoTime();
         try (ProcessArena arena = ProcessArena.start(plan, network)) {
             setting.say().accept("the cluster was ready after " + (System.nanoTime() - before) / 1_000_000 + " ms");
-            return new DrillRun(script, setting.draw(), setting.say()).run(arena, plan.served());
+            return new DrillRun(script, setting.draw(), setting.say()).run(arena,
+                    plan.served().map(model -> new Serving(model, arena.agents().orElseThrow())));
         }
+    }
+
+    private static ServedModel model(DrillScript.Rollouts wanted) {
+        ServedModel model = ServedModel.train();
+        return wanted.regionLostAfter().map(model::losingRegionsAfter).orElse(model);
     }
 
     /** Runs it on a cluster that is there, and leaves it there. */
@@ -90,37 +99,38 @@ public final class DrillRun {
         return new DrillRun(script, draw, say).run(arena, Optional.empty());
     }
 
-    private History run(Arena arena, Optional<ServedModel> served) throws IOException, InterruptedException {
+    History run(Arena arena, Optional<Serving> served) throws IOException, InterruptedException {
         var recorder = new Recorder(System::nanoTime);
         recorder.add(new Line.Header(script.name(), draw.seed(), arena.network().name(), arena.nodes(),
                 arena.electionTimeout().toMillis()));
-        try (Observers observers = Observers.start(arena, recorder)) {
-            Optional<RolloutLife> rollouts = served.map(model -> rollouts(arena, model, recorder));
-            hurt(arena, recorder, rollouts);
-            if (rollouts.isPresent()) {
-                say.accept("waiting for the rollouts to end");
-                rollouts.get().rest();
+        String model = served.map(serving -> serving.model().name()).orElse(arena.registerModel());
+        try (Observers observers = Observers.start(arena, model, recorder)) {
+            Optional<RolloutLife> rollouts = served.map(serving -> rollouts(arena, serving, recorder));
+            try {
+                hurt(arena, recorder, rollouts);
+                if (rollouts.isPresent()) {
+                    say.accept("waiting for the rollouts to end");
+                    rollouts.get().rest();
+                }
+            } finally {
+                rollouts.ifPresent(RolloutLife::close);
             }
             recorder.add(new Line.Stalled(observers.longestStallMillis()));
-            new Settling(arena, recorder, observers, say).run();
+            return new Settling(arena, recorder, observers, say).run();
         }
-        return recorder.history();
     }
 
-    private RolloutLife rollouts(Arena arena, ServedModel model, Recorder recorder) {
+    private RolloutLife rollouts(Arena arena, Serving serving, Recorder recorder) {
         DrillScript.Rollouts wanted = script.load().rollouts().orElseThrow();
-        return RolloutLife.start(arena, agents(arena).orElseThrow(), new RolloutLife.Plan(wanted.users(),
-                new People.Plan(model, wanted.versions(), wanted.patience())), recorder);
-    }
-
-    private static Optional<Agents> agents(Arena arena) {
-        return arena instanceof ProcessArena own ? own.agents() : Optional.empty();
+        return RolloutLife.start(arena, serving.gateways(), new RolloutLife.Plan(wanted.users(),
+                new People.Plan(serving.model(), wanted.versions(), wanted.patience())), recorder);
     }
 
     private void hurt(Arena arena, Recorder recorder, Optional<RolloutLife> rollouts)
             throws IOException, InterruptedException {
         var plan = new Workload.Plan(script.load().rate(), draw.mark() + random.nextLong(0, 1_000_000_000),
-                () -> arena.nodes().stream().map(n -> new Target(n, arena.api(n))).toList(), arena.token());
+                () -> arena.nodes().stream().map(n -> new Target(n, arena.api(n))).toList(), arena.token(),
+                arena.registerModel(), arena.tls());
         try (Workload workload = Workload.start(plan, recorder)) {
             follow(arena, recorder, new Scene.Load(workload, rollouts));
             restUntil(recorder, script.duration());
@@ -150,10 +160,10 @@ public final class DrillRun {
                 open[moment.step()] = new Open(begun, since);
             } else {
                 heal(step, open[moment.step()], recorder);
-                alone(arena, open[moment.step()], recorder);
-                // healing may mean starting every node: what follows keeps its distance
-                late = later(late, Duration.ofNanos(recorder.now()).minus(moment.at()));
+                alone(open[moment.step()], recorder);
             }
+            // a fault may wait for its moment, and healing may start every node: what follows keeps its distance
+            late = later(late, Duration.ofNanos(recorder.now()).minus(moment.at()));
         }
     }
 
@@ -171,11 +181,11 @@ public final class DrillRun {
     }
 
     /** Whose agents had no majority behind their node. */
-    private static void alone(Arena arena, Open open, Recorder recorder) {
+    private static void alone(Open open, Recorder recorder) {
         long healing = recorder.history().faults().getLast().healing();
-        agents(arena).ifPresent(agents -> agents.regions().stream()
-                .filter(region -> open.fault().minority().contains(agents.node(region)))
-                .forEach(region -> recorder.add(new RolloutLine.Alone(region, open.since(), healing))));
+        recorder.history().all(RolloutLine.Rules.class).stream()
+                .filter(rules -> open.fault().minority().contains(rules.node()))
+                .forEach(rules -> recorder.add(new RolloutLine.Alone(rules.region(), open.since(), healing)));
     }
 
     private List<Moment> moments() {

@@ -8,6 +8,7 @@ import io.althing.chaos.fault.Fault;
 import io.althing.chaos.fault.Faults;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
+import io.althing.policy.Durations;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -64,8 +65,9 @@ public record DrillScript(String name, String question, int nodes, Duration dura
      * @param users requests a second to each region's gateway
      * @param versions kinds, over and over: good or bad
      * @param patience with one rollout
+     * @param regionLostAfter in the drill's global policy
      */
-    public record Rollouts(int users, List<String> versions, Duration patience) {
+    public record Rollouts(int users, List<String> versions, Duration patience, Optional<Duration> regionLostAfter) {
         /** Copies the versions. */
         public Rollouts {
             versions = List.copyOf(versions);
@@ -139,7 +141,8 @@ public record DrillScript(String name, String question, int nodes, Duration dura
         return new Demand(workload.path("rate").asInt(220), rollouts.isMissingNode()
                 ? Optional.empty()
                 : Optional.of(new Rollouts(rollouts.path("users").asInt(40), versions,
-                        time(rollouts.path("patience").asText("40s")))));
+                        time(rollouts.path("patience").asText("40s")),
+                        Optional.ofNullable(rollouts.get("regionLostAfter")).map(DrillScript::time))));
     }
 
     private static Fault fault(String where, JsonNode step) {
@@ -168,13 +171,11 @@ public record DrillScript(String name, String question, int nodes, Duration dura
         }
     }
 
-    /** A number with its unit: 300ms, 20s, 2m. */
+    /** A number with its unit: 300ms, 20s, 2m, 6h, 1d. */
     public static Duration time(String text) {
-        long number = Long.parseLong(text.replaceAll("[a-z]", ""));
-        if (text.endsWith("ms")) {
-            return Duration.ofMillis(number);
-        }
-        return text.endsWith("m") ? Duration.ofMinutes(number) : Duration.ofSeconds(number);
+        return Duration.ofMillis(Durations.millis(text.matches("[0-9]+") ? text + "s" : text)
+                .orElseThrow(() -> UserError
+                        .usage("'" + text + "' is no time; write a number and a unit, such as 90s, 15m or 6h")));
     }
 
     private static Duration time(JsonNode text) {

@@ -1,7 +1,6 @@
 package io.althing.chaos.script;
 
-import io.althing.chaos.arena.Arena;
-import io.althing.chaos.arena.RegisterModel;
+import io.althing.chaos.check.CheckResult;
 import io.althing.chaos.cluster.LoopbackCluster;
 import io.althing.chaos.history.History;
 import io.althing.client.JsonNodes;
@@ -32,18 +31,15 @@ public record Runner(Path out, Path home, long seed, String network, Consumer<St
         return judged(script, history);
     }
 
-    private DrillReport judged(DrillScript script, History history) throws IOException {
+    /** Writes the history and its report, with these verdicts besides the checkers'. */
+    DrillReport judged(DrillScript script, History history, CheckResult... more) throws IOException {
         Path file = out.resolve("history.jsonl");
         history.write(file);
-        return write(DrillReport.of(script, history).and(new SecondOpinion(home).of(file)), history);
-    }
-
-    /** Runs and judges on a cluster that is there; whatever it writes carries a mark of this moment. */
-    DrillReport run(DrillScript script, Arena arena) throws IOException, InterruptedException {
-        Files.createDirectories(out);
-        RegisterModel.create(arena.client(arena.awaitLeader()));
-        String mark = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
-        return judged(script, DrillRun.on(arena, script, new DrillRun.Draw(seed, mark), say));
+        DrillReport report = DrillReport.of(script, history).and(new SecondOpinion(home).of(file));
+        for (CheckResult verdict : more) {
+            report = report.and(verdict);
+        }
+        return write(report, history);
     }
 
     /** Judges a history that was written before. */

@@ -1,6 +1,5 @@
 package io.althing.chaos.script;
 
-import io.althing.audit.HttpTiles;
 import io.althing.audit.TileSource;
 import io.althing.audit.note.CheckpointReader;
 import io.althing.chaos.arena.Arena;
@@ -18,9 +17,7 @@ import io.althing.chaos.workload.Recorder;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.UserError;
-import io.althing.web.Http;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -32,6 +29,8 @@ import java.util.function.Consumer;
 /** After the last fault is healed and the last operation answered: waits for quiet, and writes down how everything ended. */
 final class Settling {
     private static final Duration STREAMS = Duration.ofSeconds(15);
+    /** The oracle reads every log whole and keeps each request id in memory. */
+    private static final long MOST_VERIFIED = 200_000;
 
     private final Arena arena;
     private final Recorder recorder;
@@ -45,7 +44,41 @@ final class Settling {
         this.say = say;
     }
 
-    void run() throws IOException, InterruptedException {
+    History run() throws IOException, InterruptedException {
+        if (arena.shared()) {
+            return besideOthers();
+        }
+        alone();
+        return recorder.history();
+    }
+
+    /** Others may go on writing, so the history ends at a checkpoint that has all of the drill's writes. */
+    private History besideOthers() throws IOException, InterruptedException {
+        recorder.add(new Line.Unseen(HistoryChecks.POLICIES, "the drill edits no policy of this cluster"));
+        try {
+            arena.awaitEqualIndex().forEach(s -> recorder
+                    .add(new Line.Replica(s.node(), s.appliedIndex(), s.chainDigest(), s.auditSize(), "")));
+        } catch (UserError never) {
+            recorder.add(new Line.Unseen(HistoryChecks.REPLICAS, "the nodes were never seen at one index"));
+        }
+        String leader = arena.awaitLeader();
+        long size = Waiting.value(leader + " answers", STREAMS, () -> arena.status(leader)).auditSize();
+        for (String node : arena.nodes()) {
+            Waiting.until(node + " serves a checkpoint of " + size + " entries", STREAMS,
+                    () -> checkpoint(node).filter(lines -> Long.parseLong(lines.get(1)) >= size).isPresent());
+        }
+        read(leader, size);
+        if (size <= MOST_VERIFIED) {
+            oracle();
+        } else {
+            recorder.add(new Line.Unseen(HistoryChecks.AUDIT,
+                    "the log has " + size + " entries; verify it with `althing audit verify`"));
+        }
+        return new History(recorder.history().lines().stream().filter(line -> !(line instanceof Line.Streamed event)
+                || Long.parseLong(event.position().substring(0, event.position().indexOf('.'))) < size).toList());
+    }
+
+    private void alone() throws IOException, InterruptedException {
         allRun();
         List<NodeStatus> all;
         try {
@@ -58,11 +91,21 @@ final class Settling {
             recorder.add(new Line.Replica(status.node(), status.appliedIndex(), status.chainDigest(),
                     status.auditSize(), root(status)));
         }
-        NodeStatus last = all.getLast();
-        streams(last.auditSize());
-        say.accept("reading " + last.auditSize() + " audit entries of " + last.node());
-        LogReader.read(arena.api(last.node()), last.auditSize()).forEach(recorder::add);
+        read(all.getLast().node(), all.getLast().auditSize());
         oracle();
+    }
+
+    private void read(String node, long size) throws IOException, InterruptedException {
+        streams(size);
+        say.accept("reading " + (size - arena.firstEntry()) + " audit entries of " + node);
+        LogReader.read(arena.log(node), arena.firstEntry(), size).forEach(recorder::add);
+    }
+
+    /** The lines of the node's checkpoint: origin, size, root and more. */
+    private Optional<List<String>> checkpoint(String node) {
+        return Optional.of(arena.client(node).send(ApiRequest.get("/audit/checkpoint"))).filter(ApiResponse::ok)
+                .map(answer -> new String(answer.body(), StandardCharsets.UTF_8).lines().toList())
+                .filter(lines -> lines.size() > 2);
     }
 
     private void allRun() {
@@ -82,13 +125,10 @@ final class Settling {
     /** The root of the whole tree, which a node signs a moment after the last entry. */
     private String root(NodeStatus status) throws InterruptedException {
         try {
-            return Waiting.value(status.node() + " serves a checkpoint of all entries", STREAMS, () -> {
-                ApiResponse answer = arena.client(status.node()).send(ApiRequest.get("/audit/checkpoint"));
-                List<String> lines = new String(answer.body(), StandardCharsets.UTF_8).lines().toList();
-                return answer.ok() && lines.size() > 2 && lines.get(1).equals(Long.toString(status.auditSize()))
-                        ? Optional.of(lines.get(2))
-                        : Optional.empty();
-            });
+            return Waiting.value(status.node() + " serves a checkpoint of all entries", STREAMS,
+                    () -> checkpoint(status.node())
+                            .filter(lines -> lines.get(1).equals(Long.toString(status.auditSize())))
+                            .map(lines -> lines.get(2)));
         } catch (UserError inVain) {
             recorder.note(HistoryChecks.FAULTS, inVain.text());
             return "";
@@ -97,20 +137,18 @@ final class Settling {
 
     private void oracle() throws IOException {
         History history = recorder.history();
-        try (HttpClient http = Http.client()) {
-            SortedMap<String, TileSource> regions = new TreeMap<>();
-            for (String node : arena.nodes().stream().filter(n -> arena.gone(n).isEmpty()).toList()) {
-                regions.put(node, new HttpTiles(http, arena.api(node).resolve("/audit/")));
-            }
-            var acknowledged = history.operations().stream()
-                    .filter(o -> o.writes() && o.ok() && o.result().auditIndex() >= 0)
-                    .map(o -> new AuditObservation.AcknowledgedWrite(o.id(), o.result().auditIndex())).toList();
-            List<Violation> violations = AuditOracle.judge(new AuditObservation(regions, observers.checkpoints(),
-                    acknowledged, List.of(), List.of(), CheckpointReader.unsigned()));
-            violations.forEach(v -> recorder.note(HistoryChecks.AUDIT, v.promise() + ": " + v.what()));
-            recorder.add(new Line.Noted(HistoryChecks.AUDIT, false,
-                    regions.size() + " logs, " + observers.checkpoints().size()
-                            + " checkpoints seen, " + acknowledged.size() + " acknowledged writes looked up"));
+        SortedMap<String, TileSource> regions = new TreeMap<>();
+        for (String node : arena.nodes().stream().filter(n -> arena.gone(n).isEmpty()).toList()) {
+            regions.put(node, arena.log(node));
         }
+        var acknowledged = history.operations().stream()
+                .filter(o -> o.writes() && o.ok() && o.result().auditIndex() >= 0)
+                .map(o -> new AuditObservation.AcknowledgedWrite(o.id(), o.result().auditIndex())).toList();
+        List<Violation> violations = AuditOracle.judge(new AuditObservation(regions, observers.checkpoints(),
+                acknowledged, List.of(), List.of(), CheckpointReader.unsigned()));
+        violations.forEach(v -> recorder.note(HistoryChecks.AUDIT, v.promise() + ": " + v.what()));
+        recorder.add(new Line.Noted(HistoryChecks.AUDIT, false,
+                regions.size() + " logs, " + observers.checkpoints().size()
+                        + " checkpoints seen, " + acknowledged.size() + " acknowledged writes looked up"));
     }
 }

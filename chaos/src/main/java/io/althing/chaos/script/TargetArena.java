@@ -5,31 +5,74 @@ import io.althing.chaos.arena.Link;
 import io.althing.chaos.arena.LinkFault;
 import io.althing.chaos.arena.Links;
 import io.althing.chaos.arena.Shell;
+import io.althing.client.ApiClient;
+import io.althing.client.ExitCode;
 import io.althing.client.UserError;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLContext;
 
-/** A cluster of somebody's own, hurt by the commands its configuration names. Closing it leaves it as it is. */
+/** A cluster of somebody's own, hurt by the commands its configuration names. It remembers what is left to undo. */
 final class TargetArena implements Arena, Links {
+    private static final Map<String, String> UNDONE_BY = Map.of("kill", "start", "stop", "start", "pause", "resume",
+            "cut", "heal");
+
     private final TargetConfig config;
     private final Map<String, Integer> starts = new ConcurrentHashMap<>();
+    private final Set<Undo> owed = new LinkedHashSet<>();
+    private final ApiClient client;
+    private final long firstEntry;
+    private volatile boolean closed;
 
-    TargetArena(TargetConfig config) {
+    private record Undo(String command, String node) {}
+
+    TargetArena(TargetConfig config, ApiClient client, long firstEntry) {
         this.config = config;
+        this.client = client;
+        this.firstEntry = firstEntry;
     }
 
-    /** What runs for an act on a node. */
-    private void run(String command, Map<String, String> names) throws IOException {
-        String line = Optional.ofNullable(config.commands().get(command)).orElseThrow(() -> UserError.usage(
-                "this drill needs the command '" + command + "' under 'commands' in the target's file, with {node}"
-                        + (command.equals("cut") ? " or {from} and {to}" : "")));
+    /** A command that fails may have done its harm, so its undoing is owed before it runs. */
+    private synchronized void run(String command, Map<String, String> names) throws IOException {
+        requireOpen();
+        Optional.ofNullable(UNDONE_BY.get(command))
+                .ifPresent(undo -> names.values().forEach(node -> owed.add(new Undo(undo, node))));
+        execute(command, names);
+        names.values().forEach(node -> owed.remove(new Undo(command, node)));
+    }
+
+    /** Closes it and undoes every fault that is not healed; returns what could not be undone. */
+    synchronized List<String> undo() {
+        close();
+        List<String> failed = new ArrayList<>();
+        for (Undo undo : owed) {
+            try {
+                execute(undo.command(), Map.of("node", undo.node()));
+            } catch (IOException e) {
+                failed.add(undo.command() + " " + undo.node() + " by hand: " + e.getMessage());
+            }
+        }
+        owed.clear();
+        return failed;
+    }
+
+    private void requireOpen() {
+        if (closed) {
+            throw new UserError(ExitCode.REFUSED, "the drill was stopped");
+        }
+    }
+
+    private void execute(String command, Map<String, String> names) throws IOException {
+        String line = Objects.requireNonNull(config.commands().get(command), command);
         for (Map.Entry<String, String> name : names.entrySet()) {
             line = line.replace("{" + name.getKey() + "}", name.getValue());
         }
@@ -58,6 +101,32 @@ final class TargetArena implements Arena, Links {
     @Override
     public String token() {
         return config.token();
+    }
+
+    @Override
+    public ApiClient client(String node) {
+        requireOpen();
+        return client.only(node);
+    }
+
+    @Override
+    public Optional<SSLContext> tls() {
+        return config.tls();
+    }
+
+    @Override
+    public String registerModel() {
+        return config.model();
+    }
+
+    @Override
+    public boolean shared() {
+        return true;
+    }
+
+    @Override
+    public long firstEntry() {
+        return firstEntry;
     }
 
     @Override
@@ -132,6 +201,6 @@ final class TargetArena implements Arena, Links {
 
     @Override
     public void close() {
-        // it is not ours
+        closed = true;
     }
 }

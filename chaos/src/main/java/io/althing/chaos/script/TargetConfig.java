@@ -1,10 +1,14 @@
 package io.althing.chaos.script;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.client.ApiClient;
+import io.althing.client.Endpoints;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
+import io.althing.web.NodeTrust;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import javax.net.ssl.SSLContext;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -24,13 +29,29 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  * @param token of an administrator
  * @param electionTimeout of its nodes, which bounds on recovery are counted in
  * @param commands by name, see {@link #COMMANDS}
+ * @param tls checks the nodes' certificates
+ * @param model the only one that the drill changes
  */
-record TargetConfig(Map<String, Node> nodes, String token, Duration electionTimeout, Map<String, String> commands) {
+record TargetConfig(Map<String, Node> nodes, String token, Duration electionTimeout, Map<String, String> commands,
+        Optional<SSLContext> tls, String model, ForRollouts rollouts) {
     /** What a command may be called; {@code {node}}, and in {@code cut} {@code {from}} and {@code {to}}, stand for nodes. */
     static final List<String> COMMANDS = List.of("kill", "stop", "start", "pause", "resume", "cut", "heal");
 
     /** A node. */
     record Node(String region, URI api) {}
+
+    /** What only drills with rollouts need; agents by region. */
+    record ForRollouts(Map<String, Agent> agents, Optional<String> approverToken, Optional<String> operationsToken) {}
+
+    /** A region's agent. */
+    record Agent(URI gateway, URI operations) {}
+
+    /** A client of all nodes, each under its name. */
+    ApiClient client(HttpClient http) {
+        return ApiClient.of(new Endpoints("", List.of(), Optional.empty(), Optional.empty()), http, Optional.of(token))
+                .asking(nodes.entrySet().stream().map(node -> new ApiClient.Place(node.getKey(), node.getValue().api()))
+                        .toList());
+    }
 
     /**
      * Reads it.
@@ -45,7 +66,8 @@ record TargetConfig(Map<String, Node> nodes, String token, Duration electionTime
         JsonNode tree = tree(file);
         Map<String, Node> nodes = new LinkedHashMap<>();
         tree.path("nodes").properties().forEach(node -> nodes.put(node.getKey(), new Node(
-                text(file, node.getValue(), node.getKey() + ".region"), uri(file, node.getKey(), node.getValue()))));
+                text(file, node.getValue(), node.getKey() + ".region"),
+                uri(file, node.getKey() + ".api", node.getValue()))));
         if (nodes.isEmpty()) {
             throw UserError.usage(file + ": 'nodes' must name at least one node with its region and api");
         }
@@ -56,12 +78,33 @@ record TargetConfig(Map<String, Node> nodes, String token, Duration electionTime
             }
             commands.put(command.getKey(), command.getValue().asText());
         });
-        Path token = file.toAbsolutePath().resolveSibling(text(file, tree, "tokenFile"));
-        if (!Files.isReadable(token)) {
-            throw UserError.usage(file + ": tokenFile " + token + " cannot be read; it holds an administrator's token");
+        Map<String, Agent> agents = new LinkedHashMap<>();
+        tree.path("agents").properties().forEach(agent -> agents.put(agent.getKey(), new Agent(
+                uri(file, agent.getKey() + ".gateway", agent.getValue()),
+                uri(file, agent.getKey() + ".operations", agent.getValue()))));
+        return new TargetConfig(nodes,
+                token(file, tree, "tokenFile").orElseThrow(() -> UserError.usage(file + ": 'tokenFile' is missing")),
+                DrillScript.time(tree.path("electionTimeout").asText("1s")), commands,
+                named(file, tree, "authorities").map(NodeTrust::context), tree.path("model").asText("althing-drill"),
+                new ForRollouts(agents, token(file, tree, "approverTokenFile"),
+                        token(file, tree, "operationsTokenFile")));
+    }
+
+    private static Optional<String> token(Path file, JsonNode tree, String field) throws IOException {
+        Optional<Path> named = named(file, tree, field);
+        return named.isEmpty() ? Optional.empty() : Optional.of(Files.readString(named.get()).strip());
+    }
+
+    private static Optional<Path> named(Path file, JsonNode tree, String field) {
+        if (!tree.has(field)) {
+            return Optional.empty();
         }
-        return new TargetConfig(nodes, Files.readString(token).strip(),
-                DrillScript.time(tree.path("electionTimeout").asText("1s")), commands);
+        Path named = file.toAbsolutePath().resolveSibling(text(file, tree, field));
+        if (!Files.isReadable(named)) {
+            throw UserError
+                    .usage(file + ": " + field + " " + named + " cannot be read; check its path and permissions");
+        }
+        return Optional.of(named);
     }
 
     private static JsonNode tree(Path file) throws IOException {
@@ -83,11 +126,10 @@ record TargetConfig(Map<String, Node> nodes, String token, Duration electionTime
     }
 
     private static URI uri(Path file, String name, JsonNode node) {
-        String api = text(file, node, name + ".api");
-        try {
-            return URI.create(api);
-        } catch (IllegalArgumentException e) {
-            throw UserError.usage(file + ": '" + name + ".api' is no URL: " + api);
+        String address = text(file, node, name);
+        if (!address.matches("https?://[-\\w.:\\[\\]]+(/[-\\w./]*)?")) {
+            throw UserError.usage(file + ": '" + name + "' is no URL: " + address);
         }
+        return URI.create(address.replaceFirst("/$", ""));
     }
 }

@@ -1,56 +1,174 @@
 package io.althing.chaos.script;
 
-import io.althing.chaos.arena.Arena;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.chaos.fault.Fault;
 import io.althing.chaos.fault.Faults;
+import io.althing.client.ApiClient;
+import io.althing.client.ApiRequest;
+import io.althing.client.ApiResponse;
+import io.althing.client.JsonNodes;
+import io.althing.client.Listing;
+import io.althing.registry.GlobalPolicy;
+import java.net.URI;
 import io.althing.client.UserError;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
 
-/** Whether a drill may be run on a cluster of somebody's own. Nothing is touched before everything is known to fit. */
+/** Whether a drill may be run on a cluster of somebody's own. Nothing is changed before everything is known to fit. */
 final class TargetFit {
-    private TargetFit() {}
 
-    /**
-     * The cluster of a configuration.
-     *
-     * @param dangerous whether faults are allowed that cut, stop or end something
-     * @throws UserError naming every fault that cannot be done there, or may not be
-     */
-    static Arena arena(Path file, DrillScript script, boolean dangerous) throws IOException {
-        TargetConfig config = TargetConfig.read(file);
-        List<String> wrong = new ArrayList<>();
-        script.timeline().stream().map(DrillScript.Step::fault).distinct().forEach(fault -> {
-            fault.needs().stream().map(need -> unfit(need, config)).filter(why -> !why.isEmpty())
-                    .forEach(why -> wrong.add(fault.name() + ": " + why));
-            if (!Faults.gentle(fault) && !dangerous) {
-                wrong.add(fault.name() + ": it " + fault.does() + "; allow that with --dangerous");
-            }
-        });
-        if (script.load().rollouts().isPresent()) {
-            wrong.add("workload.rollouts: agents can only be drilled where the drill itself started them");
-        }
-        if (!wrong.isEmpty()) {
-            throw UserError.usage("this drill cannot run on " + file + ":\n  " + String.join("\n  ", wrong));
-        }
-        var arena = new TargetArena(config);
-        for (String node : arena.nodes()) {
-            if (arena.status(node).isEmpty()) {
-                throw UserError.usage("node " + node + " does not answer at " + arena.api(node)
-                        + "; a drill begins with a cluster that is well");
-            }
-        }
-        return arena;
+    private static final Set<String> MORE_THAN_CUTS = Set.of("reset", "half-open", "bandwidth");
+    private static final Set<Integer> DENIED = Set.of(401, 403);
+
+    private final TargetConfig config;
+    private final DrillScript script;
+    private final ApiClient client;
+    private final List<String> wrong = new ArrayList<>();
+
+    private TargetFit(TargetConfig config, DrillScript script, ApiClient client) {
+        this.config = config;
+        this.script = script;
+        this.client = client;
     }
 
-    private static String unfit(Fault.Need need, TargetConfig config) {
+    /**
+     * Everything that is missing, each with its remedy.
+     *
+     * @param dangerous whether faults are allowed that cut, stop or end something
+     */
+    static List<String> missing(TargetConfig config, DrillScript script, ApiClient client, boolean dangerous) {
+        var fit = new TargetFit(config, script, client);
+        script.timeline().stream().map(DrillScript.Step::fault).distinct()
+                .forEach(fault -> fit.fault(fault, dangerous));
+        script.load().rollouts().ifPresent(fit::agents);
+        List<ApiClient.Place> answering = client.places().stream()
+                .filter(node -> fit.answers("node " + node.region(), client.asking(List.of(node)), "/v1/cluster",
+                        "check 'api', 'authorities' and 'tokenFile'"))
+                .toList();
+        if (!answering.isEmpty()) {
+            try {
+                fit.registry(client.asking(answering));
+            } catch (UserError refused) {
+                fit.wrong.add(refused.text());
+            }
+        }
+        return fit.wrong;
+    }
+
+    private void require(boolean holds, String otherwise) {
+        if (!holds) {
+            wrong.add(otherwise);
+        }
+    }
+
+    private void fault(Fault fault, boolean dangerous) {
+        String name = fault.name() + ": ";
+        fault.needs().stream().map(this::unfit).distinct().forEach(why -> require(why.isEmpty(), name + why));
+        require(!MORE_THAN_CUTS.contains(fault.name()), name + "the links of a cluster of your own can only be cut");
+        require(dangerous || Faults.gentle(fault), name + "it " + fault.does() + "; allow that with --dangerous");
+        commands(fault).forEach(command -> require(config.commands().containsKey(command),
+                name + "add '" + command + "' under 'commands'"));
+    }
+
+    static List<String> commands(Fault fault) {
+        return switch (fault.name()) {
+            case "kill-leader", "kill-follower", "kill-all", "kill-loop" -> List.of("kill", "start");
+            case "rolling-restart" -> List.of("stop", "start");
+            case "pause-leader", "pause-follower", "pause-all", "stutter", "starved-leader" ->
+                List.of("pause", "resume");
+            default -> Faults.ofLinks(fault) ? List.of("cut", "heal") : List.of();
+        };
+    }
+
+    private String unfit(Fault.Need need) {
         return switch (need) {
             case DELAY, LOSS -> "a cluster of your own can be cut, but not slowed";
             case FIVE_NODES -> config.nodes().size() >= 5 ? "" : "it needs five nodes";
             case SMALL_DISKS, FAULTY_DISKS, CLOCKS, POWER, FAILPOINTS, MESSAGES, OWN_NODES, AGENTS ->
                 "it needs nodes that the drill itself started";
         };
+    }
+
+    private void agents(DrillScript.Rollouts wanted) {
+        TargetConfig.ForRollouts given = config.rollouts();
+        require(wanted.regionLostAfter().isEmpty(),
+                "the drill sets regionLostAfter, but it edits no policy of your cluster");
+        require(given.approverToken().filter(token -> !token.equals(config.token())).isPresent(),
+                "add 'approverTokenFile', with another person's token: althing token issue drill-approver --role approver");
+        require(given.operationsToken().isPresent(), "add 'operationsTokenFile': the agents' operations.token");
+        given.agents().forEach((region, agent) -> {
+            answers("the gateway of " + region, at(region, agent.gateway()).as(Optional.empty()), "/v2/health/live",
+                    "check 'gateway'");
+            if (given.operationsToken().isPresent()) {
+                answers("the agent of " + region, at(region, agent.operations()).as(given.operationsToken()), "/status",
+                        "check 'operations', 'operationsTokenFile', and operations.host in its agent.json");
+            }
+        });
+    }
+
+    private ApiClient at(String name, URI address) {
+        return client.asking(List.of(new ApiClient.Place(name, address)));
+    }
+
+    private boolean answers(String who, ApiClient asked, String path, String remedy) {
+        try {
+            ApiResponse answer = asked.send(ApiRequest.get(path));
+            require(answer.ok(), who + " answers " + path + " with HTTP " + answer.status() + "; " + remedy);
+            return answer.ok();
+        } catch (UserError unreachable) {
+            wrong.add(who + " does not answer (" + unreachable.text().lines().toList().getLast().strip() + "); "
+                    + remedy);
+            return false;
+        }
+    }
+
+    private void registry(ApiClient nodes) {
+        ApiResponse model = nodes.send(ApiRequest.get("/v1/models/" + config.model()));
+        require(model.status() == TargetModel.NOT_FOUND
+                || model.orThrow().json().path("owner").asText().equals(TargetModel.OWNER),
+                "the model " + config.model() + " was not made by a drill; set 'model' to a name that is free");
+        script.load().rollouts().ifPresent(wanted -> {
+            TargetPolicies policies = TargetPolicies.read(nodes, config.model());
+            regions(nodes);
+            approver(nodes);
+            room(nodes, policies.active().global());
+            wrong.addAll(policies.obstacles(wanted));
+        });
+    }
+
+    private void regions(ApiClient nodes) {
+        Set<String> named = new TreeSet<>(config.rollouts().agents().keySet());
+        for (JsonNode region : Listing.all(nodes, "/v1/regions").path("items")) {
+            String name = region.path("region").asText();
+            require(named.remove(name), "add under 'agents': " + name + ": {gateway: URL, operations: URL}");
+            require(!region.path("paused").asBoolean(), region.path("advice").asText());
+        }
+        require(named.isEmpty(), "'agents' names regions that the cluster does not have: " + named);
+    }
+
+    /** The role is checked before the rollout is looked up, and no rollout has this id. */
+    private void approver(ApiClient nodes) {
+        Optional<String> token = config.rollouts().approverToken();
+        ApiRequest trial = ApiRequest
+                .post("/v1/rollouts/" + "0".repeat(26) + "/approve", JsonNodes.object().put("meaning", "approve"))
+                .withKey(UUID.randomUUID().toString()).ifMatch(1);
+        require(token.isEmpty() || !DENIED.contains(nodes.as(token).send(trial).status()),
+                "the token in 'approverTokenFile' has expired or lacks the role approver");
+    }
+
+    private void room(ApiClient nodes, GlobalPolicy global) {
+        List<String> others = Listing.all(nodes, "/v1/rollouts?active=true").path("items").valueStream()
+                .filter(rollout -> Set.of("running", "paused").contains(rollout.path("state").asText()))
+                .map(rollout -> rollout.path("model").asText()).filter(model -> !model.equals(config.model())).toList();
+        require(others.size() < global.maxConcurrentRollouts(), "rollouts of " + others
+                + " leave no room for the drill's; wait, or raise maxConcurrentRollouts in the global policy");
+        script.timeline().forEach(step -> require(
+                Faults.gentle(step.fault()) || step.lasts().toMillis() * 2 <= global.regionLostAfterMillis(),
+                step.fault().name()
+                        + " lasts more than half of regionLostAfter, so a region could become absent for every model; shorten it"));
     }
 }

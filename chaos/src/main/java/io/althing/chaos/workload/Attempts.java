@@ -28,7 +28,7 @@ final class Attempts {
     private final List<Target> order;
     private final Effort effort;
 
-    record Sender(HttpClient http, String token, Recorder recorder) {}
+    record Sender(HttpClient http, String token, String model, Recorder recorder) {}
 
     /** What is to be done. */
     record Wanted(String id, Registers.Register register, Kind kind, String value, long expected) {}
@@ -123,7 +123,8 @@ final class Attempts {
 
     private HttpRequest request(Target target) {
         String query = wanted.kind() == Kind.LOCAL_READ ? "?consistency=local" : "";
-        HttpRequest.Builder request = HttpRequest.newBuilder(target.api().resolve(wanted.register().path() + query))
+        HttpRequest.Builder request = HttpRequest
+                .newBuilder(target.api().resolve(wanted.register().path(sender.model) + query))
                 .timeout(GIVE_UP).header("Authorization", "Bearer " + sender.token)
                 .header("Althing-Deadline-Ms", Long.toString(DEADLINE.toMillis()));
         if (wanted.kind() != Kind.WRITE) {

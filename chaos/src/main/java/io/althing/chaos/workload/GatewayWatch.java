@@ -1,12 +1,9 @@
 package io.althing.chaos.workload;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.althing.chaos.arena.Agents;
-import io.althing.chaos.arena.ServedModel;
+import io.althing.chaos.arena.Gateways;
 import io.althing.chaos.history.RolloutLine;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Asks every gateway, five times a second, what it serves. */
@@ -14,17 +11,19 @@ public final class GatewayWatch implements AutoCloseable {
     private static final long EVERY_MILLIS = 200;
 
     private final List<Thread> threads = new ArrayList<>();
-    private final Agents agents;
+    private final Gateways agents;
+    private final String model;
     private final Recorder recorder;
 
-    private GatewayWatch(Agents agents, Recorder recorder) {
+    private GatewayWatch(Gateways agents, String model, Recorder recorder) {
         this.agents = agents;
+        this.model = model;
         this.recorder = recorder;
     }
 
     /** Starts it. */
-    public static GatewayWatch start(Agents agents, Recorder recorder) {
-        var watch = new GatewayWatch(agents, recorder);
+    public static GatewayWatch start(Gateways agents, String model, Recorder recorder) {
+        var watch = new GatewayWatch(agents, model, recorder);
         agents.regions().forEach(region -> watch.threads.add(Thread.ofVirtual().start(() -> watch.run(region))));
         return watch;
     }
@@ -33,17 +32,10 @@ public final class GatewayWatch implements AutoCloseable {
         try {
             while (true) {
                 long called = recorder.now();
-                Optional<JsonNode> status = agents.status(region);
-                long returned = recorder.now();
-                status.ifPresent(s -> {
-                    for (JsonNode serving : s.path("serving")) {
-                        if (serving.path("model").asText().equals(ServedModel.MODEL)) {
-                            recorder.add(new RolloutLine.Gateway(region, called, returned,
-                                    serving.path("stable").asText(), serving.at("/canary/version").asText(),
-                                    serving.at("/canary/weightBasisPoints").asInt()));
-                        }
-                    }
-                });
+                agents.serving(region, model)
+                        .ifPresent(serving -> recorder.add(new RolloutLine.Gateway(region, called, recorder.now(),
+                                serving.path("stable").asText(), serving.at("/canary/version").asText(),
+                                serving.at("/canary/weightBasisPoints").asInt())));
                 TimeUnit.MILLISECONDS.sleep(EVERY_MILLIS);
             }
         } catch (InterruptedException e) {

@@ -2,34 +2,28 @@ package io.althing.chaos.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.audit.EntryBundle;
-import io.althing.audit.HttpTiles;
+import io.althing.audit.TileSource;
 import io.althing.chaos.history.Line;
 import io.althing.client.JsonNodes;
-import io.althing.web.Http;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads a node's whole audit log as static files. */
+/** Reads a node's audit log as static files. */
 public final class LogReader {
     private static final int BUNDLE = 256;
 
     private LogReader() {}
 
-    /** The first so many entries, as a history tells of them. */
-    public static List<Line.Entry> read(URI api, long size) throws IOException {
+    /** The entries from an index up to a size, as a history tells of them. */
+    public static List<Line.Entry> read(TileSource log, long from, long size) throws IOException {
         List<Line.Entry> entries = new ArrayList<>();
-        try (HttpClient client = Http.client()) {
-            HttpTiles tiles = new HttpTiles(client, api.resolve("/audit/"));
-            for (long at = 0; at < size; at += BUNDLE) {
-                var bundle = new EntryBundle(at / BUNDLE, (int) Math.min(BUNDLE, size - at));
-                byte[] bytes = tiles.bundle(bundle)
-                        .orElseThrow(() -> new IOException(api + " has no " + bundle.path()));
-                for (byte[] entry : bundle.entries(bytes)) {
-                    entries.add(entry(entries.size(), entry));
-                }
+        for (long at = from - from % BUNDLE; at < size; at += BUNDLE) {
+            var bundle = new EntryBundle(at / BUNDLE, (int) Math.min(BUNDLE, size - at));
+            List<byte[]> read = bundle.entries(
+                    log.bundle(bundle).orElseThrow(() -> new IOException("the audit log has no " + bundle.path())));
+            for (int i = (int) Math.max(0, from - at); i < read.size(); i++) {
+                entries.add(entry(at + i, read.get(i)));
             }
         }
         return entries;

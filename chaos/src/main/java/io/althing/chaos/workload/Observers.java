@@ -25,7 +25,7 @@ public final class Observers implements AutoCloseable {
     private static final int CHECKPOINT_EVERY = 5;
     private static final long NAP_MILLIS = 20;
 
-    private final HttpClient http = Http.client(PATIENCE);
+    private final HttpClient http;
     private final AtomicBoolean ending = new AtomicBoolean();
     private final List<ServedCheckpoint> checkpoints = new CopyOnWriteArrayList<>();
     private final List<StreamObserver> readers = new ArrayList<>();
@@ -36,16 +36,17 @@ public final class Observers implements AutoCloseable {
 
     private Observers(Arena arena, Recorder recorder) {
         this.arena = arena;
+        this.http = Http.client(PATIENCE, arena.tls());
         this.recorder = recorder;
     }
 
-    /** Starts one observer and one reader of events for each node there is now. */
-    public static Observers start(Arena arena, Recorder recorder) {
+    /** Starts one observer and one reader of events for each node there is now; rollouts of other models are left out. */
+    public static Observers start(Arena arena, String model, Recorder recorder) {
         var observers = new Observers(arena, recorder);
         observers.threads.add(Thread.ofPlatform().daemon().name("stalls").start(observers::watchMachine));
         for (String node : arena.nodes()) {
             observers.threads.add(Thread.ofVirtual().start(() -> observers.watch(node)));
-            var reader = new StreamObserver(node, arena.api(node), recorder);
+            var reader = new StreamObserver(node, arena, new RolloutActs(model), recorder);
             observers.readers.add(reader);
             reader.start();
         }
@@ -113,7 +114,8 @@ public final class Observers implements AutoCloseable {
 
     private String get(String node, String path) throws IOException, InterruptedException {
         HttpResponse<String> answer = http.send(
-                HttpRequest.newBuilder(arena.api(node).resolve(path)).timeout(PATIENCE).build(),
+                HttpRequest.newBuilder(arena.api(node).resolve(path)).timeout(PATIENCE)
+                        .header("Authorization", "Bearer " + arena.token()).build(),
                 HttpResponse.BodyHandlers.ofString());
         if (answer.statusCode() != 200) {
             throw new IOException(node + " answers " + path + " with HTTP " + answer.statusCode());

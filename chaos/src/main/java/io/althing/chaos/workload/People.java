@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.chaos.arena.Agents;
 import io.althing.chaos.arena.Arena;
 import io.althing.chaos.arena.DrillPolicies;
+import io.althing.chaos.arena.Gateways;
 import io.althing.chaos.arena.ServedModel;
 import io.althing.chaos.history.RolloutLine;
 import io.althing.client.ApiClient;
@@ -21,7 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
- * Rolls one version after another out, has it approved, waits for its end, edits a policy file now and then, and takes every fourth good
+ * Rolls one version after another out, has it approved, waits for its end, edits a policy file of the drill's own agents now and then, and takes every fourth good
  * version back by hand. Whatever is asked is recorded with its answer.
  */
 public final class People implements AutoCloseable {
@@ -34,7 +35,7 @@ public final class People implements AutoCloseable {
     private final AtomicBoolean ending = new AtomicBoolean();
     private final Thread thread = Thread.ofPlatform().daemon().name("people").unstarted(this::run);
     private final Arena arena;
-    private final Agents agents;
+    private final Gateways agents;
     private final Plan plan;
     private final Recorder recorder;
 
@@ -51,7 +52,7 @@ public final class People implements AutoCloseable {
         }
     }
 
-    private People(Arena arena, Agents agents, Plan plan, Recorder recorder) {
+    private People(Arena arena, Gateways agents, Plan plan, Recorder recorder) {
         this.arena = arena;
         this.agents = agents;
         this.plan = plan;
@@ -59,7 +60,7 @@ public final class People implements AutoCloseable {
     }
 
     /** Starts them. */
-    public static People start(Arena arena, Agents agents, Plan plan, Recorder recorder) {
+    public static People start(Arena arena, Gateways agents, Plan plan, Recorder recorder) {
         var people = new People(arena, agents, plan, recorder);
         people.thread.start();
         return people;
@@ -68,17 +69,17 @@ public final class People implements AutoCloseable {
     private void run() {
         try {
             for (int round = 1; !ending.get(); round++) {
-                String version = plan.versions().get((round - 1) % plan.versions().size()) + "-" + round;
+                String version = plan.model().version(plan.versions().get((round - 1) % plan.versions().size()), round);
                 try {
                     rollOut(version);
                     if (round % 4 == 3 && !ending.get()) {
-                        ask("rollback", version, admin(),
-                                ApiRequest.post("/v1/models/" + ServedModel.MODEL + "/rollback",
-                                        JsonNodes.object().put("reason", "a drill")).withKey("by-hand-" + round));
+                        ask("rollback", version, arena.admin(),
+                                ApiRequest.post("/v1/models/" + plan.model().name() + "/rollback",
+                                        JsonNodes.object().put("reason", "a drill")).withKey("by-hand-" + version));
                     }
-                    if (round % 2 == 0 && !ending.get()) {
+                    if (round % 2 == 0 && !ending.get() && agents instanceof Agents own) {
                         String region = agents.regions().get(round / 2 % agents.regions().size());
-                        agents.write(region, DrillPolicies.edited(region, round));
+                        own.write(region, DrillPolicies.edited(region, round));
                     }
                 } catch (UserError | IOException notNow) {
                     TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
@@ -90,14 +91,15 @@ public final class People implements AutoCloseable {
     }
 
     private void rollOut(String version) throws InterruptedException {
-        plan.model().register(admin(), version);
-        if (!within(plan.patience(), () -> ServedModel.ready(admin(), version))) {
+        plan.model().register(arena.admin(), version);
+        if (!within(plan.patience(), () -> plan.model().ready(arena.admin(), version))) {
             return;
         }
         Optional<JsonNode> requested = Optional.empty();
         for (int attempt = 0; requested.isEmpty() && !ending.get();) {
-            Reply reply = ask("rollout", version, admin(), ApiRequest.post("/v1/rollouts",
-                    JsonNodes.object().put("model", ServedModel.MODEL).put("version", version).put("reason", "a drill"))
+            Reply reply = ask("rollout", version, arena.admin(), ApiRequest.post("/v1/rollouts",
+                    JsonNodes.object().put("model", plan.model().name()).put("version", version).put("reason",
+                            "a drill"))
                     .withKey("rollout-" + version + "-" + attempt));
             requested = reply.body();
             // an id is remembered with its refusal; while nobody knows what came of it, it stays the same
@@ -108,27 +110,35 @@ public final class People implements AutoCloseable {
             return;
         }
         String id = requested.get().path("id").asText();
-        approve(id, requested.get().path("revision").asLong());
+        if (requested.get().path("state").asText().equals("awaiting-approval")) {
+            approve(id, requested.get().path("revision").asLong());
+        }
         if (!within(plan.patience(), () -> ended(id))) {
-            ask("abort", version, admin(), ApiRequest.post("/v1/rollouts/" + id + "/abort",
+            ask("abort", version, arena.admin(), ApiRequest.post("/v1/rollouts/" + id + "/abort",
                     JsonNodes.object().put("reason", "it takes too long")).withKey("abort-" + id));
         }
     }
 
     private void approve(String rollout, long revision) throws InterruptedException {
         boolean approved = false;
-        while (!approved && !ending.get()) {
-            approved = ask("approve", rollout, admin().as(Optional.of(agents.files().approverToken())),
+        for (int attempt = 0; !approved && !ending.get();) {
+            Reply reply = ask("approve", rollout, arena.admin().as(Optional.of(agents.approverToken())),
                     ApiRequest.post("/v1/rollouts/" + rollout + "/approve",
                             JsonNodes.object().put("meaning", "approve").put("comment", "a drill"))
-                            .withKey("approve-" + rollout).ifMatch(revision))
-                    .body().isPresent();
+                            .withKey("approve-" + rollout + "-" + attempt).ifMatch(revision));
+            approved = reply.body().isPresent() || (reply.definite() && !awaitsApproval(rollout));
+            attempt += reply.definite() ? 1 : 0;
             TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
         }
     }
 
+    private boolean awaitsApproval(String rollout) {
+        ApiResponse answer = arena.admin().send(ApiRequest.get("/v1/rollouts/" + rollout).within(Arena.QUICK));
+        return !answer.ok() || answer.json().at("/rollout/state").asText().equals("awaiting-approval");
+    }
+
     private boolean ended(String rollout) {
-        ApiResponse answer = admin().send(ApiRequest.get("/v1/rollouts/" + rollout).within(Arena.QUICK));
+        ApiResponse answer = arena.admin().send(ApiRequest.get("/v1/rollouts/" + rollout).within(Arena.QUICK));
         return answer.ok() && ENDED.contains(answer.json().at("/rollout/state").asText());
     }
 
@@ -169,11 +179,6 @@ public final class People implements AutoCloseable {
                     new RolloutLine.Answer(0, "")));
             return new Reply(Optional.empty(), false);
         }
-    }
-
-    private ApiClient admin() {
-        return new ApiClient(arena.nodes().stream().map(n -> new ApiClient.Place(n, arena.api(n))).toList(),
-                Optional.of(arena.token()));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.althing.chaos.workload;
 
 import io.althing.chaos.arena.RegisterModel;
-import io.althing.chaos.cluster.NodeFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -46,8 +45,8 @@ final class Registers {
             return alias;
         }
 
-        String path() {
-            return "/v1/models/" + NodeFiles.MODEL + (alias ? "/aliases/" : "/tags/") + key;
+        String path(String model) {
+            return "/v1/models/" + model + (alias ? "/aliases/" : "/tags/") + key;
         }
 
         /** The newest revision any client was told. */

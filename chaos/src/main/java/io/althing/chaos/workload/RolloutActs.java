@@ -2,20 +2,24 @@ package io.althing.chaos.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.chaos.history.RolloutLine.Act;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** Events about rollouts and policies as lines of a history. */
+/** Events about regions, policies and one model's rollouts as lines of a history. It is given one stream, in order. */
 final class RolloutActs {
     private static final Set<String> TYPES = Set.of("rollout-requested", "rollout-moved", "region-advanced",
             "step-passed", "region-rolled-back", "target-changed", "actual-reported", "rollback-vote-opened",
             "vote-cast",
             "rollback-vote-settled", "model-rolled-back", "version-quarantined", "candidate-assembled",
             "candidate-voted",
-            "candidate-rejected", "policy-set-activated");
+            "candidate-rejected", "policy-set-activated", "region-absent", "region-excused", "region-returned",
+            "region-released", "local-rollback-reported");
 
     /** Where each fact stands in an event; the first that is there counts. */
     private static final Map<String, String[]> PLACES = Map.ofEntries(place("rollout", "/rollout", "/canary/rollout"),
@@ -28,20 +32,40 @@ final class RolloutActs {
             place("result", "/result"),
             place("rule", "/counts/rule"), place("rollbackVotes", "/counts/rollback"),
             place("keepVotes", "/counts/keep"), place("needed", "/counts/needed"),
-            place("journal", "/journal/journal"), place("sequence", "/journal/sequence"), place("state", "/state"),
+            place("journal", "/journal/journal", "/rollback/journal/journal"),
+            place("sequence", "/journal/sequence", "/rollback/journal/sequence"),
+            place("conflict", "/conflicts/0/promoted"), place("state", "/state"),
             place("promoted", "/promoted"), place("policySet", "/policySet"), place("attempt", "/attempt"),
             place("accept", "/vote/accept"), place("why", "/why", "/reason"));
 
-    private RolloutActs() {}
+    private final String model;
+    private final Set<String> rolloutsAndVotes = new HashSet<>();
+
+    RolloutActs(String model) {
+        this.model = model;
+    }
+
+    /** An event names its model, or else a rollout or vote that an earlier event tied to a model. */
+    private boolean concernsModel(JsonNode event) {
+        List<String> ids = Stream.of("rollout", "rollbackVote").filter(event::hasNonNull)
+                .map(id -> event.path(id).asText()).toList();
+        boolean concerns = event.has("model")
+                ? event.path("model").asText().equals(model)
+                : ids.isEmpty() || rolloutsAndVotes.contains(ids.getFirst());
+        if (concerns) {
+            rolloutsAndVotes.addAll(ids);
+        }
+        return concerns;
+    }
 
     private static Map.Entry<String, String[]> place(String name, String... pointers) {
         return Map.entry(name, pointers);
     }
 
     /** The line; empty for events about other things. */
-    static Optional<Act> of(String reader, long at, String position, JsonNode event) {
+    Optional<Act> of(String reader, long at, String position, JsonNode event) {
         String type = event.path("type").asText();
-        if (!TYPES.contains(type)) {
+        if (!TYPES.contains(type) || !concernsModel(event)) {
             return Optional.empty();
         }
         SortedMap<String, String> facts = new TreeMap<>();

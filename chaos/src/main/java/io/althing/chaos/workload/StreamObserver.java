@@ -2,6 +2,7 @@ package io.althing.chaos.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.audit.json.CanonicalJson;
+import io.althing.chaos.arena.Arena;
 import io.althing.chaos.history.Line;
 import io.althing.client.JsonNodes;
 import io.althing.registry.Sha256;
@@ -9,7 +10,6 @@ import io.althing.web.EventSource;
 import io.althing.web.Http;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
@@ -18,22 +18,26 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Reads one node's event stream from the first event on; when the stream ends it resumes after the last event it was given. */
+/** Reads one node's event stream from the drill's first entry on; when the stream ends it resumes after the last event it was given. */
 final class StreamObserver implements AutoCloseable {
     private static final int DIGEST_CHARACTERS = 16;
     private static final long PAUSE_MILLIS = 200;
 
-    private final HttpClient http = Http.client(Duration.ofSeconds(1));
+    private final HttpClient http;
     private final String node;
-    private final URI api;
+    private final HttpRequest.Builder request;
+    private final RolloutActs acts;
     private final Recorder recorder;
     private final AtomicLong lastEntry = new AtomicLong(-1);
     private volatile Optional<String> last = Optional.empty();
     private volatile boolean ending;
 
-    StreamObserver(String node, URI api, Recorder recorder) {
+    StreamObserver(String node, Arena arena, RolloutActs acts, Recorder recorder) {
         this.node = node;
-        this.api = api;
+        this.http = Http.client(Duration.ofSeconds(1), arena.tls());
+        this.request = HttpRequest.newBuilder(arena.api(node).resolve("/v1/events?from=" + arena.firstEntry()))
+                .header("Authorization", "Bearer " + arena.token());
+        this.acts = acts;
         this.recorder = recorder;
     }
 
@@ -68,8 +72,7 @@ final class StreamObserver implements AutoCloseable {
     }
 
     private void connect() throws IOException, InterruptedException {
-        try (EventSource events = EventSource.open(http, HttpRequest.newBuilder(api.resolve("/v1/events?from=0")),
-                last)) {
+        try (EventSource events = EventSource.open(http, request.copy(), last)) {
             for (Optional<EventSource.Event> next = events.next(); next.isPresent() && !ending; next = events.next()) {
                 take(JsonNodes.mapper().readTree(next.get().data()));
             }
@@ -79,7 +82,7 @@ final class StreamObserver implements AutoCloseable {
     private void take(JsonNode event) {
         String id = event.path("id").asText();
         recorder.add(new Line.Streamed(node, id, digest(event.path("data").toString())));
-        RolloutActs.of(node, recorder.now(), id, event.path("data")).ifPresent(recorder::add);
+        acts.of(node, recorder.now(), id, event.path("data")).ifPresent(recorder::add);
         last = Optional.of(id);
         lastEntry.set(Long.parseLong(id.substring(0, id.indexOf('.'))));
     }

@@ -1,7 +1,7 @@
 package io.althing.chaos.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.althing.chaos.arena.Agents;
+import io.althing.chaos.arena.Gateways;
 import io.althing.chaos.arena.ServedModel;
 import io.althing.chaos.check.HistoryChecks;
 import io.althing.chaos.history.Line;
@@ -37,22 +37,24 @@ public final class Users implements AutoCloseable {
     private final FalseAnswers lies = new FalseAnswers();
     private final List<Thread> pacers = new ArrayList<>();
     private final List<Digit> digits;
+    private final String model;
     private final ServedTally tally;
     private final Recorder recorder;
 
-    private Users(List<Digit> digits, Recorder recorder) {
-        this.digits = digits;
+    private Users(ServedModel served, Recorder recorder) {
+        this.model = served.name();
+        this.digits = served.digits().heldOut();
         this.recorder = recorder;
         this.tally = new ServedTally(recorder);
     }
 
     /** Starts users of every region. */
-    public static Users start(Agents agents, ServedModel model, int perSecond, Recorder recorder) {
-        var users = new Users(model.digits().heldOut(), recorder);
+    public static Users start(Gateways agents, ServedModel model, int perSecond, Recorder recorder) {
+        var users = new Users(model, recorder);
         var random = new SplittableRandom(perSecond);
         for (String region : agents.regions()) {
             var place = new Place(region, agents.gateway(region), agents.operations(region),
-                    agents.files().agentToken(region));
+                    agents.operationsToken(region));
             SplittableRandom own = random.split();
             users.pacers.add(Thread.ofPlatform().daemon().name("users of " + region)
                     .start(() -> users.pace(place, perSecond, own)));
@@ -99,7 +101,7 @@ public final class Users implements AutoCloseable {
     private void ask(Place place, String who, Digit digit) {
         String region = place.region();
         HttpRequest request = HttpRequest
-                .newBuilder(place.gateway().resolve("/v2/models/" + ServedModel.MODEL + "/infer"))
+                .newBuilder(place.gateway().resolve("/v2/models/" + model + "/infer"))
                 .timeout(PATIENCE).header("Content-Type", "application/json").header("x-althing-unit", who)
                 .POST(HttpRequest.BodyPublishers.ofString(DigitCall.body(digit))).build();
         long sent = recorder.now();
@@ -132,7 +134,7 @@ public final class Users implements AutoCloseable {
 
     /** A label that does not arrive is only missing. */
     private void tell(Place place, String requestId, int label) throws IOException, InterruptedException {
-        String body = JsonNodes.object().put("model", ServedModel.MODEL).put("requestId", requestId)
+        String body = JsonNodes.object().put("model", model).put("requestId", requestId)
                 .put("label", Integer.toString(label)).toString();
         try {
             var unused = http.send(HttpRequest.newBuilder(place.operations().resolve("/v1/feedback")).timeout(PATIENCE)

@@ -1,5 +1,6 @@
 package io.althing.chaos.workload;
 
+import io.althing.chaos.cluster.NodeFiles;
 import io.althing.chaos.history.Operation;
 import io.althing.chaos.history.Operation.Kind;
 import io.althing.web.Http;
@@ -7,12 +8,14 @@ import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 
 /**
  * Sends operations at a steady rate, whether the cluster answers or not: about half are writes, a third linearizable reads, the rest
@@ -23,7 +26,7 @@ public final class Workload implements AutoCloseable {
     private static final int MOST_IN_FLIGHT = 400;
     private static final Duration PATIENCE = Duration.ofSeconds(4);
 
-    private final HttpClient http = Http.client(Duration.ofSeconds(1));
+    private final HttpClient http;
     private final Semaphore room = new Semaphore(MOST_IN_FLIGHT);
     private final AtomicBoolean ending = new AtomicBoolean();
     private final AtomicInteger duplicates = new AtomicInteger();
@@ -41,11 +44,20 @@ public final class Workload implements AutoCloseable {
      * @param mark in every name and request id; draws them too
      * @param targets the nodes there are at the moment
      * @param token may write
+     * @param model whose tags and aliases are written
      */
-    public record Plan(int rate, String mark, Supplier<List<Target>> targets, String token) {}
+    public record Plan(int rate, String mark, Supplier<List<Target>> targets, String token, String model,
+            Optional<SSLContext> tls) {
+
+        /** For a cluster that a drill or a benchmark started. */
+        public Plan(int rate, String mark, Supplier<List<Target>> targets, String token) {
+            this(rate, mark, targets, token, NodeFiles.MODEL, Optional.empty());
+        }
+    }
 
     private Workload(Plan plan, Recorder recorder) {
         this.plan = plan;
+        this.http = Http.client(Duration.ofSeconds(1), plan.tls());
         this.recorder = recorder;
         this.random = new SplittableRandom(plan.mark().hashCode());
         this.registers = new Registers(random.split(), plan.mark());
@@ -105,7 +117,7 @@ public final class Workload implements AutoCloseable {
         if (write) {
             Registers.opened(register);
         }
-        return new Attempts(new Attempts.Sender(http, plan.token(), recorder), wanted, shuffled(targets),
+        return new Attempts(new Attempts.Sender(http, plan.token(), plan.model(), recorder), wanted, shuffled(targets),
                 new Attempts.Effort(tries, twice));
     }
 

@@ -27,7 +27,7 @@ class DrillScriptTest {
     @Test
     void every_script_that_comes_with_althing_can_be_read_and_asks_a_question() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("drills"))) {
-            List<Path> all = files.toList();
+            List<Path> all = files.filter(file -> file.toString().endsWith(".yaml")).toList();
             assertThat(all).hasSizeGreaterThan(5);
             for (Path file : all) {
                 assertThat(DrillScript.read(file).question()).as(file.toString()).endsWith("?");

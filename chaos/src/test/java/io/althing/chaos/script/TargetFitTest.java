@@ -1,11 +1,19 @@
 package io.althing.chaos.script;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.althing.chaos.fault.Faults;
+import io.althing.client.ApiClient;
 import io.althing.client.UserError;
+import io.althing.policy.PolicyFile;
+import io.althing.registry.rules.ActivePolicies;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -30,6 +38,10 @@ class TargetFitTest {
                 """ + more);
     }
 
+    private void run(Path file, DrillScript script, boolean dangerous) throws IOException, InterruptedException {
+        TargetRun.run(file, script, dangerous, new Runner(directory, directory, 1, "any", line -> {}));
+    }
+
     private static DrillScript drill(String fault) throws IOException {
         return DrillScript.parse("d", "d.yaml", """
                 question: Does this belong on somebody's own cluster?
@@ -42,36 +54,79 @@ class TargetFitTest {
     @Test
     void what_hurts_is_refused_unless_it_is_asked_for() throws IOException {
         Path file = config("");
-        assertThatThrownBy(() -> TargetFit.arena(file, drill("kill-leader"), false)).isInstanceOf(UserError.class)
+        assertThatThrownBy(() -> run(file, drill("kill-leader"), false)).isInstanceOf(UserError.class)
                 .hasMessageContaining("kill-leader").hasMessageContaining("--dangerous");
     }
 
     @Test
     void what_needs_the_drills_own_nodes_is_refused_always() throws IOException {
         Path file = config("");
-        assertThatThrownBy(() -> TargetFit.arena(file, drill("bit-rot"), true)).isInstanceOf(UserError.class)
+        assertThatThrownBy(() -> run(file, drill("bit-rot"), true)).isInstanceOf(UserError.class)
                 .hasMessageContaining("bit-rot").hasMessageContaining("itself started");
     }
 
     @Test
     void a_cluster_that_is_not_well_is_left_alone() throws IOException {
         Path file = config("");
-        assertThatThrownBy(() -> TargetFit.arena(file, drill("leadership-storm"), false))
+        assertThatThrownBy(() -> run(file, drill("leadership-storm"), false))
                 .isInstanceOf(UserError.class).hasMessageContaining("eu-west-1 does not answer");
     }
 
     @Test
     void a_command_nobody_knows_is_named_with_those_there_are() throws IOException {
         Path file = config("commands: {explode: 'true'}\n");
-        assertThatThrownBy(() -> TargetFit.arena(file, drill("leadership-storm"), false))
+        assertThatThrownBy(() -> run(file, drill("leadership-storm"), false))
                 .isInstanceOf(UserError.class).hasMessageContaining("explode").hasMessageContaining("kill");
+    }
+
+    @Test
+    void everything_that_is_missing_is_named_at_once() throws IOException {
+        DrillScript script = DrillScript.read(Path.of("drills/bad-version-while-a-region-is-cut.yaml"));
+        assertThatThrownBy(() -> run(config(""), script, false)).hasMessageContainingAll("--dangerous", "'cut'",
+                "'heal'", "approverTokenFile", "operationsTokenFile", "does not answer");
+    }
+
+    @Test
+    void every_fault_that_can_hurt_a_target_names_its_commands() {
+        assertThat(Faults.all()).filteredOn(fault -> fault.needs().isEmpty() && !Faults.gentle(fault))
+                .noneMatch(fault -> TargetFit.commands(fault).isEmpty());
+    }
+
+    @Test
+    void what_is_not_healed_is_undone_at_the_end_even_if_a_command_fails() throws IOException {
+        Path done = directory.resolve("done");
+        var arena = new TargetArena(TargetConfig.read(config(
+                "commands: {kill: 'false', start: 'false', pause: 'true', resume: 'echo {node} >> \"" + done + "\"'}")),
+                new ApiClient(List.of(), Optional.empty()), 0);
+        assertThatThrownBy(() -> arena.kill(List.of("a"))).isInstanceOf(IOException.class);
+        arena.pause("b", true);
+        arena.pause("b", false);
+        arena.pause("c", true);
+        assertThat(arena.undo()).singleElement().asString().startsWith("start a by hand");
+        assertThat(done).hasContent("b\nc");
+        assertThatThrownBy(() -> arena.pause("b", true)).hasMessageContaining("stopped");
+    }
+
+    private static List<String> obstacles(String file) throws IOException {
+        var region = (PolicyFile.Result.ForRegion) PolicyFile.read("eu.yaml", file.getBytes(StandardCharsets.UTF_8));
+        var global = (PolicyFile.Result.ForAll) PolicyFile.read(Path.of("../deploy/policies/global.yaml"));
+        return new TargetPolicies(new ActivePolicies(1, global.policy(), List.of(region.policy())), "althing-drill")
+                .obstacles(DrillScript.read(Path.of("drills/routine.yaml")).load().rollouts().orElseThrow());
+    }
+
+    @Test
+    void a_slow_policy_is_named_with_a_snippet_that_makes_it_fit() throws IOException {
+        String standard = "{apiVersion: althing.io/v1, kind: RegionPolicy, metadata: {region: eu-west}, spec: {profile: standard}}\n";
+        String told = String.join("\n", obstacles(standard));
+        assertThat(told).contains("eu-west's policy for althing-drill is too slow");
+        assertThat(obstacles(standard + told.substring(told.indexOf("---")).replace("REGION", "eu-west"))).isEmpty();
     }
 
     @Test
     void a_node_without_an_address_is_named() throws IOException {
         Path file = Files.writeString(directory.resolve("cluster.yaml"),
                 "nodes:\n  a: {region: eu-west}\ntokenFile: admin.token\n");
-        assertThatThrownBy(() -> TargetFit.arena(file, drill("leadership-storm"), false))
+        assertThatThrownBy(() -> run(file, drill("leadership-storm"), false))
                 .isInstanceOf(UserError.class).hasMessageContaining("a.api");
     }
 }

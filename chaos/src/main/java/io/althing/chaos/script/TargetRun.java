@@ -1,0 +1,125 @@
+package io.althing.chaos.script;
+
+import io.althing.chaos.arena.ServedModel;
+import io.althing.chaos.check.CheckResult;
+import io.althing.chaos.cluster.Waiting;
+import io.althing.chaos.history.History;
+import io.althing.client.ApiClient;
+import io.althing.client.ApiRequest;
+import io.althing.client.ExitCode;
+import io.althing.client.UserError;
+import io.althing.web.Http;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** One run on a cluster of somebody's own. It cleans up however it ends, also after Ctrl-C and SIGTERM. */
+final class TargetRun {
+
+    private static final String CHECK = "cleaned-up";
+
+    private final TargetConfig config;
+    private final ApiClient client;
+    private final TargetArena arena;
+    private final TargetModel model;
+    private final Runner runner;
+    private final List<String> left = new ArrayList<>();
+    private boolean cleaned;
+
+    private TargetRun(TargetConfig config, ApiClient client, Runner runner) {
+        this.config = config;
+        this.client = client;
+        this.runner = runner;
+        long entries = client.need(ApiRequest.get("/v1/cluster")).json().path("auditSize").asLong();
+        this.arena = new TargetArena(config, client, Math.max(0, entries - 1));
+        this.model = new TargetModel(client, config.model());
+    }
+
+    /** @throws UserError naming everything that is missing, before anything is changed */
+    static DrillReport run(Path file, DrillScript script, boolean dangerous, Runner runner)
+            throws IOException, InterruptedException {
+        TargetConfig config = TargetConfig.read(file);
+        try (HttpClient http = Http.client(Duration.ofSeconds(10), config.tls())) {
+            ApiClient client = config.client(http);
+            List<String> missing = TargetFit.missing(config, script, client, dangerous);
+            if (!missing.isEmpty()) {
+                throw UserError.usage("this drill cannot run on " + file + ":\n  " + String.join("\n  ", missing));
+            }
+            return new TargetRun(config, client, runner).judged(script);
+        }
+    }
+
+    private DrillReport judged(DrillScript script) throws IOException, InterruptedException {
+        var hook = new Thread(this::cleanUp, "drill clean-up");
+        Runtime.getRuntime().addShutdownHook(hook);
+        History history;
+        try {
+            history = record(script);
+        } finally {
+            cleanUp();
+            remove(hook);
+        }
+        return runner.judged(script, history, left.isEmpty()
+                ? new CheckResult(CHECK, CheckResult.Standing.HELD,
+                        List.of("every fault is healed, and " + config.model() + " is not served"))
+                : new CheckResult(CHECK, CheckResult.Standing.BROKEN, left));
+    }
+
+    private static void remove(Thread hook) {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException shuttingDown) {
+            throw new UserError(ExitCode.REFUSED, "the drill was stopped", shuttingDown);
+        }
+    }
+
+    private History record(DrillScript script) throws IOException, InterruptedException {
+        String mark = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
+        runner.say().accept("preparing the model " + config.model());
+        ServedModel served = ServedModel.train().named(config.model(), mark);
+        Optional<DrillRun.Serving> serving = script.load().rollouts()
+                .map(wanted -> new DrillRun.Serving(served,
+                        new TargetAgents(config, client, TargetPolicies.read(client, config.model()))));
+        prepare(served, serving);
+        return new DrillRun(script, new DrillRun.Draw(runner.seed(), mark), runner.say()).run(arena, serving);
+    }
+
+    /** Never beside the clean-up, which would miss a rollout that starts after it. */
+    private synchronized void prepare(ServedModel served, Optional<DrillRun.Serving> serving)
+            throws InterruptedException {
+        ApiClient admin = arena.admin();
+        model.clear();
+        model.create(served);
+        if (serving.isPresent()) {
+            served.serveFirst(admin, serving.get().gateways());
+        }
+    }
+
+    private synchronized void cleanUp() {
+        if (cleaned) {
+            return;
+        }
+        cleaned = true;
+        runner.say().accept("healing, and taking " + config.model() + " out of service");
+        left.addAll(arena.undo());
+        try {
+            Waiting.until("the cluster has a quorum", Duration.ofMinutes(2), this::hasQuorum);
+            model.clear();
+        } catch (UserError | InterruptedException e) {
+            left.add("run `althing model stop " + config.model() + " --reason drill`: " + e.getMessage());
+        }
+        left.forEach(what -> runner.say().accept("left for you: " + what));
+    }
+
+    private boolean hasQuorum() {
+        try {
+            return client.send(ApiRequest.get("/v1/regions")).ok();
+        } catch (UserError unreachable) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.althing.chaos.script;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.althing.chaos.history.History;
+import io.althing.chaos.history.Line;
+import io.althing.client.UserError;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class DatedRunsTest {
+
+    @TempDir
+    private Path out;
+    private final List<String> printed = new ArrayList<>();
+
+    private boolean thrice(DatedRuns.Run run) throws InterruptedException {
+        return new DatedRuns(out, "d", InstantSource.fixed(Instant.EPOCH), printed::add).repeat(Duration.ZERO, 3, run);
+    }
+
+    private static DrillReport report(boolean passed) {
+        var history = new History(List.of(new Line.Header("d", 1, "none", List.of("a"), 1000)));
+        return new DrillReport("d", "?", passed, DrillFigures.of(history), List.of());
+    }
+
+    @Test
+    void each_run_has_a_directory_and_a_line_of_its_own() throws Exception {
+        assertThat(thrice((directory, number) -> report(true))).isTrue();
+        assertThat(thrice((directory, number) -> report(number != 1))).isFalse();
+        assertThat(printed).hasSize(6).doesNotHaveDuplicates().isEqualTo(Files.readAllLines(out.resolve("runs.log")));
+        assertThat(printed.getFirst())
+                .isEqualTo("1970-01-01T00:00:00Z HELD    d " + out.resolve("d-19700101T000000Z/report.html"));
+    }
+
+    @Test
+    void only_a_refusal_of_the_first_run_ends_the_schedule() throws Exception {
+        assertThat(thrice(refusing(1))).isFalse();
+        assertThat(printed).hasSize(3);
+        assertThat(out.resolve("d-19700101T000000Z-1/error.txt")).hasContent("no room");
+        assertThatThrownBy(() -> thrice(refusing(0))).hasMessage("no room");
+    }
+
+    private static DatedRuns.Run refusing(long refused) {
+        return (directory, number) -> {
+            if (number == refused) {
+                throw UserError.usage("no room");
+            }
+            return report(true);
+        };
+    }
+}
