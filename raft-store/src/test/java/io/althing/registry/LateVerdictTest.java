@@ -92,13 +92,28 @@ class LateVerdictTest {
         }
     }
 
-    @Test
-    void where_a_region_may_lie_a_person_decides_on_the_second_rollout() {
-        Town wary = Town.serving(p -> p.with(new RegionPolicy.Monitoring(200, 86_400_000)),
+    private static Town wary() {
+        return Town.serving(p -> p.with(new RegionPolicy.Monitoring(200, 86_400_000)),
                 g -> new GlobalPolicy(g.waves(), g.barrier(), g.bakeMillis(), g.maxConcurrentRollouts(),
                         g.policyQuorum(), new GlobalPolicy.RollbackVoteRules(g.rollbackVote().quorum(),
                                 g.rollbackVote().votes(), g.rollbackVote().veto(), g.rollbackVote().alpha(),
                                 g.rollbackVote().alphaVote(), 30_000, g.rollbackVote().onSilence(), 1)));
+    }
+
+    @Test
+    void where_a_region_may_lie_a_second_rollout_is_paused_also_while_it_is_monitored() {
+        Town wary = wary();
+        Command.OpenRollbackVote late = failsInTheFirstRegion(wary);
+        RolloutId second = wary.rollout(Town.V2, Town.US);
+        wary.promote(second, Town.US);
+        assertThat(wary.rollout(second).state()).isEqualTo(Rollout.State.MONITORING);
+        wary.does(Town.agent(Town.AP), late);
+        assertThat(wary.rollout(second).state()).isEqualTo(Rollout.State.PAUSED);
+    }
+
+    @Test
+    void where_a_region_may_lie_a_person_decides_on_the_second_rollout() {
+        Town wary = wary();
         Command.OpenRollbackVote late = failsInTheFirstRegion(wary);
         RolloutId second = wary.rollout(Town.V2, Town.US);
         wary.advance(second, Town.US);

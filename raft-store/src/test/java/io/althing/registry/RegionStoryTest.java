@@ -174,4 +174,16 @@ class RegionStoryTest {
         town.passes(30_000);
         assertThat(town.rollout(id).why()).contains("adam or another operator decides");
     }
+
+    @Test
+    void harm_in_an_absent_region_opens_no_vote_but_asks_a_person() {
+        RolloutId id = canary();
+        town.promote(id, Town.AP);
+        town.absent(Town.AP);
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), id, Town.AP));
+        assertThat(town.rollout(id).rollbackVote()).isEmpty();
+        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.PAUSED);
+        assertThat(town.stored(Town.V2).quarantine()).isPresent();
+        assertThat(town.target(Town.AP).words()).isEqualTo("v1");
+    }
 }

@@ -79,7 +79,9 @@ final class LateVerdict {
                         .filter(t -> t.stable().equals(Optional.of(failed))).isPresent())
                 .toList();
         boolean runs = story.state().get(Table.ROLLOUTS, next.id().value())
-                .filter(r -> r.state() == Rollout.State.RUNNING).isPresent();
+                .filter(r -> r.state() == Rollout.State.RUNNING || (brings && r.state() == Rollout.State.MONITORING
+                        && FeatureLevel.agreed(story.state()) >= FeatureLevel.REGIONS))
+                .isPresent();
         if (runs && (brings || !compare.isEmpty())) {
             story.add(RolloutSteps.paused(story.state(), next.id(), next.model() + " " + failed + ": " + why + ". "
                     + (brings

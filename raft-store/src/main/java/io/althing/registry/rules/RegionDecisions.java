@@ -10,6 +10,7 @@ import io.althing.registry.Table;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Regions join, are put on hold, become absent, return and leave. */
 final class RegionDecisions {
@@ -160,8 +161,10 @@ final class RegionDecisions {
             return notNow(record.absent() ? "absent" : "not-on-hold", asked, record);
         }
         Region region = record.region();
-        boolean lacking = asked.state().get(Table.POLICY_SETS, Table.ordinal(asked.policyState().active()))
-                .filter(set -> !set.files().containsKey(region)).isPresent();
+        // one that was removed and added again may be in the active set and missing from the next
+        boolean lacking = Stream.of(asked.policyState().active(), asked.policyState().candidate())
+                .flatMap(number -> asked.state().get(Table.POLICY_SETS, Table.ordinal(number)).stream())
+                .anyMatch(set -> !set.files().containsKey(region));
         return lacking
                 ? DecisionContext.notNow("no-policy",
                         "the regions have not agreed on a policy for " + region

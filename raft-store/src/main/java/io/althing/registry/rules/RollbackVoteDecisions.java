@@ -140,6 +140,11 @@ final class RollbackVoteDecisions {
         story.addAll(WayBack.leave(asked.state(), place.part(), rollout.model(), rollout.version(),
                 command.minor() ? WayBack.Harm.MINOR : WayBack.Harm.CRITICAL,
                 "analysis failed: " + command.basis()));
+        if (asked.follows(FeatureLevel.REGIONS) && !Regions.present(asked.state(), region)) {
+            LateVerdict.afterLeaving(story, rollout,
+                    "analysis failed in " + region + ", which is absent and has no vote: " + command.basis());
+            return story.accepted();
+        }
         story.add(opened);
         story.add(new Event.VoteCast(rollout.id(), vote));
         story.state().get(Table.ROLLBACK_VOTES, command.rollbackVote().value())

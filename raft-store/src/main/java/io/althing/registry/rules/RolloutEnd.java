@@ -37,6 +37,10 @@ public final class RolloutEnd {
     private static Outcome after(DecisionContext asked, List<Event> events) {
         Set<RolloutId> concerned = new LinkedHashSet<>();
         events.forEach(event -> concerned(asked.state(), event).ifPresent(concerned::add));
+        if (events.stream().anyMatch(Event.RegionRemoved.class::isInstance)) {
+            // a rollback may have waited for nothing but its confirmation
+            asked.state().all(Table.LATEST_ROLLOUTS, "").forEach(latest -> concerned.add(latest.rollout()));
+        }
         if (concerned.isEmpty()) {
             return DecisionContext.accept(events);
         }
@@ -145,7 +149,7 @@ public final class RolloutEnd {
             return List.of();
         }
         Rollout rollout = found.get();
-        String who = today(asked.state())
+        String who = today(asked.state()) && Regions.all(asked.state()).containsAll(silent)
                 ? late(silent.stream()
                         .flatMap(r -> asked.state().get(Table.TARGETS, Table.key(rollout.model(), r)).stream())
                         .toList())
