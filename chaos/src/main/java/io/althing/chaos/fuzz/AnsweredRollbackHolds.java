@@ -91,7 +91,7 @@ final class AnsweredRollbackHolds implements Promise {
     }
 
     private void note(ModelName model, Optional<VersionId> version, List<Region> regions) {
-        for (Region region : regions.isEmpty() ? Callers.REGIONS : regions) {
+        for (Region region : regions.isEmpty() ? Callers.WITH_NEWCOMER : regions) {
             gone.put(version.map(v -> Table.key(model, region, v)).orElseGet(() -> Table.key(model, region)),
                     requests.size());
         }

@@ -11,6 +11,9 @@ import java.util.stream.Stream;
 /** Everybody who has a token, and what the token allows. */
 final class Callers {
     static final List<Region> REGIONS = List.of(new Region("ap-south"), new Region("eu-west"), new Region("us-east"));
+    /** The first regions, and one that may be added. */
+    static final List<Region> WITH_NEWCOMER = Stream.concat(REGIONS.stream(), Stream.of(new Region("sa-east")))
+            .toList();
     static final Actor CONTROLLER = new Actor("controller", Kind.CONTROLLER, Optional.empty(),
             List.of(Role.CONTROLLER), "token", Optional.empty());
     static final Actor ADMIN = person("adam", Role.ADMIN, Role.APPROVER);

@@ -32,6 +32,9 @@ public final class FuzzCommand implements Callable<Integer> {
     @Option(names = "--threads", paramLabel = "N", description = "how many threads (default: one for each processor)")
     private int threads = Runtime.getRuntime().availableProcessors();
 
+    @Option(names = "--regions", description = "only lives in which regions fall silent, come and go, each on two replicas")
+    private boolean regions;
+
     @Option(names = "--http", description = "send requests to three real regions over HTTP instead, 100000 unless --commands says otherwise")
     private boolean http;
 
@@ -47,12 +50,15 @@ public final class FuzzCommand implements Callable<Integer> {
         if (most < 1 || threads < 1 || minutes < 1) {
             throw UserError.usage("--commands, --threads and --minutes must be above 0");
         }
+        if (http && regions) {
+            throw UserError.usage("give either --http or --regions");
+        }
         QuietLogs.logs();
         long first = seed.orElseGet(() -> new SecureRandom().nextLong() >>> 16);
         if (http) {
             return overHttp(most, first);
         }
-        var fuzzer = new Fuzzer(first);
+        var fuzzer = regions ? Fuzzer.ofRegions(first) : new Fuzzer(first);
         long start = System.nanoTime();
         fuzzer.run(most, threads, output::progress);
         double seconds = (System.nanoTime() - start) / 1e9;
@@ -78,11 +84,12 @@ public final class FuzzCommand implements Callable<Integer> {
         return outcome.broken().isEmpty() && outcome.requests() >= most ? ExitCode.OK : ExitCode.REFUSED;
     }
 
-    private static void text(PrintWriter out, Fuzzer fuzzer, List<FuzzFinding> findings, double seconds, long first) {
+    private void text(PrintWriter out, Fuzzer fuzzer, List<FuzzFinding> findings, double seconds, long first) {
         for (FuzzFinding finding : findings) {
             out.printf("%s: %s%n", finding.promise(), finding.what());
             finding.commands().forEach(command -> out.println("  " + command));
-            out.printf("again: althing chaos fuzz --seed %d --commands 1%n%n", finding.seed());
+            out.printf("again: althing chaos fuzz --seed %d --commands 1%s%n%n", finding.seed(),
+                    regions ? " --regions" : "");
         }
         out.printf(
                 "%d commands from seed %d in %.1f s, %.0f a second; %d more could not be written to a log; %d promises broken%n",

@@ -42,6 +42,7 @@ final class FuzzRun {
     private final List<FuzzFinding> findings = new ArrayList<>();
     private Instant now = SimClock.BEGINNING;
     private long refusedAtTheEdge;
+    private boolean replicated;
 
     FuzzRun(long seed, Codecs codecs) {
         this(seed, codecs, new Seals());
@@ -71,6 +72,16 @@ final class FuzzRun {
     /** Whether this is a life of weeks, in which nobody means harm. */
     boolean weeks() {
         return weeks;
+    }
+
+    /** Whether regions come and go in it. */
+    boolean ofRegions() {
+        return weeks && Theme.of(dice.of("weeks")) == Theme.REGIONS;
+    }
+
+    /** Has the life go through two replicas, whatever its seed says. */
+    void replicate() {
+        replicated = true;
     }
 
     /** How many commands reached the log. */
@@ -104,7 +115,7 @@ final class FuzzRun {
         List<Promise> promises = weeks
                 ? Stream.concat(Promise.all().stream(), Promise.ofThePages().stream()).toList()
                 : Promise.all();
-        return weeks && !dice.of("stored").chance(STORED)
+        return weeks && !replicated && !dice.of("stored").chance(STORED)
                 ? new Lone(seals, promises, this::found)
                 : new Replicas(codecs, seals, promises, this::found);
     }

@@ -13,6 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -24,6 +25,7 @@ public final class Fuzzer {
 
     private final AtomicLong next;
     private final Predicate<FuzzRun> which;
+    private final boolean replicated;
     private final AtomicLong commands = new AtomicLong();
     private final AtomicLong refusedAtTheEdge = new AtomicLong();
     private final AtomicLong told = new AtomicLong(System.nanoTime());
@@ -36,8 +38,18 @@ public final class Fuzzer {
 
     /** @param which lives are lived; the others are passed over */
     Fuzzer(long seed, Predicate<FuzzRun> which) {
+        this(seed, which, false);
+    }
+
+    private Fuzzer(long seed, Predicate<FuzzRun> which, boolean replicated) {
+        this.replicated = replicated;
         this.next = new AtomicLong(seed);
         this.which = which;
+    }
+
+    /** Only the weeks in which regions come and go, each on two replicas. */
+    static Fuzzer ofRegions(long seed) {
+        return new Fuzzer(seed, FuzzRun::ofRegions, true);
     }
 
     long commands() {
@@ -77,6 +89,9 @@ public final class Fuzzer {
             if (!which.test(life)) {
                 continue;
             }
+            if (replicated) {
+                life.replicate();
+            }
             life.live();
             commands.addAndGet(life.commands());
             refusedAtTheEdge.addAndGet(life.refusedAtTheEdge());
@@ -95,7 +110,18 @@ public final class Fuzzer {
 
     /** The first promise broken in the life of a seed. */
     public static Optional<Breach> broken(long seed) {
-        return new FuzzRun(seed, new Library().codecs()).live().findings().stream().findFirst()
+        return broken(new FuzzRun(seed, new Library().codecs()));
+    }
+
+    /** The same for each seed in whose life regions come and go; the others are passed over. */
+    public static LongFunction<Optional<Breach>> brokenByRegions() {
+        var library = new Library();
+        return seed -> Optional.of(new FuzzRun(seed, library.codecs())).filter(FuzzRun::ofRegions)
+                .flatMap(Fuzzer::broken);
+    }
+
+    private static Optional<Breach> broken(FuzzRun life) {
+        return life.live().findings().stream().findFirst()
                 .map(f -> new Breach(f.promise(), f.what(), f.commands().size()));
     }
 

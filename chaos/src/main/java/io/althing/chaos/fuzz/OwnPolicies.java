@@ -55,13 +55,16 @@ final class OwnPolicies implements Promise {
 
     private void committed(long policySet, RegistryState state, Consumer<String> wrong) {
         var files = new HashMap<Region, RegionPolicy>();
-        state.all(Table.REGIONS, "").forEach(record -> {
-            RegionPolicy policy = Policies.region(state, policySet, record.region());
-            if (!proposed.getOrDefault(record.region(), Set.of()).contains(policy)) {
-                wrong.accept("set " + policySet + " has a policy for " + record.region() + " that it never proposed");
-            }
-            files.put(record.region(), policy);
-        });
+        Set<Region> named = state.get(Table.POLICY_SETS, Table.ordinal(policySet)).orElseThrow().files().keySet();
+        state.all(Table.REGIONS, "").stream().filter(record -> !record.paused() || named.contains(record.region()))
+                .forEach(record -> {
+                    RegionPolicy policy = Policies.region(state, policySet, record.region());
+                    if (!proposed.getOrDefault(record.region(), Set.of()).contains(policy)) {
+                        wrong.accept("set " + policySet + " has a policy for " + record.region()
+                                + " that it never proposed");
+                    }
+                    files.put(record.region(), policy);
+                });
         GlobalPolicy global = Policies.global(state, policySet);
         if (!globals.contains(global)) {
             wrong.accept("set " + policySet + " has a global policy that no administrator proposed");

@@ -26,6 +26,7 @@ interface Promise {
     static List<Promise> ofThePages() {
         return List.of(new AnsweredRollbackHolds(), new StoppedStaysAway(), new StableUsersStay(),
                 new EvidenceForEverybody(), new LimitsHold(), new PolicyFits(), new WaitsAsLongAsItSays(),
-                new VotesReach(), new WindowsCloseAgain(), new OneVoiceForAService());
+                new VotesReach(), new WindowsCloseAgain(), new OneVoiceForAService(), new SilenceEnds(),
+                new OthersGoOn(), new LocalRollbacksCount(), new FurtherBack());
     }
 }

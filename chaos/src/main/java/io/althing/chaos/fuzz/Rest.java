@@ -39,7 +39,7 @@ final class Rest {
     }
 
     /** Whether users still have a quarantined version, and the region could serve another that was good there. */
-    private static boolean bad(RegistryState state, ServingTarget target) {
+    static boolean bad(RegistryState state, ServingTarget target) {
         Optional<VersionId> serves = target.actual().flatMap(ServingTarget.Actual::stable);
         boolean quarantined = serves.flatMap(v -> state.get(Table.VERSIONS, Table.key(target.model(), v)))
                 .filter(v -> v.quarantine().isPresent()).isPresent();
@@ -48,6 +48,6 @@ final class Rest {
                         .filter(s -> !s.retired() && !target.names(s.version())
                                 && !serves.equals(Optional.of(s.version())))
                         .flatMap(s -> state.get(Table.VERSIONS, Table.key(target.model(), s.version())).stream())
-                        .anyMatch(v -> v.quarantine().isEmpty() && v.verifiedIn().size() > 1);
+                        .anyMatch(v -> v.quarantine().isEmpty() && v.ready());
     }
 }

@@ -57,6 +57,7 @@ final class Seals implements SignatureCheck {
             case Command.VoteOnCandidate c -> Optional.of(c.region());
             case Command.ReportStepPassed c -> Optional.of(c.region());
             case Command.OpenRollbackVote c -> Optional.of(c.region());
+            case Command.ReportLocalRollback c -> Optional.of(c.region());
             case Command.CastVote c -> Optional.of(c.region());
             case Command.ReportActual c -> Optional.of(c.region());
             case Command.ReportRecovery c -> Optional.of(c.region());

@@ -30,10 +30,11 @@ final class StoppedStaysAway implements Promise {
     public void after(Moment moment, Consumer<String> wrong) {
         moment.each(Event.RolloutRequested.class, e -> e.scope()
                 .forEach(region -> stopped.remove(Table.key(e.model(), region, e.version()))));
-        moment.each(Event.VersionCleared.class, e -> Callers.REGIONS
+        moment.each(Event.VersionCleared.class, e -> Callers.WITH_NEWCOMER
                 .forEach(region -> stopped.remove(Table.key(e.model(), region, e.version()))));
         boolean alone = moment.command().filter(c -> c instanceof Command.ReportFinding
-                || c instanceof Command.ReportActual || c instanceof Command.ReportUnservable).isPresent();
+                || c instanceof Command.ReportActual || c instanceof Command.ReportUnservable
+                || c instanceof Command.OfPresence).isPresent();
         moment.each(Event.RegionRolledBack.class, e -> {
             if (!alone) {
                 left(moment, e);
@@ -78,7 +79,8 @@ final class StoppedStaysAway implements Promise {
                 .accept(region + " goes back to a version that it had left (" + w + ")"));
         e.canary().filter(share -> share.version().equals(version))
                 .ifPresent(share -> wrong.accept(region + " goes back to the version that it has in canary"));
-        moment.state().get(Table.VERSIONS, Table.key(e.model(), version)).filter(v -> v.verifiedIn().isEmpty())
-                .ifPresent(v -> wrong.accept(region + " goes back to a version whose files no region has"));
+        moment.state().get(Table.VERSIONS, Table.key(e.model(), version))
+                .filter(v -> !v.ready() || v.verifiedIn().isEmpty())
+                .ifPresent(v -> wrong.accept(region + " goes back to a version whose files too few regions have"));
     }
 }

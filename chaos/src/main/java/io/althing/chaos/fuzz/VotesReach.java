@@ -48,8 +48,9 @@ final class VotesReach implements Promise {
                     && global.rollbackVote().onSilence() == GlobalPolicy.OnSilence.ROLLBACK;
             boolean reached = switch (global.rollbackVote().abortScope()) {
                 case FLEET -> true;
-                case WAVE -> global.waves().stream().anyMatch(wave -> wave.contains(region)
-                        && wave.contains(askers.get(vote.id().value())));
+                case WAVE -> Optional.ofNullable(askers.get(vote.id().value())).stream()
+                        .allMatch(asker -> global.waves().stream()
+                                .allMatch(wave -> wave.contains(region) == wave.contains(asker)));
                 case REGION -> silent || its.filter(v -> v.choice() == Vote.Choice.ROLLBACK).isPresent();
             };
             boolean served = moment.past().part(rollout.id(), region).filter(RegionRollout::serves).isPresent();
@@ -57,10 +58,15 @@ final class VotesReach implements Promise {
             if (reached && !back) {
                 wrong.accept(region + " keeps the version though the vote reaches it by abortScope "
                         + global.rollbackVote().abortScope());
-            } else if (!reached && served && back) {
+            } else if (!reached && served && back && !departs(moment, region)) {
                 wrong.accept(region + " rolls back though the vote does not reach it by abortScope "
                         + global.rollbackVote().abortScope());
             }
         }
+    }
+
+    private static boolean departs(Moment moment, Region region) {
+        return moment.command().filter(c -> c instanceof Command.OfPresence of && of.region().equals(region))
+                .isPresent();
     }
 }

@@ -1,5 +1,6 @@
 package io.althing.chaos.fuzz;
 
+import io.althing.chaos.sim.promise.RegionCheck;
 import io.althing.registry.Event;
 import io.althing.registry.Outcome;
 import io.althing.registry.RegistryState;
@@ -13,12 +14,14 @@ import java.util.function.BiConsumer;
 final class Watch {
     private final List<Promise> promises;
     private final Past past = new Past();
+    private final RegionCheck regions;
     private final BiConsumer<String, String> broken;
 
     /** @param broken is told the name of each broken promise and what was seen */
     Watch(List<Promise> promises, BiConsumer<String, String> broken) {
         this.promises = promises;
         this.broken = broken;
+        this.regions = new RegionCheck(broken);
     }
 
     /**
@@ -39,6 +42,7 @@ final class Watch {
     }
 
     private void accepted(Sent sent, List<Event> events, Set<Table<?>> changed, RegistryState state) {
+        regions.on(sent.proposal(), sent.record().stamp(), events);
         var moment = new Moment(sent.record().index(), sent.record().stamp(),
                 sent.proposal().command().getClass().getSimpleName(), sent.proposal().actor(),
                 Optional.of(sent.proposal().command()), events, changed, state, past);

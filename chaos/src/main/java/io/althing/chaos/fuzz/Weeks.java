@@ -21,18 +21,23 @@ final class Weeks implements Story {
     private final Dice dice;
     private final WeeksPeople people;
     private final WeeksAgents agents;
+    private final WeeksRegions regions;
+    private final Optional<WeeksLinks> links;
     private final RolloutPlanner controller = new RolloutPlanner(NODE, PlannerSettings.defaults());
-    private final int turns = 2 + Callers.REGIONS.size();
+    private final int turns = 3 + Callers.WITH_NEWCOMER.size();
     private boolean willing;
     private long now;
 
     Weeks(Dice dice) {
         this.dice = dice;
-        this.people = new WeeksPeople(dice.of("people"));
-        this.agents = new WeeksAgents(dice.of("agents"));
+        Theme theme = Theme.of(dice);
+        this.people = new WeeksPeople(dice.of("people"), theme);
+        this.agents = new WeeksAgents(dice.of("agents"), theme);
+        this.regions = new WeeksRegions(dice.of("regions"), theme);
+        this.links = theme == Theme.REGIONS ? Optional.of(new WeeksLinks(dice.of("links"))) : Optional.empty();
     }
 
-    /** From now on everybody does what is asked, and nothing else. */
+    /** From now on everybody does what is asked, and nothing else. A region that is lost stays silent. */
     void settles() {
         willing = true;
     }
@@ -57,11 +62,14 @@ final class Weeks implements Story {
     }
 
     private Optional<Ask> turn(RegistryState state, int whose) {
-        if (whose < Callers.REGIONS.size()) {
-            Region region = Callers.REGIONS.get(whose);
-            return willing ? agents.willing(state, region) : agents.next(state, region, now);
+        if (whose < Callers.WITH_NEWCOMER.size()) {
+            return state.get(Table.REGIONS, Callers.WITH_NEWCOMER.get(whose).value())
+                    .flatMap(known -> agent(state, known.region()));
         }
-        if (whose == Callers.REGIONS.size()) {
+        if (whose == turns - 1) {
+            return willing ? Optional.empty() : regions.next(state);
+        }
+        if (whose == Callers.WITH_NEWCOMER.size()) {
             return willing ? people.willing(state) : people.next(state);
         }
         Plan plan = controller.plan(state, state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).time());
@@ -69,5 +77,13 @@ final class Weeks implements Story {
             return Optional.of(Ask.of(Callers.CONTROLLER, dice.pick(plan.due()).command()));
         }
         return plan.clock() ? Optional.of(FuzzStory.tick()) : Optional.empty();
+    }
+
+    private Optional<Ask> agent(RegistryState state, Region region) {
+        if (links.filter(link -> willing ? link.lost(region) : link.partitioned(state, region, now)).isPresent()) {
+            return Optional.empty();
+        }
+        return links.flatMap(link -> link.report(state, region)).map(report -> Ask.of(Callers.agent(region), report))
+                .or(() -> willing ? agents.willing(state, region) : agents.next(state, region, now));
     }
 }

@@ -14,6 +14,7 @@ import io.althing.registry.PolicyState;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionPolicyFile;
+import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVote;
@@ -41,15 +42,17 @@ final class WeeksAgents {
             Finding.DRIFT, Finding.RISK, Finding.EARLY_WARNING);
 
     private final Dice dice;
+    private final Theme theme;
     private final WeeksPolicies policies;
     private final double troubled;
     private final Map<String, Long> since = new HashMap<>();
     private int made;
 
-    WeeksAgents(Dice dice) {
+    WeeksAgents(Dice dice, Theme theme) {
+        this.theme = theme;
         this.dice = dice;
-        this.policies = new WeeksPolicies(dice.of("policies"));
-        this.troubled = dice.pick(List.of(0.0, 0.05, 0.15));
+        this.policies = new WeeksPolicies(dice.of("policies"), theme);
+        this.troubled = theme == Theme.HISTORY ? 0 : dice.pick(List.of(0.0, 0.05, 0.15));
     }
 
     /** What the region's agent says next, if anything. */
@@ -78,8 +81,8 @@ final class WeeksAgents {
                     .or(() -> serving(state, region, model.name(), now, willing))
                     .or(() -> judging(state, region, model.name(), willing));
         }
-        boolean urgent = Silence.warning(state, region).isPresent();
-        if (Silence.heartbeatDue(state, region).isPresent() && (urgent || (command.isEmpty() && dice.chance(0.1)))) {
+        boolean urgent = Silence.warning(state, region).isPresent() && Silence.heartbeatDue(state, region).isPresent();
+        if (urgent || (command.isEmpty() && dice.chance(0.01))) {
             command = Optional.of(new Command.SendHeartbeat(region));
         }
         return command.map(said -> Ask.of(Callers.agent(region), said));
@@ -88,11 +91,15 @@ final class WeeksAgents {
     private Optional<Command> onCandidate(RegistryState state, Region region) {
         PolicyState now = state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial);
         return state.get(Table.POLICY_SETS, Table.ordinal(now.candidate()))
-                .filter(c -> c.state() == PolicySet.State.CANDIDATE && c.files().containsKey(region))
+                .filter(c -> c.state() == PolicySet.State.CANDIDATE)
+                .filter(c -> state.get(Table.REGIONS, region.value()).filter(RegionRecord::absent).isEmpty())
                 .filter(c -> c.votes().stream().noneMatch(v -> v.region().equals(region))).map(candidate -> {
-                    RegionPolicy own = pinned(state, candidate, region);
-                    List<PolicySet.Objection> objections = candidate.changed().stream().filter(r -> !r.equals(region))
-                            .flatMap(r -> PolicyRules.objections(own, pinned(state, candidate, r)).stream()).toList();
+
+                    List<PolicySet.Objection> objections = candidate.changed().stream()
+                            .filter(r -> !r.equals(region) && candidate.files().containsKey(region))
+                            .flatMap(r -> PolicyRules
+                                    .objections(pinned(state, candidate, region), pinned(state, candidate, r)).stream())
+                            .toList();
                     return new Command.VoteOnCandidate(candidate.number(), candidate.attempt(), region,
                             objections.isEmpty(), objections, Papers.UNSIGNED);
                 });
@@ -152,7 +159,7 @@ final class WeeksAgents {
         return leaves(state, target) ? Optional.empty() : Optional.of(report(target, target.canary(), ""));
     }
 
-    private static Command report(ServingTarget target, Optional<CanaryShare> canary, String concern) {
+    static Command report(ServingTarget target, Optional<CanaryShare> canary, String concern) {
         return new Command.ReportActual(target.model(), target.region(),
                 new ServingTarget.Actual(target.index(), target.stable(), canary.map(CanaryShare::version),
                         canary.map(CanaryShare::live).orElse(0), SimClock.BEGINNING),
@@ -164,7 +171,10 @@ final class WeeksAgents {
         boolean served = target.actual().filter(a -> a.stable().equals(Optional.of(version))
                 || a.canary().equals(Optional.of(version))).isPresent();
         Dice own = dice.of("damaged " + Table.key(target.model(), target.region(), version));
-        boolean damaged = own.chance(troubled) && now > own.between(0, 3_000);
+        boolean damaged = theme == Theme.HISTORY
+                ? own.chance(0.3)
+                        && state.get(Table.SERVED, Table.key(target.model(), target.region(), version)).isPresent()
+                : own.chance(troubled) && now > own.between(0, 3_000);
         return served || (!damaged && state.get(Table.VERSIONS, Table.key(target.model(), version))
                 .filter(v -> !v.verifiedIn().isEmpty()).isPresent());
     }
@@ -204,7 +214,7 @@ final class WeeksAgents {
     private Optional<Command> vote(RegistryState state, RollbackVote open, Region region, boolean willing) {
         boolean votes = open.voters().contains(region)
                 && state.get(Table.VOTES, Table.key(open.id(), region)).isEmpty()
-                && (willing || !dice.of("no vote " + open.id() + region).chance(0.3));
+                && (willing || !dice.of("no vote " + open.id() + region).chance(theme == Theme.VOTES ? 0.7 : 0.3));
         return votes
                 ? Optional.of(new Command.CastVote(open.id(), region, dice.pick(List.of(Vote.Choice.values())),
                         Papers.evidence(1_000 + made++, dice.between(-20, 30) / 10.0, 1), "by its own checks",

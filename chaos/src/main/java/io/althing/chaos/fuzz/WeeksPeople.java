@@ -23,19 +23,23 @@ final class WeeksPeople {
     private static final int VERSIONS = 7;
 
     private final Dice dice;
+    private final Theme theme;
     private final Dice names;
     private final double busy;
     private final List<ModelName> models;
     private final WeeksPolicies policies;
     private int made;
 
-    WeeksPeople(Dice dice) {
+    WeeksPeople(Dice dice, Theme theme) {
+        this.theme = theme;
         this.dice = dice;
         this.names = dice.of("names");
         this.busy = dice.pick(List.of(0.05, 0.15, 0.3));
-        this.policies = new WeeksPolicies(dice.of("policies"));
+        this.policies = new WeeksPolicies(dice.of("policies"), theme);
         var first = new ModelName(dice.chance(0.1) ? "a".repeat(60) : "model-0");
-        this.models = dice.chance(0.7) ? List.of(first) : List.of(first, new ModelName("model-1"));
+        this.models = theme == Theme.HISTORY || dice.chance(0.7)
+                ? List.of(first)
+                : List.of(first, new ModelName("model-1"));
     }
 
     /** What somebody asks for now, if anything. */
@@ -46,9 +50,36 @@ final class WeeksPeople {
             return needed.map(command -> Ask.of(Callers.ADMIN, command));
         }
         Optional<Rollout> latest = latest(state, model);
+        if (undisturbed(state, model)) {
+            return orderly(state, model, latest);
+        }
         return dice.chance(latest.filter(r -> !r.state().ended()).isPresent() ? busy : 0.5)
                 ? Optional.of(ask(latest, wish(state, model, latest)))
                 : Optional.empty();
+    }
+
+    /** Whether the first versions are still being rolled out, with nobody interfering. */
+    private boolean undisturbed(RegistryState state, ModelName model) {
+        return state.all(Table.VERSIONS, model + "/").size() < switch (theme) {
+            case PLAIN -> 0;
+            case REGIONS, VOTES -> 2;
+            case HISTORY -> VERSIONS;
+        };
+    }
+
+    private Optional<Ask> orderly(RegistryState state, ModelName model, Optional<Rollout> latest) {
+        if (latest.filter(r -> r.state().active()).isPresent()) {
+            return willing(state);
+        }
+        List<ModelVersion> versions = state.all(Table.VERSIONS, model + "/");
+        VersionId newest = versions.getLast().version();
+        return Optional.of(Ask.of(Callers.PEOPLE.getFirst(), latest.filter(r -> r.version().equals(newest)).isPresent()
+                ? Papers.version(model, new VersionId("v" + (versions.size() + 1)))
+                : new Command.RequestRollout(id(), model, newest, List.of(), "")));
+    }
+
+    private RolloutId id() {
+        return new RolloutId(String.format(Locale.ROOT, "01JZZZZZZZZZZZZZR%09d", made++));
     }
 
     /** What people do who want rollouts to go on. */
@@ -102,9 +133,10 @@ final class WeeksPeople {
             return Optional.of(new Command.CreateModel(model, "", "olga"));
         }
         int versions = state.all(Table.VERSIONS, model + "/").size();
-        return versions < 2 || (versions < VERSIONS && dice.chance(0.01))
-                ? Optional.of(Papers.version(model, new VersionId("v" + (versions + 1))))
-                : Optional.empty();
+        return versions == 0
+                || (!undisturbed(state, model) && (versions < 2 || (versions < VERSIONS && dice.chance(0.01))))
+                        ? Optional.of(Papers.version(model, new VersionId("v" + (versions + 1))))
+                        : Optional.empty();
     }
 
     private Command wish(RegistryState state, ModelName model, Optional<Rollout> latest) {
@@ -113,7 +145,7 @@ final class WeeksPeople {
         }
         Rollout rollout = latest.get();
         int luck = dice.below(100);
-        if (luck < 12) {
+        if (luck < 12 || (theme == Theme.HISTORY && luck > 60)) {
             return back(state, model, rollout);
         }
         if (luck < 14) {
@@ -147,8 +179,7 @@ final class WeeksPeople {
     private Command request(RegistryState state, ModelName model) {
         List<ModelVersion> versions = state.all(Table.VERSIONS, model + "/");
         VersionId version = dice.chance(0.6) ? versions.getLast().version() : any(state, model);
-        return new Command.RequestRollout(
-                new RolloutId(String.format(Locale.ROOT, "01JZZZZZZZZZZZZZR%09d", made++)), model, version, some(),
+        return new Command.RequestRollout(id(), model, version, some(),
                 dice.chance(0.7) ? "once more" : "");
     }
 
@@ -160,7 +191,8 @@ final class WeeksPeople {
                 ? Optional.of(rollout.version())
                 : Optional.of(dice.pick(served));
         return new Command.RollbackModel(model, version.filter(v -> !dice.chance(0.15)),
-                dice.chance(0.25) ? Optional.of(any(state, model)) : Optional.empty(), some(), "it hurts");
+                dice.chance(theme == Theme.HISTORY ? 0.6 : 0.25) ? Optional.of(any(state, model)) : Optional.empty(),
+                some(), "it hurts");
     }
 
     private VersionId any(RegistryState state, ModelName model) {

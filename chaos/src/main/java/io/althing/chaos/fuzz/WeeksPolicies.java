@@ -20,19 +20,28 @@ final class WeeksPolicies {
     private static final List<String> ZONES = List.of("UTC", "Europe/Dublin", "Europe/Berlin", "Asia/Kolkata");
 
     private final Dice dice;
+    private final Theme theme;
 
-    WeeksPolicies(Dice dice) {
+    WeeksPolicies(Dice dice, Theme theme) {
+        this.theme = theme;
         this.dice = dice;
     }
 
     GlobalPolicy global() {
         GlobalPolicy drawn = new DrawnPolicies(dice, 0).global(dice.pick(List.of(1, 5)));
         GlobalPolicy baked = Tampering.with(drawn, "bakeMillis", dice.pick(List.of(0L, 0L, 4_000L)));
-        return Tampering.with(baked, "regionLostAfterMillis", dice.pick(List.of(5_000L, 5_000L, 20_000L)));
+        long lostAfter = dice.pick(List.of(5_000L, 5_000L, 20_000L));
+        GlobalPolicy policy = Tampering.with(baked, "regionLostAfterMillis", lostAfter);
+        return theme != Theme.VOTES
+                ? policy
+                : Tampering.with(policy, "rollbackVote", Tampering.with(
+                        Tampering.with(policy.rollbackVote(), "onSilence", GlobalPolicy.OnSilence.ROLLBACK),
+                        "deadlineMillis", lostAfter - 100));
     }
 
     RegionPolicy region(Region region) {
-        RegionPolicy all = own(new DrawnPolicies(dice, dice.below(3)).region(region));
+        RegionPolicy all = own(
+                new DrawnPolicies(dice, theme == Theme.PLAIN ? dice.below(3) : dice.below(2)).region(region));
         List<RegionPolicy> others = dice.chance(0.15)
                 ? List.of(Tampering.with(own(all.with(List.of())), "selector",
                         new RegionPolicy.Selector(List.of(dice.pick(List.of("a*", "model-*", "model-1",
@@ -48,7 +57,7 @@ final class WeeksPolicies {
         policy = Tampering.with(policy, "monitoring", dice.chance(0.5)
                 ? Optional.of(new RegionPolicy.Monitoring(dice.pick(List.of(0, 500, 2_000)), 5_000))
                 : Optional.empty());
-        policy = Tampering.with(policy, "retention", dice.chance(0.4)
+        policy = Tampering.with(policy, "retention", theme == Theme.HISTORY || dice.chance(0.4)
                 ? Optional.of(new RegionPolicy.Retention(1 + dice.below(2), 0))
                 : Optional.empty());
         policy = Tampering.with(policy, "rollback", new RegionPolicy.Rollback(2_000,

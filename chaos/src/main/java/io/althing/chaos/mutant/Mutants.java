@@ -36,7 +36,8 @@ final class Mutants {
     private Mutants() {}
 
     static List<Mutant> all() {
-        return Stream.of(simulated(), Holes.all(), lived(), FirstRules.all()).flatMap(List::stream).toList();
+        return Stream.of(simulated(), Holes.all(), lived(), FirstRules.all(), RegionBugs.all()).flatMap(List::stream)
+                .toList();
     }
 
     /** What only users notice. */

@@ -9,7 +9,9 @@ import io.althing.registry.Command;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Outcome;
+import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
+import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
@@ -211,5 +213,15 @@ public final class Planted {
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("a mutant names something of an acknowledgement that is gone", e);
         }
+    }
+
+    /** No person said that it is absent. */
+    public static Optional<RegionRecord.Declaration> undeclared(RegionRecord region) {
+        return Optional.empty();
+    }
+
+    /** No region is awaited. */
+    public static List<Region> noRegions(RegistryState state) {
+        return List.of();
     }
 }

@@ -47,6 +47,11 @@ public final class Probe {
         return check(Fuzzer::broken, seed, lives, millis);
     }
 
+    /** The same with weeks in which regions come and go. */
+    public static String[] regions(long seed, long lives, long millis) {
+        return check(Fuzzer.brokenByRegions(), seed, lives, millis);
+    }
+
     private static String[] check(LongFunction<Optional<Breach>> life, long seed, long lives, long millis) {
         long end = cpu() + millis * 1_000_000;
         long lived = 0;

@@ -13,6 +13,9 @@ sealed interface Where {
     /** Random, hostile and plausible commands. */
     record Commands() implements Where {}
 
+    /** Weeks in which regions come and go. */
+    record Regions() implements Where {}
+
     /** Late orders to the fence before a router. */
     record Orders() implements Where {}
 

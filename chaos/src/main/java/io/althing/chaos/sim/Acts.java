@@ -209,6 +209,8 @@ final class Acts {
                                                 Optional.empty())
                                         : r.approvals().isEmpty() ? SimPeople.ANNA : SimPeople.ADAM));
                 case Step.Promote s -> onLatest(r -> new Command.PromoteRollout(r.id(), "it looks well"));
+                case Step.OnRegion s -> RegionActs.take(cluster, s);
+                case Step.CallVote s -> onLatest(r -> new Command.CallRollbackVote(r.id(), "complaints"));
                 case Step.Abort s -> onLatest(r -> new Command.AbortRollout(r.id(), "enough"));
                 case Step.Pause s -> onLatest(r -> s.paused()
                         ? new Command.PauseRollout(r.id(), "wait")

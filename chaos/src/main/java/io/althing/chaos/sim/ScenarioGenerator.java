@@ -33,6 +33,7 @@ final class ScenarioGenerator {
     static List<Timed> drawn(Dice dice, Variety variety) {
         var fates = new ScenarioGenerator(dice, variety);
         fates.people();
+        fates.regions(dice.of("regions"));
         fates.seldom(dice.of("seldom"));
         fates.machines(dice.of("machines"));
         fates.intrigues(dice.of("intrigues"));
@@ -113,6 +114,41 @@ final class ScenarioGenerator {
                 at(at, new Step.Intrigue(region, own.pick(List.of(Intrigues.values()))));
             }
         }
+    }
+
+    /** In half of the lives regions come and go during rollouts, by dice of their own. */
+    private void regions(Dice own) {
+        if (own.chance(0.5)) {
+            for (Timed rollout : steps.stream().filter(timed -> timed.step() instanceof Step.Rollout).toList()) {
+                for (int i = own.below(3); i >= 0; i--) {
+                    leaves(own, own.below(regions), rollout.atMillis() + own.between(1_000, 15_000));
+                }
+            }
+        }
+    }
+
+    private void leaves(Dice own, int region, long at) {
+        long back = at + own.between(5_000, 35_000);
+        switch (own.below(8)) {
+            case 0 -> at(at, new Step.OnRegion(region, Step.Verb.HOLD));
+            case 1, 2 -> {
+                at(at, new Step.OnRegion(region, Step.Verb.ABSENT));
+                at(at + 1_000, new Step.OnRegion(region, own.chance(0.8) ? Step.Verb.ABSENT_TOO : Step.Verb.ABSENT));
+                at(back, new Step.OnRegion(region, Step.Verb.RETURN));
+                if (own.chance(0.3)) {
+                    mended(at + 3_000, back, new Step.OnRegion(region, Step.Verb.REMOVE),
+                            new Step.OnRegion(region, Step.Verb.ADD));
+                }
+            }
+            case 3 -> at(at, new Step.KillAgent(region));
+            case 4 -> at(at, new Step.CallVote());
+            default -> {
+                long again = back + own.between(200, 3_000);
+                mended(at, back, new Step.CutRegion(region), new Step.HealLinks());
+                mended(again, again + own.between(1_000, 15_000), new Step.CutRegion(region), new Step.HealLinks());
+            }
+        }
+        at(back + own.between(1_000, 25_000), new Step.OnRegion(region, Step.Verb.RELEASE));
     }
 
     private void rollout(long at) {

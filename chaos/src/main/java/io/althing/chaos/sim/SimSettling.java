@@ -19,8 +19,9 @@ import io.althing.chaos.sim.part.SimPeople;
 import io.althing.chaos.sim.part.SimPeople.Wish;
 import io.althing.chaos.sim.time.SimClock;
 import io.althing.registry.Command;
+import io.althing.registry.JournalRef;
+import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
-import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
@@ -59,12 +60,18 @@ final class SimSettling {
             broken("writes-resume", "no write was acknowledged 15 s after everything was mended");
             return;
         }
+        withoutTheSilent();
+        cluster.agents().forEach(SimAgent::restart);
         boolean settled = time.until(180 * SECOND, () -> unsettled().isEmpty());
         if (!settled && cluster.promises().first().isEmpty()) {
             broken(SETTLES, unsettled().orElse("nothing"));
             return;
         }
         time.until(5 * SECOND, () -> false);
+        for (int tries = 0; tries < 10 && unreported().isPresent(); tries++) {
+            time.until(5 * SECOND, () -> false);
+        }
+        unreported().ifPresent(what -> broken("every-local-rollback-reaches-the-log", what));
         cluster.log().replicas().forEach(this::tree);
         var replay = new Replay(cluster.library().signatures(), cluster.library().plain())
                 .of(cluster.promises().log());
@@ -77,6 +84,39 @@ final class SimSettling {
         if (cluster.promises().first().isEmpty()) {
             cluster.promises().broken(promise, what);
         }
+    }
+
+    /** Agents that are down stay so until no rollout waits for them, unless the policy waits for minutes. */
+    private void withoutTheSilent() {
+        List<Region> silent = cluster.agents().stream().filter(agent -> !agent.up()).map(SimAgent::region).toList();
+        long patience = cluster.promises().regions().patience().toNanos();
+        if (patience < 60 * SECOND
+                && !time.until(2 * patience + 30 * SECOND, () -> silent.stream().noneMatch(this::awaited))) {
+            broken("no-wait-without-an-end", "a rollout still waits for one of " + silent);
+        }
+    }
+
+    private boolean awaited(Region region) {
+        return cluster.read(state -> state.all(Table.ROLLOUTS, "").stream()
+                .filter(r -> r.state() == Rollout.State.RUNNING || r.state() == Rollout.State.MONITORING)
+                .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), region)).stream())
+                .anyMatch(part -> part.open() || part.compares())).orElse(true);
+    }
+
+    /** The agents of the regions that were not removed. */
+    private List<SimAgent> members() {
+        return cluster.agents().stream()
+                .filter(agent -> cluster.read(state -> state.get(Table.REGIONS, agent.region().value()).isPresent())
+                        .orElse(true))
+                .toList();
+    }
+
+    private Optional<String> unreported() {
+        return members().stream().flatMap(agent -> entries(agent).stream()
+                .filter(entry -> entry.act() instanceof JournalAct.WentBack back
+                        && !cluster.promises().regions().reported(agent.region(),
+                                new JournalRef(entry.journal(), entry.sequence()), back.rollout()))
+                .map(entry -> "the log lacks entry " + entry.sequence() + " of " + entry.journal())).findFirst();
     }
 
     private void mend() {
@@ -96,7 +136,6 @@ final class SimSettling {
             agent.drift(0);
             agent.metrics(Metrics.HONEST);
             agent.disarm();
-            agent.restart();
         }
     }
 
@@ -139,7 +178,7 @@ final class SimSettling {
     }
 
     private Optional<String> served() {
-        for (SimAgent agent : cluster.agents()) {
+        for (SimAgent agent : members()) {
             Optional<ServingTarget> target = cluster
                     .read(s -> s.get(Table.TARGETS, Table.key(SimPeople.MODEL, agent.region()))).flatMap(t -> t);
             ActualWeights actual = agent.actual();
@@ -176,23 +215,28 @@ final class SimSettling {
 
     /** The journal opens again, every act is told at most once, and what was late is written down. */
     private void journal(SimAgent agent) {
+        var told = new HashSet<Long>();
+        var acts = new HashSet<String>();
+        for (JournalEntry entry : entries(agent)) {
+            boolean news = switch (entry.act()) {
+                case JournalAct.WentBack back -> acts.add(back.rollout().value());
+                case JournalAct.Told act -> told.add(act.of());
+                case JournalAct.JournalledLate late -> true;
+            };
+            if (!news) {
+                broken("a-journal-says-things-once", agent.region() + " wrote down twice: " + entry);
+            }
+        }
+    }
+
+    private List<JournalEntry> entries(SimAgent agent) {
         try (Journal journal = Journal.on(new Copy(agent.journal()), new Nobody(),
                 new Journal.Parts(agent.region(), "none", cluster.library().plain().json(),
                         () -> SimClock.BEGINNING))) {
-            var told = new HashSet<Long>();
-            var acts = new HashSet<String>();
-            for (JournalEntry entry : journal.entries()) {
-                boolean news = switch (entry.act()) {
-                    case JournalAct.WentBack back -> acts.add(back.rollout().value());
-                    case JournalAct.Told act -> told.add(act.of());
-                    case JournalAct.JournalledLate late -> true;
-                };
-                if (!news) {
-                    broken("a-journal-says-things-once", agent.region() + " wrote down twice: " + entry);
-                }
-            }
+            return journal.entries();
         } catch (IOException | JournalDamagedException e) {
             broken("a-journal-opens-again", agent.region() + ": " + e.getMessage());
+            return List.of();
         }
     }
 

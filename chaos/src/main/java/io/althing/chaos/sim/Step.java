@@ -111,4 +111,15 @@ public sealed interface Step {
 
     /** An agent of one region asks for what only another's may. */
     record Impersonate(int region, int other) implements Step {}
+
+    /** Somebody opens a vote on the rollout. */
+    record CallVote() implements Step {}
+
+    /** Somebody gives an {@code althing region} command. */
+    record OnRegion(int region, Verb verb) implements Step {}
+
+    /** What is said of a region; each of two people may say that it is absent. */
+    enum Verb {
+        HOLD, RELEASE, ABSENT, ABSENT_TOO, RETURN, REMOVE, ADD
+    }
 }

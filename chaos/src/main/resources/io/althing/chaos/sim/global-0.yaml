@@ -10,6 +10,7 @@ spec:
   barrier: waves
   bakeTime: 1s
   policyQuorum: all
+  regionLostAfter: 15s
   rollbackVote:
     quorum: majority
     alpha: 0.000001

@@ -9,6 +9,7 @@ spec:
   barrier: waves
   bakeTime: 0s
   policyQuorum: majority
+  regionLostAfter: 12s
   rollbackVote:
     quorum: all
     alpha: 0.000001

@@ -11,6 +11,7 @@ spec:
   barrier: waves
   bakeTime: 2s
   policyQuorum: majority
+  regionLostAfter: 20s
   rollbackVote:
     quorum: any
     alpha: 0.01

@@ -10,6 +10,7 @@ spec:
   barrier: waves
   bakeTime: 3s
   policyQuorum: majority
+  regionLostAfter: 12s
   rollbackVote:
     quorum: majority
     votes: {R1: 2}

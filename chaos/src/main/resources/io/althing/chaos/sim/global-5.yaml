@@ -9,6 +9,7 @@ spec:
   barrier: waves
   bakeTime: 1s
   policyQuorum: majority
+  regionLostAfter: 15s
   rollbackVote:
     quorum: majority
     onSilence: keep

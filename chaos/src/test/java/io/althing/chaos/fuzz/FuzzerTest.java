@@ -43,6 +43,14 @@ class FuzzerTest {
     }
 
     @Test
+    void regions_that_come_and_go_keep_what_the_pages_say_on_two_replicas() throws Exception {
+        System.out.println("./althing chaos fuzz --regions --seed " + seed + " --commands " + COMMANDS / 3);
+        Fuzzer fuzzer = Fuzzer.ofRegions(seed);
+        fuzzer.run(COMMANDS / 3, 1);
+        assertThat(fuzzer.findings()).isEmpty();
+    }
+
+    @Test
     void a_region_answers_every_request_and_goes_on() throws Exception {
         System.out.println("seed " + seed);
         FuzzedRegions.Outcome outcome = FuzzedRegions.lone(Path.of("..", "deploy", "policies"), REQUESTS, seed, PORT);

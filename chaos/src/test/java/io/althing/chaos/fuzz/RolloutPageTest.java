@@ -35,7 +35,7 @@ class RolloutPageTest {
             "RollbackVoteStoryTest", "RegionPolicyStoryTest", "MonitoringStoryTest", "WaitingStoryTest",
             "StuckRolloutsTest", "PolicyLimitsTest", "EmergencyStoryTest",
             "AwaitingApprovalStoryTest", "WayBackStoryTest", "LateVerdictTest", "OtherRegionsStoryTest",
-            "PausedStoryTest");
+            "PausedStoryTest", "RegionStoryTest", "RemovedRegionStoryTest");
 
     private final Transitions seen = new Transitions();
 

@@ -61,6 +61,7 @@ final class Transitions implements BiConsumer<Command, List<Event>> {
         return switch (command) {
             case Command.Tick c -> "time";
             case Command.AdvanceRegion c -> "controller";
+            case Command.GiveUpRegion c -> "controller";
             case Command.ApproveRollout c -> "approver";
             case Command.OfRegion c -> "region";
             default -> "operator";

@@ -25,7 +25,7 @@ final class PolicyCheck {
     private final Map<Sha256, GlobalPolicy> globals = new HashMap<>();
     private final Map<Long, Event.CandidateAssembled> policySets = new HashMap<>();
     private final Map<Region, Boolean> votes = new HashMap<>();
-    private int regions;
+    private final Presence presence = new Presence();
     private long active;
 
     PolicyCheck(Breaches breaches) {
@@ -65,9 +65,8 @@ final class PolicyCheck {
     }
 
     private void one(Happened happened, Event event) {
-        if (event instanceof Event.ClusterFormed formed) {
-            regions = formed.genesis().regionKeys().size();
-        } else if (event instanceof Event.RegionPolicyProposed e) {
+        presence.on(event);
+        if (event instanceof Event.RegionPolicyProposed e) {
             files.put(e.digest(), e.policy());
         } else if (event instanceof Event.GlobalPolicyProposed e) {
             globals.put(e.digest(), e.policy());
@@ -85,7 +84,8 @@ final class PolicyCheck {
     }
 
     private void committed(Happened happened, Event.PolicySetActivated event) {
-        long yes = votes.values().stream().filter(v -> v).count();
+        int regions = presence.present.size();
+        long yes = presence.present.stream().filter(region -> votes.getOrDefault(region, false)).count();
         GlobalPolicy.QuorumRule rule = global(active).map(GlobalPolicy::policyQuorum)
                 .orElse(GlobalPolicy.QuorumRule.ALL);
         int needed = switch (rule) {

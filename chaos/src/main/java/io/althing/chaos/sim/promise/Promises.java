@@ -28,6 +28,7 @@ public final class Promises implements LogWatch {
     private final RolloutCheck rollouts;
     private final RollbackVoteCheck rollbackVotes;
     private final ServingCheck serving;
+    private final RegionCheck regions;
     private final Map<Long, Standing> standings = new HashMap<>();
     private final List<LogRecord> log = new ArrayList<>();
     private final Map<Long, Applier.Result> results = new HashMap<>();
@@ -42,6 +43,7 @@ public final class Promises implements LogWatch {
         this.proposals = proposals;
         this.breaches = new Breaches(agenda);
         this.time = new TimeCheck(breaches);
+        this.regions = new RegionCheck(breaches::report);
         this.requests = new RequestCheck(breaches);
         this.revisions = new RevisionCheck(breaches);
         this.policies = new PolicyCheck(breaches);
@@ -78,6 +80,9 @@ public final class Promises implements LogWatch {
         requests.on(happened);
         time.on(happened);
         revisions.on(happened);
+        if (!happened.events().isEmpty()) {
+            regions.on(happened.proposal(), happened.stamp(), happened.events());
+        }
         policies.on(happened);
         rollbackVotes.on(happened);
         serving.on(happened);
@@ -115,5 +120,10 @@ public final class Promises implements LogWatch {
     /** What concerns traffic. */
     public ServingCheck serving() {
         return serving;
+    }
+
+    /** What concerns regions that come and go. */
+    public RegionCheck regions() {
+        return regions;
     }
 }

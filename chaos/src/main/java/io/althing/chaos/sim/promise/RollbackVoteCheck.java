@@ -1,12 +1,12 @@
 package io.althing.chaos.sim.promise;
 
-import io.althing.registry.RollbackVote;
-import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.JournalRef;
 import io.althing.registry.Region;
+import io.althing.registry.RollbackVote;
+import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.Vote;
 import java.util.HashMap;
@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Rollback votes are counted right: each region of the voters once, by its latest check, in time, and what is decided is done. */
 final class RollbackVoteCheck {
@@ -32,11 +33,13 @@ final class RollbackVoteCheck {
     /** What is remembered of one rollback vote. */
     private static final class Account {
         private final Event.RollbackVoteOpened opened;
+        private final Set<Region> voters;
         private final Map<Region, Vote> votes = new TreeMap<>();
         private RollbackVote.Result result = RollbackVote.Result.OPEN;
 
         Account(Event.RollbackVoteOpened opened) {
             this.opened = opened;
+            this.voters = new TreeSet<>(opened.voters());
         }
     }
 
@@ -51,6 +54,11 @@ final class RollbackVoteCheck {
         for (Event event : happened.events()) {
             switch (event) {
                 case Event.RollbackVoteOpened e -> opened(happened, e);
+                case Event.VoterExcused e ->
+                    Optional.ofNullable(rollbackVotes.get(e.rollbackVote())).ifPresent(account -> {
+                        account.voters.remove(e.region());
+                        account.votes.remove(e.region());
+                    });
                 case Event.VoteCast e -> cast(happened, e.vote());
                 case Event.RollbackVoteSettled e -> settled(happened, e);
                 case Event.VersionQuarantined e -> quarantined.add(e.model() + "/" + e.version());
@@ -83,7 +91,7 @@ final class RollbackVoteCheck {
             breaches.report(COUNT, happened + " votes in a rollback vote that is not open");
             return;
         }
-        breaches.unless(rollbackVote.opened.voters().contains(vote.region()), COUNT,
+        breaches.unless(rollbackVote.voters.contains(vote.region()), COUNT,
                 happened + ": " + vote.region() + " is not in the voters");
         Vote former = rollbackVote.votes.put(vote.region(), vote);
         breaches.unless(former == null || former.evidence().check() < vote.evidence().check(), COUNT,
@@ -100,7 +108,7 @@ final class RollbackVoteCheck {
 
     private int weight(Account rollbackVote, Optional<Vote.Choice> choice) {
         GlobalPolicy.RollbackVoteRules rules = rules(rollbackVote);
-        return rollbackVote.opened.voters().stream()
+        return rollbackVote.voters.stream()
                 .filter(r -> choice
                         .map(c -> rollbackVote.votes.containsKey(r) && rollbackVote.votes.get(r).choice() == c)
                         .orElse(true))
@@ -110,7 +118,7 @@ final class RollbackVoteCheck {
     private int needed(Account rollbackVote) {
         int total = weight(rollbackVote, Optional.empty());
         return switch (rules(rollbackVote).quorum()) {
-            case ALL -> total;
+            case ALL -> Math.max(1, total);
             case MAJORITY -> (total + 2) / 2;
             case ANY -> 1;
         };
@@ -123,7 +131,7 @@ final class RollbackVoteCheck {
 
     private boolean vetoAwaited(Account rollbackVote) {
         return rules(rollbackVote).veto().stream().anyMatch(
-                r -> rollbackVote.opened.voters().contains(r) && (!rollbackVote.votes.containsKey(r)
+                r -> rollbackVote.voters.contains(r) && (!rollbackVote.votes.containsKey(r)
                         || undecided(rollbackVote.votes.get(r))));
     }
 
@@ -141,7 +149,8 @@ final class RollbackVoteCheck {
         boolean closed = happened.command() instanceof Command.AbortRollout
                 || happened.command() instanceof Command.RollbackModel
                 || happened.command() instanceof Command.StopServing
-                || happened.command() instanceof Command.ReportUnservable;
+                || happened.command() instanceof Command.ReportUnservable
+                || happened.command() instanceof Command.ReportLocalRollback;
         if (closed) {
             breaches.unless(e.result() == RollbackVote.Result.UNDECIDED, COUNT,
                     happened + " closed it as " + e.result());
@@ -193,8 +202,10 @@ final class RollbackVoteCheck {
 
     private void overdue(Happened happened, Account rollbackVote) {
         boolean due = time.agreed() >= rollbackVote.opened.deadline();
-        boolean enough = weight(rollbackVote, Optional.of(Vote.Choice.ROLLBACK)) >= needed(rollbackVote)
-                || weight(rollbackVote, Optional.of(Vote.Choice.KEEP)) >= needed(rollbackVote);
+        int keep = weight(rollbackVote, Optional.of(Vote.Choice.KEEP));
+        int needed = needed(rollbackVote);
+        boolean enough = weight(rollbackVote, Optional.of(Vote.Choice.ROLLBACK)) >= needed
+                || (keep >= needed && weight(rollbackVote, Optional.empty()) - keep < needed);
         boolean decided = vetoed(rollbackVote) || (enough && !vetoAwaited(rollbackVote));
         breaches.unless(!due && !decided, COUNT,
                 "after " + happened + " rollback vote " + rollbackVote.opened.rollbackVote() + " is still open");

@@ -49,6 +49,7 @@ final class RolloutAccount {
         int lifted = -1;
         boolean promotable;
         boolean wentBack;
+        boolean absent;
 
         boolean full() {
             return phase == RegionRollout.Phase.MONITORING || phase == RegionRollout.Phase.PROMOTED;

@@ -90,6 +90,8 @@ final class RolloutCheck {
                 p.phase = RegionRollout.Phase.ROLLED_BACK;
                 p.weight = 0;
             });
+            case Event.RegionRemoved e -> targets.values().removeIf(target -> target.region().equals(e.region()));
+            case Event.RegionExcused e -> part(e.rollout(), e.region()).ifPresent(p -> p.absent = e.absent());
             case Event.TargetChanged e -> {
                 comesBack(happened, e);
                 targets.put(Table.key(e.model(), e.region()), e);
@@ -237,7 +239,7 @@ final class RolloutCheck {
             policies.global(rollout.request.policySet())
                     .ifPresent(global -> gate(happened, rollout, global, e.region()));
             policy.gates().requiresPromoted().forEach(other -> breaches.unless(
-                    Optional.ofNullable(rollout.parts.get(other)).filter(p -> p.previous.isPresent())
+                    Optional.ofNullable(rollout.parts.get(other)).filter(p -> p.previous.isPresent() && !p.absent)
                             .map(RolloutAccount.Part::full).orElse(true),
                     FORWARD, happened + ": " + e.region() + " requires " + other));
             return;
@@ -260,7 +262,7 @@ final class RolloutCheck {
         rollout.parts.forEach((other, part) -> {
             if (Ladder.wave(global, other) < wave && part.previous.isPresent()) {
                 breaches.unless(!part.open(), FORWARD, happened + ": " + region + " overtakes the wave of " + other);
-                breaches.unless(time.agreed() - part.since >= global.bakeMillis(), FORWARD,
+                breaches.unless(!part.full() || time.agreed() - part.since >= global.bakeMillis(), FORWARD,
                         happened + ": " + other + " has not baked");
             }
         });
