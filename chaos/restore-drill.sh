@@ -2,11 +2,16 @@
 # Runs the commands of deploy/BACKUP.md, read from the page, on three real regions on 127.0.0.1: backup, restore on other ports and
 # paths, then the loss of two regions. Only addresses and the names of nodes to start are replaced. Needs curl, jq and openssl.
 #
-#   chaos/restore-drill.sh [MIB_OF_MODELS [FIRST_PORT]]
+#   chaos/restore-drill.sh [both|restore|recover [MIB_OF_MODELS [FIRST_PORT]]]
 #
 # With rclone on the PATH, the backup also goes to an S3 server on 127.0.0.1.
 set -euo pipefail
-mib=${1:-20} port=${2:-25000}
+part=${1:-both} mib=${2:-20} base=${3:-25000}
+case $part in
+  both | restore) port=$base ;;
+  recover) port=$((base + 100)) ;;
+  *) sed -n '2,7s/^# \{0,1\}//p' "$0"; exit 2 ;;
+esac
 project=$(cd "$(dirname "$0")/.." && pwd)
 work=$(mktemp -d)
 declare -A pids
@@ -37,7 +42,7 @@ page() {
   local line
   line=$(sed -e ':a' -e '/\\$/{N;s/\\\n *//;ba' -e '}' -e 's/^ *//' "$project/deploy/BACKUP.md" | grep "^./althing $1")
   while [[ $line =~ 10\.([0-9])\.([0-9])\.1:7700 ]]; do
-    line=${line/"${BASH_REMATCH[0]}"/127.0.0.1:$((port + 100 * BASH_REMATCH[1] + 10 * BASH_REMATCH[2]))}
+    line=${line/"${BASH_REMATCH[0]}"/127.0.0.1:$((base + 100 * BASH_REMATCH[1] + 10 * BASH_REMATCH[2]))}
   done
   line=${line/https:\/\/s3.example.com/$s3}
   say "$line"
@@ -85,7 +90,7 @@ for name in us-1 eu-1 ap-1; do start node town $name; start agent town $name; do
 ./althing context set town town/endpoints.json >/dev/null
 await holds /v1/regions '.items | length == 3'
 ./althing policy propose town/global.yaml >/dev/null
-await holds /v1/policy-sets/active '.files | length == 3'
+await holds /v1/policy-sets 'any(.items[]; .state == "active")'
 stop agent-ap-1
 api /v1/models -d '{"model": "digits"}' >/dev/null
 ./althing version register digits v1 "$project/region-agent/src/test/resources/io/althing/serving/digits-v1.onnx" >/dev/null
@@ -120,51 +125,63 @@ if command -v rclone >/dev/null; then
   stop s3
 fi
 
-say "v2 is rolled back after the backup; then every node is lost"
-api /v1/models/digits/rollback -d '{"version": "v2", "reason": "wrong answers"}' >/dev/null
-await serves v1
-stop node-us-1 node-eu-1 node-ap-1
-rm -r town/machines/*/data/node
-page 'backup verify'
-cp town/machines/us-1/data/agent/fences us-east.fences
-page restore
-loopback town-2
-for name in us-2 eu-2 ap-2; do start node town-2 $name; done
-node=$((port + 101))
-page 'context set'
-await api /v1/regions
-stop users agent-us-1
-sed -i.bak "s/127.0.0.1:$((port + 1))/127.0.0.1:$node/" town/machines/us-1/agent.json
-start agent town us-1
-start agent town-2 eu-2
-all_there
-same_log_and_files town-2 $node $((port + 111)) $((port + 121))
-page 'audit entries'
-await serves v1
-port=$((port + 110)) await serves v1
-holds /v1/models/digits/versions/v2 .quarantine
-users & pids[users]=$!
-writer b & pids[writer]=$!
-roll_out v3
-./althing audit watch --state monitor --once
-(page recover 2>&1 || true) | grep 'nothing to recover'
+restore() {
+  say "v2 is rolled back after the backup; then every node is lost"
+  api /v1/models/digits/rollback -d '{"version": "v2", "reason": "wrong answers"}' >/dev/null
+  await serves v1
+  stop node-us-1 node-eu-1 node-ap-1
+  rm -r town/machines/*/data/node
+  page 'backup verify'
+  cp town/machines/us-1/data/agent/fences us-east.fences
+  page restore
+  loopback town-2
+  for name in us-2 eu-2 ap-2; do start node town-2 $name; done
+  node=$((base + 101))
+  page 'context set'
+  await api /v1/regions
+  say "the agent of us-east restarts for its node's new port; its users pause"
+  stop users agent-us-1
+  sed -i.bak "s/127.0.0.1:$((port + 1))/127.0.0.1:$node/" town/machines/us-1/agent.json
+  start agent town us-1
+  start agent town-2 eu-2
+  all_there
+  same_log_and_files town-2 $node $((base + 111)) $((base + 121))
+  page 'audit entries'
+  await serves v1
+  port=$((base + 110)) await serves v1
+  holds /v1/models/digits/versions/v2 .quarantine
+  users & pids[users]=$!
+  roll_out v3
+}
 
-say "two of three regions are deleted"
-stop agent-eu-2 node-eu-2 node-ap-2 writer
-rm -r town-2/machines/{eu-2,ap-2}
-cat written-b >>acknowledged
-page recover
-stop node-us-2
-loopback town-3
-rm -r town-3/machines/ap-3/data/node/artifacts
-./althing backup seed backups --config town-3/machines/ap-3/node.json
-for name in us-3 eu-3 ap-3; do start node town-3 $name; done
-./althing context set town town-3/endpoints.json >/dev/null
-await api /v1/regions
-all_there
-same_log_and_files town-3 $node $((port + 211)) $((port + 221))
-roll_out v4
+recover() {
+  writer b & pids[writer]=$!
+  ./althing audit watch --state monitor --once
+  (page recover 2>&1 || true) | grep 'nothing to recover'
+
+  say "two of three regions are deleted"
+  stop ${pids[agent-eu-2]:+agent-eu-2} "node-eu-$1" "node-ap-$1" writer
+  rm -r town-2/machines/{eu,ap}-"$1"
+  cat written-b >>acknowledged
+  page recover
+  stop "node-us-$1"
+  loopback town-3
+  rm -r town-3/machines/ap-3/data/node/artifacts
+  ./althing backup seed backups --config town-3/machines/ap-3/node.json
+  for name in us-3 eu-3 ap-3; do start node town-3 $name; done
+  ./althing context set town town-3/endpoints.json >/dev/null
+  await api /v1/regions
+  all_there
+  same_log_and_files town-3 $node $((base + 211)) $((base + 221))
+  roll_out v4
+}
+
+case $part in
+  both) restore; recover 2 ;;
+  restore) restore ;;
+  recover) ln -s town town-2; recover 1 ;;
+esac
 page 'audit verify'
 stop users
 if grep -q failed requests; then fail "$(grep -c failed requests) user requests failed"; fi
-say "PASSED: $(wc -l <requests) user requests, none failed; none was sent while the agent restarted for its node's new port"
+say "PASSED: $(wc -l <requests) user requests, none failed"

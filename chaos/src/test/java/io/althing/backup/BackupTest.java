@@ -9,6 +9,7 @@ import io.althing.audit.TreeReader;
 import io.althing.chaos.cluster.FreePorts;
 import io.althing.codec.Codecs;
 import io.althing.node.ConfigException;
+import io.althing.node.KeyFiles;
 import io.althing.raft.FirstSnapshot;
 import io.althing.raft.LeadershipListener;
 import io.althing.raft.RaftNode;
@@ -149,6 +150,8 @@ class BackupTest {
         Restore.Restored restored = restore(plan("new", Optional.of(dir.resolve("old")), Town.V1));
         assertThat(restored.serving()).extracting(Restore.Serving::version).containsOnly(Optional.of(Town.V1));
         assertThat(restored.notes().toString()).contains("digits v2 is rolled back and quarantined");
+        assertThat(KeyFiles.publicKey(dir.resolve("new/keys/eu-west.key"))).as("a key that the registry does not know")
+                .isNotEqualTo(KeyFiles.publicKey(dir.resolve("old/keys/eu-west.key")));
         for (String kept : List.of("agent.token", "token-digests.json", "keys/cosigner.key")) {
             assertThat(dir.resolve("new/machines/new-eu-west/" + kept))
                     .hasSameTextualContentAs(dir.resolve("old/machines/node-eu-west/" + kept));

@@ -29,6 +29,7 @@ import io.althing.store.StoredAudit;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +54,7 @@ final class OldCluster implements AutoCloseable {
     private final StoredAudit audit;
     private final Path home;
     private final GenesisFiles keys;
-    private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
     OldCluster(Path home) throws IOException {
         this.home = home;

@@ -81,9 +81,13 @@ final class Amendments {
     }
 
     private void key(Region region, String key) {
-        if (!rows.get(Table.REGIONS, region.value()).orElseThrow().publicKeys().contains(key)) {
+        List<String> known = rows.get(Table.REGIONS, region.value()).orElseThrow().publicKeys();
+        if (plan.secrets().isEmpty()) {
             require(new Command.SetRegionKeys(region, List.of(key)));
-            notes.add(region + " has another key than in the backup: its agents need the new keys/region.key");
+        } else if (!known.contains(key)) {
+            require(new Command.SetRegionKeys(region, List.of(key, known.getFirst())));
+            notes.add("--secrets lacks the key that " + region + " had at the backup. That key stays valid, and the"
+                    + " region's new directory has a second one");
         }
     }
 

@@ -20,6 +20,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -103,13 +104,15 @@ public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock)
     private long copy(List<NamedFile> named, Map<String, Long> stored, Path part) throws IOException {
         named.forEach(file -> stored.computeIfPresent(file.digest().value(),
                 (digest, size) -> file.size().orElse(size).equals(size) ? size : null));
-        List<NamedFile> lacking = named.stream().filter(file -> !stored.containsKey(file.digest().value())).toList();
+        List<NamedFile> lacking = named.stream().filter(file -> !stored.containsKey(file.digest().value()))
+                .sorted(Comparator.comparing(NamedFile::kept).reversed()).toList();
+        long kept = lacking.stream().filter(NamedFile::kept).count();
         List<ApiClient.Place> sources = new ArrayList<>(cluster.places());
         long copied = 0;
         for (int i = 0; i < lacking.size(); i++) {
             NamedFile file = lacking.get(i);
             Consumer<String> progress = file.kept() ? backups.progress() : line -> {};
-            progress.accept("copying " + (i + 1) + " of " + lacking.size() + ": " + file.use());
+            progress.accept("copying " + (i + 1) + " of " + kept + ": " + file.use());
             if (fetchArtifact(sources, file, part, progress)) {
                 stored.put(file.digest().value(), Files.size(part));
                 backups.storage().move(part, file.name());

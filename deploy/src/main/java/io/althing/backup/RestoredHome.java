@@ -18,6 +18,7 @@ import io.althing.registry.Genesis;
 import io.althing.registry.GlobalPolicyFile;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicyFile;
+import io.althing.registry.RegionRecord;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
 import java.io.IOException;
@@ -41,6 +42,7 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
         DurableFiles.replace(path.resolve("genesis.json"), new RecordJson().write(Genesis.class, genesis()));
         if (plan.secrets().isPresent()) {
             copySecrets(plan.secrets().get());
+            replaceRetiredKeys();
         } else {
             drawSecrets();
         }
@@ -96,6 +98,17 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
                         Files.copy(file, path.resolve(old.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
                     }
                 }
+            }
+        }
+    }
+
+    /** A key that was rotated out may have leaked, and must not count again. */
+    private void replaceRetiredKeys() throws IOException, ConfigException {
+        for (RegionRecord region : state.rows().all(Table.REGIONS, "")) {
+            Path file = key(region.region());
+            if (!region.publicKeys().contains(KeyFiles.publicKey(file))) {
+                Files.delete(file);
+                KeyFiles.create(file);
             }
         }
     }

@@ -113,9 +113,12 @@ final class RestoreOptions {
                         Next:
                           1. Stop every old node for good. Leave the agents running.
                           2. Copy each of %1$s/machines/ to its machine, whole, and start there: althing node --config node.json
-                          3. Where no agent survived: althing agent --config agent.json
+                          3. %3$s: althing agent --config agent.json
                           4. althing status --target %1$s/endpoints.json"""
-                        .formatted(directory, mayBeMissing));
+                        .formatted(directory, mayBeMissing,
+                                newSecrets
+                                        ? "In place of every old agent"
+                                        : "Where no agent runs that has this node's address"));
     }
 
     static int exitCode(Restore.Restored restored) {
