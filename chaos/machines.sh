@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Follows deploy/MACHINES.md with real processes on 127.0.0.1 while users ask the models. Needs python3.
+# Follows deploy/MACHINES.md with real processes on 127.0.0.1 while users ask the models. Needs curl and python3.
 #   machines.sh replace [PORT]   replaces all three machines, and damages a file
 #   machines.sh regions [PORT]   loses a region in a rollout, replaces its machine, opens a fourth region
 #   machines.sh retire  [PORT]   adds a node, drains a region and removes it
@@ -9,6 +9,7 @@ drill=${1:-} port=${2:-24100}
 [[ $drill =~ ^(replace|regions|retire)$ ]] || { sed -n '2,6s/^# //p' "$0"; exit 2; }
 project=$(cd "$(dirname "$0")/.." && pwd)
 model=$project/region-agent/src/test/resources/outside/models/sklearn-regressor/model.onnx
+digest=$(sha256sum "$model" | cut -c-64)
 work=$(mktemp -d) && cd "$work" && mkdir hosts users
 export ALTHING_TARGET=$work/town/endpoints.json
 declare -A pid at=([us-1]=0 [eu-1]=10 [ap-1]=20 [us-2]=30 [eu-2]=40 [ap-2]=50 [sa-1]=60)
@@ -31,7 +32,10 @@ await() {
         sleep 1
     done
 }
-answers() { [[ $(curl -fsk -H "Authorization: Bearer $viewer" "https://$(address "$1" 1)$2") =~ $3 ]]; }
+api() { curl -fsSk -H "Authorization: Bearer $token" "https://$(address "$1" 1)$2" "${@:3}"; }
+answers() { [[ $(api "$1" "$2") =~ $3 ]]; }
+post() { api us-1 "$1" --retry 5 -H "Idempotency-Key: drill-$SRANDOM" -H 'Content-Type: application/json' -d "$2"; }
+id() { python3 -c 'import json, sys; print(json.load(sys.stdin)["id"])'; }
 
 start() {
     [[ -d hosts/$1 ]] || cp -a "town/machines/$1" hosts/
@@ -96,14 +100,21 @@ spec:
   gates: {approvals: {count: 0}}
 YAML
 }
-register() { althing version register "$1" "$2" "$model"; await answers us-1 "/v1/models/$1/versions/$2" '"ready":true'; }
-begin() { rollout=$(althing rollout start "$@" --reason drill -o json | python3 -c 'import json, sys; print(json.load(sys.stdin)["id"])'); }
+register() {
+    api us-1 "/v1/artifacts/$digest" -H 'Content-Type: application/octet-stream' -T "$model" >/dev/null
+    post "/v1/models/$1/versions" '{"version": "'"$2"'",
+        "artifacts": [{"name": "model.onnx", "format": "onnx", "digest": "'"$digest"'", "size": '"$(wc -c <"$model")"'}],
+        "ioSchema": {"inputs": [{"name": "X", "datatype": "FP32", "shape": [-1, 3]}], "outputs": [{"name": "variable", "datatype": "FP32", "shape": [-1, 1]}]}}' >/dev/null
+    await answers us-1 "/v1/models/$1/versions/$2" '"ready":true'
+}
+begin() { echo "[$SECONDS s] rollout of $1 $2"; rollout=$(post /v1/rollouts '{"model": "'"$1"'", "version": "'"$2"'"}' | id); }
+follow() { rollout=$(althing rollout start price v2 --regions "$1" -o json | id); }
 succeeds() { await answers us-1 "/v1/rollouts/$rollout" '"state":"succeeded[a-z-]*"'; echo "[$SECONDS s] ${BASH_REMATCH[0]}"; }
 
 install() {
     althing cluster init town --cluster-id town --seed "us-1.us-east@$(address us-1)" \
         --seed "eu-1.eu-west@$(address eu-1)" --seed "ap-1.ap-south@$(address ap-1)" >/dev/null
-    viewer=$(python3 -c 'import json; print(json.load(open("town/tokens.json"))["viewer"])')
+    token=$(python3 -c 'import json; print(json.load(open("town/tokens.json"))["operator"])')
     sed -i 's/0\.0\.0\.0/127.0.0.1/; s/"listen"/"timing": "global", &/' town/machines/*/{node,agent}.json
     echo $'  regionLostAfter: 20s\n  bakeTime: 1s' >>town/global.yaml
     for region in us-east eu-west ap-south; do
@@ -116,7 +127,7 @@ install() {
     althing policy propose town/global.yaml
     await answers us-1 /v1/policy-sets/1 '"state":"active"'
     for name in $models; do
-        althing model create "$name" --owner drill
+        post /v1/models '{"model": "'"$name"'"}' >/dev/null
         register "$name" v1
         begin "$name" v1
         succeeds
@@ -143,7 +154,7 @@ replace_machine() {
 # Each of the nodes holds the model's file, and its region cosigns.
 whole() {
     for node; do
-        await cmp "$model" "hosts/$node/data/node/artifacts/$(sha256sum "$model" | cut -c-64)"
+        await cmp "$model" "hosts/$node/data/node/artifacts/$digest"
         await answers "$1" /audit/checkpoint "town/${node%-*}-"
     done
     althing version list price
@@ -153,7 +164,7 @@ whole() {
 replace() {
     if althing cluster replace us-1 --with "us-2@$(address us-2)" --timeout 0; then exit 1; fi
     for region in us eu ap; do replace_machine $region; done
-    echo damaged >"hosts/eu-2/data/node/artifacts/$(sha256sum "$model" | cut -c-64)"
+    echo damaged >"hosts/eu-2/data/node/artifacts/$digest"
     whole us-2 eu-2 ap-2
 }
 
@@ -169,7 +180,7 @@ regions() {
     succeeds
     replace_machine ap
     althing region release ap-south
-    begin price v2 --regions ap-south
+    follow ap-south
 
     policy sa-east >sa-east.yaml
     guided region add sa-east --node "sa-1@$(address sa-1)" --policy sa-east.yaml --wave 2
@@ -179,7 +190,7 @@ regions() {
     copy_trust us-1 eu-1 ap-2
     wait "$guide"
     succeeds
-    begin price v2 --regions sa-east
+    follow sa-east
     succeeds
     models=price route sa sa-1
     whole us-1 eu-1 ap-2 sa-1

@@ -1,5 +1,6 @@
 package io.althing.node;
 
+import io.althing.raft.formation.Member;
 import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
 import io.althing.store.StoreStatus;
@@ -18,10 +19,16 @@ record MemberApis(NodeConfig config, Genesis genesis) {
             return config.api().peers();
         }
         Set<URI> apis = new LinkedHashSet<>(config.api().peers());
-        genesis.seeds().stream().filter(seed -> members.stream().noneMatch(member -> member.peer().equals(seed.peer())))
+        genesis.seeds().stream()
+                .filter(seed -> members.stream().noneMatch(member -> address(member).equals(seed.peer())))
                 .forEach(seed -> apis.remove(api(seed.peer())));
-        members.stream().filter(member -> !isConfigured(member.node())).forEach(member -> apis.add(api(member.peer())));
+        members.stream().filter(member -> !isConfigured(member.node()))
+                .forEach(member -> apis.add(api(address(member))));
         return List.copyOf(apis);
+    }
+
+    private static String address(StoreStatus.MemberStatus member) {
+        return Member.parse(member.peer()).address().toString();
     }
 
     private boolean isConfigured(NodeId node) {

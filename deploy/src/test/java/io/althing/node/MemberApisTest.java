@@ -29,7 +29,8 @@ class MemberApisTest {
                         + ", region: us, genesis: g, data: d, tokens: t, audit: {log: l}, raft: {listen: 'x:7700', "
                         + raft + "}, api: {host: x, " + api + "}}");
         return new MemberApis(NodeConfig.read(file), GENESIS).of(Stream.of(members)
-                .map(name -> new StoreStatus.MemberStatus(new NodeId(name), name + ":7700", true)).toList()).stream()
+                .map(name -> new StoreStatus.MemberStatus(new NodeId(name), name + ".us@" + name + ":7700", true))
+                .toList()).stream()
                 .map(URI::getHost).toList();
     }
 
