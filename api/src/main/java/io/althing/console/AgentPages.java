@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -33,12 +33,13 @@ public final class AgentPages implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(1);
     private static final Duration LATELY = Duration.ofSeconds(10);
     private static final Duration A_MOMENT = Duration.ofMillis(300);
+    private static final int MOST_AGENTS = 32;
     private static final String PATH = "/v1/agents";
 
     private final Peers others;
     private final HttpClient http;
     private final InstantSource clock;
-    private final Map<Region, Told> own = new ConcurrentHashMap<>();
+    private final Map<String, Told> own = new ConcurrentSkipListMap<>();
     private volatile Seen seen = new Seen(List.of(), Instant.EPOCH);
     private CompletableFuture<Seen> asking = CompletableFuture.completedFuture(seen);
 
@@ -68,7 +69,16 @@ public final class AgentPages implements AutoCloseable {
             throw new IOException("an object was expected");
         }
         Instant now = clock.instant();
-        own.put(region, new Told(said.put("region", region.value()).put("at", now.toString()), now));
+        said.put("region", region.value()).put("at", now.toString());
+        own.values().removeIf(told -> !told.at().isAfter(now.minus(OLD)));
+        if (own.containsKey(whose(said))
+                || own.keySet().stream().filter(key -> key.startsWith(region + "/")).count() < MOST_AGENTS) {
+            own.put(whose(said), new Told(said, now));
+        }
+    }
+
+    private static String whose(JsonNode page) {
+        return page.path("region").asText() + "/" + page.path("name").asText();
     }
 
     /** What agents told this node of late, as the objects of a JSON array. */
@@ -119,7 +129,7 @@ public final class AgentPages implements AutoCloseable {
                 List<JsonNode> pages = new ArrayList<>(parsed(told()));
                 answers.forEach(answer -> pages.addAll(answer.join()));
                 seen.pages().stream().filter(page -> recent(page) && pages.stream()
-                        .noneMatch(other -> other.path("region").equals(page.path("region")))).forEach(pages::add);
+                        .noneMatch(other -> whose(other).equals(whose(page)))).forEach(pages::add);
                 seen = new Seen(List.copyOf(pages), clock.instant());
                 return seen;
             });

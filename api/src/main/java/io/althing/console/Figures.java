@@ -49,7 +49,9 @@ public record Figures(String region, String verdict, String reason, List<Metric>
     static List<Figures> of(List<JsonNode> agents, RolloutId rollout) {
         return agents.stream().flatMap(agent -> StreamSupport.stream(agent.path("analyses").spliterator(), false)
                 .filter(analysis -> analysis.path("rollout").asText().equals(rollout.value()))
-                .map(analysis -> of(agent.path("region").asText(), analysis))).toList();
+                .map(analysis -> of((agent.path("region").asText() + " " + agent.path("name").asText()).strip(),
+                        analysis)))
+                .toList();
     }
 
     private static Figures of(String region, JsonNode analysis) {

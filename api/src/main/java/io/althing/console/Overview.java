@@ -9,6 +9,7 @@ import io.althing.registry.ModelVersion;
 import io.althing.registry.NodeId;
 import io.althing.registry.PolicySet;
 import io.althing.registry.PolicyState;
+import io.althing.registry.RegionAgents;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The first page: what needs a person, what each region serves, and what is under way. */
@@ -43,9 +45,10 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
      * What a region serves.
      *
      * @param leads whether its node leads
+     * @param agents its named agents and their roles
      * @param health what its agent says is wrong; empty if all is well
      */
-    public record Lane(String region, boolean leads, String health, List<Serving> serving) {
+    public record Lane(String region, boolean leads, String health, String agents, List<Serving> serving) {
         /** Copies the list. */
         public Lane {
             serving = List.copyOf(serving);
@@ -85,28 +88,41 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
                 .forEach(target -> need(state, target).ifPresent(needs::add));
         state.all(Table.REGIONS, "").forEach(region -> Regions.advice(state, region)
                 .ifPresent(advice -> needs.add(new Need(advice, "/console/cluster"))));
+        state.all(Table.AGENTS, "")
+                .forEach(agents -> agents.advice().forEach(advice -> needs.add(new Need(advice, "/console/cluster"))));
         rejected(state).ifPresent(needs::add);
         return new Overview(frame, needs, lanes, journeys, !models.isEmpty(), List.of());
     }
 
     Overview with(List<JsonNode> agents, List<Happened> happened) {
         return new Overview(frame, needs, lanes.stream().map(lane -> new Lane(lane.region(), lane.leads(),
-                lane.health().isEmpty() ? health(agents, lane.region()) : lane.health(), lane.serving())).toList(),
+                lane.health().isEmpty() ? health(agents, lane.region()) : lane.health(), lane.agents(), lane.serving()))
+                .toList(),
                 rollouts, models, happened);
     }
 
     private static String health(List<JsonNode> agents, String region) {
-        Optional<JsonNode> agent = agents.stream().filter(page -> page.path("region").asText().equals(region))
-                .findFirst();
+        List<JsonNode> own = agents.stream().filter(page -> page.path("region").asText().equals(region)).toList();
         if (agents.isEmpty()) {
             return "";
         }
-        if (agent.isEmpty()) {
+        if (own.isEmpty()) {
             return "its agent was not heard of late";
         }
-        JsonNode link = agent.get().path("link");
+        return own.stream().filter(page -> !health(page).isEmpty())
+                .map(page -> (page.has("name") ? page.path("name").asText() + ": " : "") + health(page))
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String roles(RegionAgents agents) {
+        return agents.members().stream().map(member -> member.report().name() + " (" + agents.role(member) + ")")
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String health(JsonNode agent) {
+        JsonNode link = agent.path("link");
         List<String> troubles = new ArrayList<>();
-        agent.get().path("troubles").forEach(trouble -> troubles.add(trouble.asText()));
+        agent.path("troubles").forEach(trouble -> troubles.add(trouble.asText()));
         return link.path("up").asBoolean()
                 ? String.join("; ", troubles)
                 : "its agent has no quorum: " + link.path("trouble").asText();
@@ -115,7 +131,8 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
     private static Lane lane(RegistryState state, List<Model> models, RegionRecord region, Optional<NodeId> leader) {
         return new Lane(region.region().value(), leader.stream().anyMatch(node -> state.get(Table.MEMBERS, node.value())
                 .filter(member -> member.region().equals(region.region())).isPresent()),
-                region.absent() ? "absent" : region.paused() ? "on hold" : "", models.stream()
+                region.absent() ? "absent" : region.paused() ? "on hold" : "",
+                state.get(Table.AGENTS, region.region().value()).map(Overview::roles).orElse(""), models.stream()
                         .flatMap(model -> state.get(Table.TARGETS, Table.key(model.name(), region.region())).stream())
                         .map(Overview::serving).toList());
     }

@@ -139,6 +139,9 @@ public final class Words {
             case Event.RegionHeld e -> Optional.of(e.region() + " is on hold" + because(e.why()));
             case Event.RegionReleased e -> Optional.of(e.region() + " released " + e.why());
             case Event.RegionExcused e -> Optional.empty();
+            case Event.AgentsHeard e -> Optional.empty();
+            case Event.AgentsChanged e ->
+                Optional.of("agents of " + e.region() + ": " + e.why() + "; " + e.leader().orElse("none") + " leads");
             case Event.RegionHeard e -> Optional.empty();
             case Event.LocalRollbackReported e -> Optional.of(e.region()
                     + " reports a rollback from its journal" + (e.conflicts().isEmpty()

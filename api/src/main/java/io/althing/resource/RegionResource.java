@@ -13,6 +13,7 @@ import io.althing.registry.Conflict;
 import io.althing.registry.Genesis;
 import io.althing.registry.Model;
 import io.althing.registry.Region;
+import io.althing.registry.RegionAgents;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
@@ -39,7 +40,7 @@ final class RegionResource implements Resource {
     }
 
     private record Whole(RegionRecord region, List<ServingTarget> serving, List<Genesis.Member> members,
-            Optional<String> advice, List<Conflict> behind) {}
+            Optional<String> advice, List<Conflict> behind, RegionAgents agents) {}
 
     @Override
     public void bind(Routes routes) {
@@ -71,6 +72,10 @@ final class RegionResource implements Resource {
         routes.operation("holdRegion", call -> change(call, command(call, Command.HoldRegion.class), 200));
         routes.operation("releaseRegion", call -> change(call, command(call, Command.ReleaseRegion.class), 200));
         routes.operation("removeRegion", call -> done(call, command(call, Command.RemoveRegion.class)));
+        routes.operation("reportAgent", call -> done(call,
+                call.command(Command.ReportAgent.class, Map.of("region", call.path("region")), Map.of())));
+        routes.operation("forgetAgent", call -> done(call,
+                call.command(Command.ForgetAgent.class, Map.of("region", call.path("region")), Map.of())));
         routes.operation("sendHeartbeat",
                 call -> done(call, new Command.SendHeartbeat(call.path("region", Region::new))));
         routes.operation("reportLocalRollback", call -> done(call,
@@ -112,7 +117,8 @@ final class RegionResource implements Resource {
         List<Genesis.Member> members = state.all(Table.MEMBERS, "").stream()
                 .filter(member -> member.region().equals(region.region())).toList();
         return new Whole(region, serving, members, Regions.advice(state, region),
-                Regions.behind(state, region.region()));
+                Regions.behind(state, region.region()),
+                state.get(Table.AGENTS, region.region().value()).orElseGet(() -> RegionAgents.none(region.region())));
     }
 
     private Json show(Wire wire, Whole whole) {
@@ -120,7 +126,8 @@ final class RegionResource implements Resource {
         List<Json> nodes = whole.members().stream().map(member -> node(member, status)).toList();
         Json serving = Json.array(whole.serving().stream().map(target -> ModelResource.target(wire, target)).toList());
         var all = Wire.with(
-                Wire.with(Wire.with(wire.json(whole.region()), "serving", serving), "nodes", Json.array(nodes)),
+                Wire.with(Wire.with(Wire.with(wire.json(whole.region()), "agents", wire.json(whole.agents())),
+                        "serving", serving), "nodes", Json.array(nodes)),
                 "behind", Json.array(whole.behind().stream().map(wire::json).toList()));
         return whole.advice().map(advice -> Wire.with(all, "advice", Json.string(advice))).orElse(all);
     }

@@ -54,6 +54,8 @@ final class DocumentShapes {
         with(region, "nodes", items("NodeStatus"));
         region.getJsonObject("properties").put("advice", new JsonObject().put("type", "string")).put("behind",
                 items("Conflict"));
+        region.getJsonObject("properties").put("agents",
+                new JsonObject().put("$ref", "#/components/schemas/RegionAgents"));
         all.put("RegionStatus", region);
         all.putAll(records.found());
         return all;
@@ -89,6 +91,8 @@ final class DocumentShapes {
                 records.object(Command.ReportRecovery.class, Set.of("rollout", "region"), NONE));
         all.put("OpenRollbackVoteRequest", records.object(Command.OpenRollbackVote.class, NONE, NONE));
         all.put("CastVoteRequest", records.object(Command.CastVote.class, Set.of("rollbackVote"), NONE));
+        all.put("ReportAgentRequest", records.object(Command.ReportAgent.class, Set.of("region"), NONE));
+        all.put("ForgetAgentRequest", records.object(Command.ForgetAgent.class, Set.of("region"), NONE));
         all.put("AddRegionRequest", records.object(Command.AddRegion.class, NONE, Set.of("reason")));
         all.put("ReportLocalRollbackRequest",
                 records.object(Command.ReportLocalRollback.class, Set.of("region"), NONE));

@@ -94,6 +94,9 @@ class EveryOperationTest {
         ok(region.as(Town.ADMIN).post(eu + "return", ""), 200);
         ok(olga().post(eu + "release", ""), 200);
         ok(region.as(Town.agent(Town.EU)).post(eu + "heartbeat", ""), 204);
+        ok(region.as(Town.agent(Town.EU)).post(eu + "roll-call", body(Papers.rollCall(Town.EU, "a", 1), "region")),
+                204);
+        ok(olga().post(eu + "forget-agent", "{\"name\": \"a\"}"), 204);
         var alone = new LocalRollback(new JournalRef("journal", 1), new RolloutId(rollout), false, "no quorum");
         ok(region.as(Town.agent(Town.EU)).post(eu + "local-rollbacks",
                 body(new Command.ReportLocalRollback(Town.EU, alone, Town.signed(Town.EU)), "region")), 204);

@@ -90,6 +90,21 @@ final class RegionCommands {
         return change(cluster, "operator", region + "/release", reason);
     }
 
+    @Command(name = "agents", description = "Show a region's named agents and which one leads.")
+    int agents(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "REGION") Region region) {
+        return cluster.print(cluster.reader().need(ApiRequest.get("/v1/regions/" + region + "?consistency=local")),
+                AgentViews::agents);
+    }
+
+    @Command(name = "forget-agent", description = "Forget a named agent that is gone for good. One that still runs joins again.")
+    int forgetAgent(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "REGION") Region region,
+            @Parameters(paramLabel = "NAME") String name) {
+        ApiClient client = cluster.client("operator");
+        client.need(ApiRequest.post("/v1/regions/" + region + "/forget-agent", JsonNodes.object().put("name", name))
+                .withKey(UUID.randomUUID().toString()));
+        return cluster.print(client.need(ApiRequest.get("/v1/regions/" + region)), AgentViews::agents);
+    }
+
     private static int change(ClusterOptions cluster, String principal, String path, String reason) {
         ApiRequest call = ApiRequest.post("/v1/regions/" + path, JsonNodes.object().put("reason", reason))
                 .withKey(UUID.randomUUID().toString());

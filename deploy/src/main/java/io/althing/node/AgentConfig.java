@@ -28,14 +28,20 @@ import java.util.stream.Stream;
  * @param command starts a server for each version, which {@code upstream} then asks; see {@link ModelCommand}
  * @param modelMemory how many MiB of memory the process of a model's version may use; 4096 by default
  * @param prometheus where requests, errors and latencies are asked for, in place of the agent's own counts
+ * @param name of this agent, where its region has several
  */
 public record AgentConfig(String region, URI api, Path token, Path key, Path policy, Path data, Gateway gateway,
         Optional<Operations> operations,
         Optional<URI> upstream, Optional<URI> router,
         Optional<Prometheus> prometheus, Optional<Path> authorities, Optional<List<String>> command,
-        Optional<Integer> modelMemory) {
+        Optional<Integer> modelMemory, Optional<String> name) {
     /** @throws IllegalArgumentException if the upstream's address is none, or a model could not live in its memory */
     public AgentConfig {
+        if (name.filter(given -> !given.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,63}")).isPresent()) {
+            throw new IllegalArgumentException(
+                    "name must be 1 to 64 letters, digits, dots, dashes or underscores, such as the host's name, not '"
+                            + name.get() + "'");
+        }
         upstream.ifPresent(UpstreamRuntime::requireAddress);
         command.ifPresent(words -> ModelCommand.require(words, upstream.orElse(URI.create(""))));
         if (modelMemory.filter(mebibytes -> mebibytes < 256).isPresent()) {
@@ -192,6 +198,6 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
                 config.gateway.beside(here), config.operations.map(own -> own.beside(here)),
                 config.upstream, config.router, config.prometheus.map(own -> own.beside(here)),
                 config.authorities.map(here::resolveSibling),
-                config.command, config.modelMemory);
+                config.command, config.modelMemory, config.name);
     }
 }

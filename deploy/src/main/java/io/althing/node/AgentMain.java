@@ -121,7 +121,8 @@ public final class AgentMain implements AutoCloseable {
         router.ifPresent(stack::push);
         ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
         stack.push(background::shutdownNow);
-        var agent = stack.push(new RegionAgent(AgentSettings.of(region, config.policy(), data.resolve("analyses")),
+        var agent = stack.push(new RegionAgent(
+                AgentSettings.of(region, config.policy(), data.resolve("analyses")).named(config.name()),
                 new AgentParts(link, router.orElse(gateway),
                         router.isPresent() ? VersionHost.elsewhere() : VersionHost.gateway(gateway, cache),
                         observations(config, telemetry, background), journal, signer, json, AgentClock.system(),

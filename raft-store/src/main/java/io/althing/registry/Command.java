@@ -416,4 +416,18 @@ public sealed interface Command {
     /** An agent of the region runs and reaches a quorum. */
     @CommandRule(by = By.REGION, effect = Effect.SAFE, since = FeatureLevel.REGIONS)
     record SendHeartbeat(Region region) implements OfPresence, OfRegion {}
+
+    /**
+     * A named agent joins its region's others, makes a roll call or answers one.
+     *
+     * @param call the newest roll call to answer it, the next to make one
+     * @param silent the revisions of the agents that have left a roll call unanswered for as long as a lease lasts
+     */
+    @CommandRule(by = By.REGION, effect = Effect.SAFE, since = FeatureLevel.REGIONS)
+    record ReportAgent(Region region, AgentReport report, long call, @Most(16) List<Long> silent,
+            Signature signature) implements OfPresence, OfRegion {}
+
+    /** A named agent is gone for good. */
+    @CommandRule(by = By.OPERATOR, effect = Effect.SAFE, since = FeatureLevel.REGIONS)
+    record ForgetAgent(Region region, @Most(64) String name) implements OfPresence {}
 }

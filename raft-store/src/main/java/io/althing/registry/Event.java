@@ -12,7 +12,8 @@ import java.util.SortedMap;
  */
 public sealed interface Event {
     /** The events that stand in no audit log. */
-    Set<Class<? extends Event>> HOUSEKEEPING = Set.of(TimePassed.class, DeliveryNoted.class, RegionHeard.class);
+    Set<Class<? extends Event>> HOUSEKEEPING = Set.of(TimePassed.class, DeliveryNoted.class, RegionHeard.class,
+            AgentsHeard.class);
 
     record ClusterFormed(Genesis genesis) implements Event {}
 
@@ -48,6 +49,11 @@ public sealed interface Event {
 
     /** Housekeeping: a heartbeat came. */
     record RegionHeard(Region region) implements Event {}
+
+    record AgentsHeard(RegionAgents agents) implements Event {}
+
+    /** A named agent joined, lost its lease or was forgotten, or another leads. */
+    record AgentsChanged(Region region, Optional<String> leader, long term, String why) implements Event {}
 
     /**
      * @param conflicts regions in which the version was promoted before this was reported

@@ -44,6 +44,7 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
     public static final Table<JournalMark> REPORTED_JOURNALS = audited("reported-journal", JournalMark.class);
     public static final Table<Excuse> EXCUSES = audited("excuse", Excuse.class);
     public static final Table<Heartbeat> HEARTBEATS = housekeeping("heartbeat", Heartbeat.class);
+    public static final Table<RegionAgents> AGENTS = housekeeping("agents", RegionAgents.class);
     public static final Table<Blob> BLOBS = audited("blob", Blob.class);
     public static final Table<Delivery> DELIVERIES = housekeeping("delivery", Delivery.class);
     public static final Table<Clock> CLOCK = housekeeping("clock", Clock.class);
@@ -58,7 +59,8 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
 
     /** Every table, in the order of their names in the store. */
     public static List<Table<?>> all() {
-        return List.of(ACTIVE_ROLLOUTS, ALIASES, ROLLBACK_VOTES, BLOBS, CLOCK, DELIVERIES, DEADLINES, DEADLINE_OF,
+        return List.of(ACTIVE_ROLLOUTS, AGENTS, ALIASES, ROLLBACK_VOTES, BLOBS, CLOCK, DELIVERIES, DEADLINES,
+                DEADLINE_OF,
                 POLICY_SETS,
                 EXCUSES, FEATURE_LEVEL,
                 GENESIS,

@@ -114,4 +114,11 @@ public final class Papers {
         return new Command.ReportLocalRollback(region, new LocalRollback(new JournalRef("journal-1", sequence), rollout,
                 harmful, harmful ? "accuracy fell" : "no quorum"), Town.signed(region));
     }
+
+    /** A named agent's part in a roll call. */
+    public static Command.ReportAgent rollCall(Region region, String name, long call, Long... silent) {
+        return new Command.ReportAgent(region,
+                new AgentReport(name, "journal-" + name, Optional.empty(), List.of(), List.of(), List.of(), false),
+                call, List.of(silent), Town.signed(region));
+    }
 }

@@ -228,6 +228,8 @@ class AuditReplayTest {
         town.does(Town.OPERATOR, new Command.CallRollbackVote(id, "complaints"));
         town.passes(10_000);
         town.does(Town.agent(Town.US), new Command.SendHeartbeat(Town.US));
+        town.does(Town.agent(Town.US), Papers.rollCall(Town.US, "a", 1));
+        town.does(Town.OPERATOR, new Command.ForgetAgent(Town.US, "a"));
         town.does(Town.CONTROLLER, new Command.GiveUpRegion(Town.AP));
         town.does(Town.agent(Town.AP), Papers.alone(Town.AP, id, 1, true));
         town.does(Town.ADMIN, new Command.ReturnRegion(Town.AP, ""));

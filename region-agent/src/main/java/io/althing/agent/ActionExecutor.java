@@ -1,9 +1,5 @@
 package io.althing.agent;
 
-import io.althing.agent.plan.SafetyPlan;
-import io.althing.serving.ArmOverride;
-import io.althing.registry.RegionPolicy;
-import io.althing.canary.Arm;
 import io.althing.agent.journal.JournalAct;
 import io.althing.agent.journal.Outbox;
 import io.althing.agent.link.RegistryAnswer;
@@ -14,20 +10,26 @@ import io.althing.agent.plan.CheckRecord;
 import io.althing.agent.plan.Ids;
 import io.althing.agent.plan.LocalState;
 import io.althing.agent.plan.Recovery;
+import io.althing.agent.plan.SafetyPlan;
+import io.althing.agent.plan.TargetPlan;
+import io.althing.canary.Arm;
 import io.althing.registry.Blob;
 import io.althing.registry.Command;
 import io.althing.registry.JournalRef;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
+import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.PolicyRules;
 import io.althing.registry.rules.RegionView;
-import io.althing.serving.CanaryShare;
 import io.althing.serving.ActualWeights;
+import io.althing.serving.ArmOverride;
+import io.althing.serving.CanaryShare;
 import io.althing.serving.RouteTarget;
 import io.althing.serving.RouterCapabilities;
+import io.althing.serving.RouterUnavailableException;
 import io.althing.telemetry.ArmWindow;
 import java.time.Duration;
 import java.util.HashMap;
@@ -45,14 +47,15 @@ import org.slf4j.event.Level;
 final class ActionExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(ActionExecutor.class);
     /** Rules by which the registry refuses what came a moment too late, as happens whenever regions speak at once. */
-    private static final Set<String> OVERTAKEN = Set.of("settled", "outdated", "replayed", "reported-before");
+    private static final Set<String> OVERTAKEN = Set.of("settled", "outdated", "replayed", "reported-before",
+            "not-watching");
     private static final int MOST_SETTLED = 1024;
     private static final int MOST_BLOBS = 64;
     private static final Duration FETCH_AGAIN = Duration.ofSeconds(5);
 
     /** What lies on the agent's desk besides. */
     record Desk(Inbox inbox, RegistrySession contacts, RolloutAnalyses analyses, Map<RolloutId, Recovery> recovering,
-            Troubles troubles) {}
+            Troubles troubles, Lease lease) {}
 
     private final Region region;
     private final AgentParts parts;
@@ -145,6 +148,9 @@ final class ActionExecutor {
     }
 
     private void route(RouteTarget target, AgentTime now) {
+        if (desk.lease().named() && overtaken(target, now)) {
+            return;
+        }
         ActualWeights result = parts.router().apply(target);
         place(result, parts.clock().now());
         refused(target, result, now);
@@ -153,6 +159,19 @@ final class ActionExecutor {
                 result.canary().map(share -> " and canary " + share.version() + " with "
                         + PolicyRules.percent(share.weightBasisPoints())).orElse(""),
                 result.index());
+    }
+
+    /** Whether the target would raise a weight although the agent has slept since it was planned, or another has steered the same router. */
+    private boolean overtaken(RouteTarget target, AgentTime planned) {
+        ActualWeights believed = LocalState.actual(placed, target.model());
+        try {
+            place(parts.router().actual(target.model()), planned);
+        } catch (RouterUnavailableException e) {
+            LOG.debug("the router does not say what it serves; a rollback must not wait for that", e);
+        }
+        ActualWeights found = LocalState.actual(placed, target.model());
+        return TargetPlan.forward(target, found) && (!found.equals(believed)
+                || parts.clock().now().since(planned.nanos()).compareTo(LocalState.FRESH) > 0);
     }
 
     /** Notes what is served. */
@@ -213,8 +232,11 @@ final class ActionExecutor {
     private void tell(AgentAction.Tell tell, RegionView view) {
         Command signed = parts.signer().signed(view.clusterId(),
                 tell.command() instanceof Command.OpenRollbackVote asked ? fitting(asked, view) : tell.command());
-        CompletableFuture<RegistryAnswer<Long>> told = parts.link()
-                .tell(anew.getOrDefault(tell.requestId(), tell.requestId()), signed);
+        String id = anew.getOrDefault(tell.requestId(), tell.requestId());
+        CompletableFuture<RegistryAnswer<Long>> told = desk.lease().term()
+                .filter(term -> signed instanceof Command.ReportStepPassed || signed instanceof Command.ReportFinding)
+                .map(term -> parts.link().tell(Ids.inTerm(id, term), signed, term))
+                .orElseGet(() -> parts.link().tell(id, signed));
         lanes.add(tell.lane());
         desk.inbox().when(told, answer -> {
             lanes.remove(tell.lane());
@@ -239,7 +261,9 @@ final class ActionExecutor {
             case RegistryAnswer.Accepted<Long> accepted -> {
                 desk.troubles().over(tell.subject());
                 settled.put(tell.requestId(), true);
-                LOG.info("{} of {} {}", what, region, answer.words());
+                boolean routine = tell.command() instanceof Command.SendHeartbeat
+                        || tell.command() instanceof Command.ReportAgent;
+                LOG.atLevel(routine ? Level.DEBUG : Level.INFO).log("{} of {} {}", what, region, answer.words());
                 if (tell.letter() > 0) {
                     told(tell.letter(), answer.words());
                 }

@@ -3,6 +3,7 @@ package io.althing.agent;
 import io.althing.registry.Region;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * How an agent is set up.
@@ -11,7 +12,17 @@ import java.time.Duration;
  * @param refresh how often the quorum is asked for a view; well below five seconds. More often while a policy lets a canary run only briefly without one
  * @param pulse how often the agent looks at what is due
  */
-public record AgentSettings(Region region, AgentFiles files, Duration refresh, Duration pulse) {
+public record AgentSettings(Region region, AgentFiles files, Duration refresh, Duration pulse, Optional<String> name) {
+    /** Of a region's only agent. */
+    public AgentSettings(Region region, AgentFiles files, Duration refresh, Duration pulse) {
+        this(region, files, refresh, pulse, Optional.empty());
+    }
+
+    /** The same under a name, which each of a region's several agents has. */
+    public AgentSettings named(Optional<String> given) {
+        return new AgentSettings(region, files, refresh, pulse, given);
+    }
+
     /** Events bring news at once; without any a view every two seconds, and five checks a second at what is due. */
     public static AgentSettings of(Region region, Path policyFile, Path memory) {
         return new AgentSettings(region, AgentFiles.onDisk(policyFile, memory), Duration.ofSeconds(2),

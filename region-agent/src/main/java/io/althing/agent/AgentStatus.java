@@ -1,10 +1,11 @@
 package io.althing.agent;
 
 import io.althing.agent.plan.AnalysisState;
+import io.althing.agent.plan.Team;
 import io.althing.canary.Effect;
 import io.althing.canary.MetricCounts;
-import io.althing.foresight.EarlyWarning;
 import io.althing.foresight.CheckForest;
+import io.althing.foresight.EarlyWarning;
 import io.althing.foresight.RequestWatch;
 import io.althing.registry.MetricRule;
 import io.althing.registry.ModelName;
@@ -26,7 +27,7 @@ import java.util.Optional;
  */
 public record AgentStatus(Region region, Instant at, Link link, long index, JournalState journal,
         List<ActualWeights> serving, Map<ModelName, Double> traffic, List<Analysis> analyses, List<String> policyFaults,
-        List<String> troubles) {
+        List<String> troubles, Optional<Member> member) {
     /** Copies the lists. */
     public AgentStatus {
         serving = List.copyOf(serving);
@@ -98,4 +99,7 @@ public record AgentStatus(Region region, Instant at, Link link, long index, Jour
             findings = List.copyOf(findings);
         }
     }
+
+    /** One of a region's several agents. */
+    public record Member(String name, Team.Role role) {}
 }

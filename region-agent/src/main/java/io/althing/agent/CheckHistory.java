@@ -1,24 +1,24 @@
 package io.althing.agent;
 
+import io.althing.canary.Check;
+import io.althing.canary.CheckCounts;
+import io.althing.canary.EvidenceReplay;
+import io.althing.canary.JoinedChecks;
+import io.althing.foresight.Trace;
+import io.althing.registry.RegionEvidence;
+import io.althing.registry.RegionPolicy;
+import io.althing.registry.evidence.LogWealth;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.ArrayList;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import io.althing.registry.RegionPolicy;
-import io.althing.registry.RegionEvidence;
-import io.althing.registry.evidence.LogWealth;
-import io.althing.canary.Check;
-import io.althing.canary.CheckCounts;
-import io.althing.canary.JoinedChecks;
-import io.althing.canary.EvidenceReplay;
-import io.althing.canary.CanarySettings;
-import io.althing.foresight.Trace;
 
 /** An analysis' checks and the path that its evidence took. Older checks are joined, so it is bounded. Not thread-safe. */
 final class CheckHistory {
     private final RegionPolicy policy;
+    private final SharedAlpha alpha;
     private final List<CheckCounts> checks;
     private final long earlier;
     /** By the index of the check, as the next. */
@@ -26,11 +26,12 @@ final class CheckHistory {
     private final SortedMap<Long, LogWealth> wealth = new TreeMap<>();
 
     /** @param earlier checks that were reported by somebody who does not remember them */
-    CheckHistory(RegionPolicy policy, CanarySettings settings, List<CheckCounts> checks, long earlier) {
-        this.policy = policy;
+    CheckHistory(RolloutAnalysis.Matter matter, List<CheckCounts> checks, long earlier) {
+        this.policy = matter.policy();
+        this.alpha = matter.alpha();
         this.checks = new ArrayList<>(checks);
         this.earlier = earlier;
-        EvidenceReplay.replay(settings, List.of(), checks).forEach(this::note);
+        EvidenceReplay.replay(matter.settings(), List.of(), checks).forEach(this::note);
     }
 
     void add(Check check) {
@@ -51,7 +52,7 @@ final class CheckHistory {
     }
 
     RegionEvidence evidence(Check check) {
-        return EvidenceReport.of(policy, check, earlier + check.counts().index());
+        return alpha.of(EvidenceReport.of(policy, check, earlier + check.counts().index()));
     }
 
     List<CheckCounts> checks() {

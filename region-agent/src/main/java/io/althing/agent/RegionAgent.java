@@ -49,6 +49,7 @@ public final class RegionAgent implements AutoCloseable {
     private final Inbox inbox;
     private final RegistrySession contacts;
     private final OwnPolicy policy;
+    private final Lease lease;
     private final RolloutAnalyses analyses;
     private final ActionExecutor doing;
     private final Map<RolloutId, Recovery> recovering = new HashMap<>();
@@ -73,8 +74,9 @@ public final class RegionAgent implements AutoCloseable {
                 new RolloutAnalyses.Learned(new Foresight(parts.json(), settings.files(), parts.background()),
                         parts.host(),
                         parts.background()));
+        this.lease = new Lease(settings.name(), parts.journal().id());
         this.doing = new ActionExecutor(settings.region(), parts,
-                new ActionExecutor.Desk(inbox, contacts, analyses, recovering, troubles));
+                new ActionExecutor.Desk(inbox, contacts, analyses, recovering, troubles, lease));
     }
 
     /**
@@ -137,7 +139,7 @@ public final class RegionAgent implements AutoCloseable {
                 break;
             }
         }
-        settled = done.isEmpty() && troubles.all().isEmpty() && doing.outbox().waiting().isEmpty()
+        settled = done.isEmpty() && !lease.named() && troubles.all().isEmpty() && doing.outbox().waiting().isEmpty()
                 && contacts.view().filter(view -> view.rollouts().isEmpty()).isPresent();
         note(now);
         show(now, analyses.all().isEmpty() ? SHOW_AT_REST : SHOW);
@@ -169,6 +171,8 @@ public final class RegionAgent implements AutoCloseable {
         if (view.isEmpty()) {
             return false;
         }
+        lease.watch(view.get(), contacts.contact(), now);
+        analyses.shareWith(lease.agents());
         learnTraffic(view.get(), now);
         troubles.attempt("reading stored analyses", now, () -> analyses.recall(view.get()));
         AgentPlan plan = AgentPlan.plan(view.get(), localState(), now);
@@ -219,7 +223,7 @@ public final class RegionAgent implements AutoCloseable {
         return new LocalState(settings.region(), policy.good(), contacts.contact(), doing.placed(), doing.hosted(),
                 doing.unservable(),
                 analyses.states(), doing.outbox(), recovering, doing.blobs(), doing.asked(), doing.rehearsals(),
-                doing.testers());
+                doing.testers(), lease.rollCall());
     }
 
     private void watchRecovery(AgentTime now) {
@@ -246,7 +250,9 @@ public final class RegionAgent implements AutoCloseable {
                         .sorted(Comparator.comparing(f -> f.model().value())).toList(),
                 local.placed().keySet().stream()
                         .collect(Collectors.toMap(model -> model, parts.observations()::requestsPerSecond)),
-                shown, policy.faults(), troubles.all());
+                shown, policy.faults(),
+                Stream.concat(troubles.all().stream(), lease.trouble(policy.good()).stream()).toList(),
+                lease.shown(now));
     }
 
     private AgentStatus.JournalState journalState(LocalState local, AgentTime now) {

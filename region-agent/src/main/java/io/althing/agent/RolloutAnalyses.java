@@ -51,6 +51,7 @@ final class RolloutAnalyses {
     private final Map<RolloutId, Telemetry.Shares> counted = new HashMap<>();
     /** The rollouts under a vote whose memories were looked for. */
     private Set<RolloutId> recalled = Set.of();
+    private SharedAlpha alpha = new SharedAlpha(1);
 
     /**
      * What past rollouts taught, and where versions' training is known.
@@ -69,6 +70,11 @@ final class RolloutAnalyses {
         this.beside = learned.beside();
         this.memories = new AnalysisMemories(files, beside);
         this.host = learned.host();
+    }
+
+    /** So many agents take part in the analyses that begin from now on. */
+    void shareWith(int agents) {
+        alpha = new SharedAlpha(agents);
     }
 
     Map<RolloutId, AnalysisState> states() {
@@ -97,7 +103,7 @@ final class RolloutAnalyses {
     }
 
     private RolloutAnalysis begin(AgentAction.StartAnalysis action) {
-        var matter = new RolloutAnalysis.Matter(action.model(), action.rollout(), region, action.policy());
+        var matter = new RolloutAnalysis.Matter(action.model(), action.rollout(), region, action.policy(), alpha);
         observe(matter);
         return remembered(matter).orElseGet(() -> new RolloutAnalysis(matter, action.lastCheck()));
     }
@@ -115,7 +121,7 @@ final class RolloutAnalyses {
         for (RegionView.Part part : view.rollouts()) {
             RolloutId id = part.rollout().id();
             if (recalled.contains(id) && !before.contains(id) && !analyses.containsKey(id)) {
-                remembered(new RolloutAnalysis.Matter(part.rollout().model(), id, region, part.policy()))
+                remembered(new RolloutAnalysis.Matter(part.rollout().model(), id, region, part.policy(), alpha))
                         .ifPresent(analysis -> {
                             observe(analysis.matter());
                             analyses.put(id, analysis);

@@ -45,7 +45,15 @@ import java.util.stream.Stream;
  */
 final class RolloutAnalysis {
     /** What is judged, where, and by which policy. */
-    record Matter(ModelName model, RolloutId rollout, Region region, RegionPolicy policy) {
+    record Matter(ModelName model, RolloutId rollout, Region region, RegionPolicy policy, SharedAlpha alpha) {
+        Matter(ModelName model, RolloutId rollout, Region region, RegionPolicy policy) {
+            this(model, rollout, region, policy, new SharedAlpha(1));
+        }
+
+        CanarySettings settings() {
+            return alpha.of(AnalysisSettings.settings(policy));
+        }
+
         Optional<Duration> labelWindow() {
             return policy.analysis().metrics().stream().flatMap(m -> m.labelWindowMillis().stream()).max(Long::compare)
                     .map(Duration::ofMillis);
@@ -78,7 +86,7 @@ final class RolloutAnalysis {
 
     /** @param earlierChecks checks at this rollout that were reported by somebody who does not remember them */
     RolloutAnalysis(Matter matter, long earlierChecks) {
-        this(matter, new CanaryAnalysis(AnalysisSettings.settings(matter.policy())), List.of(), earlierChecks,
+        this(matter, new CanaryAnalysis(matter.settings()), List.of(), earlierChecks,
                 LabelTrust.NONE);
     }
 
@@ -86,7 +94,7 @@ final class RolloutAnalysis {
             LabelTrust labels) {
         this.matter = matter;
         this.analysis = analysis;
-        this.history = new CheckHistory(matter.policy(), analysis.settings(), checks, earlierChecks);
+        this.history = new CheckHistory(matter, checks, earlierChecks);
         this.hindrances = new Hindrances(matter, labels);
     }
 
@@ -124,7 +132,7 @@ final class RolloutAnalysis {
         if (!memory.rollout().equals(matter.rollout())) {
             throw new IllegalArgumentException("the memory is of rollout " + memory.rollout());
         }
-        CanarySettings settings = AnalysisSettings.settings(matter.policy());
+        CanarySettings settings = matter.settings();
         RolloutAnalysis analysis = new RolloutAnalysis(matter,
                 CanaryAnalysis.restore(settings, memory.analysis().bytes()),
                 memory.checks(),

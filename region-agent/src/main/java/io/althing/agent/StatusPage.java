@@ -12,7 +12,7 @@ import java.util.Locale;
  * An agent's status as JSON:
  *
  * <pre>{@code
- * {"region", "at", "index",
+ * {"region", "at", "index", "name"?, "role"?,
  *  "link": {"up", "silentMillis", "trouble"?},
  *  "journal": {"id", "entries", "waiting", "oldestWaitingMillis", "unwritten"},
  *  "serving": [{"model", "index", "stable"?, "canary"?: {"rollout", "version", "weightBasisPoints"}, "requestsPerSecond"}],
@@ -37,6 +37,7 @@ public final class StatusPage {
     public static String json(AgentStatus status) {
         ObjectNode page = JSON.createObjectNode();
         page.put("region", status.region().value()).put("at", status.at().toString()).put("index", status.index());
+        status.member().ifPresent(member -> page.put("name", member.name()).put("role", word(member.role())));
         ObjectNode link = page.putObject("link").put("up", status.link().up()).put("silentMillis",
                 status.link().silentMillis());
         status.link().trouble().ifPresent(why -> link.put("trouble", why));

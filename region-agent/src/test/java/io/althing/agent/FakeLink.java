@@ -53,6 +53,8 @@ public final class FakeLink implements RegistryLink {
     private final Actor actor;
     private final List<String> told = new ArrayList<>();
     private final List<Runnable> late = new ArrayList<>();
+    /** Whether what is said under a term stays on its way until it is released. */
+    boolean holdsFenced;
     private Trouble trouble = Trouble.NONE;
     private Optional<RegionView> applied = Optional.empty();
 
@@ -109,15 +111,33 @@ public final class FakeLink implements RegistryLink {
 
     @Override
     public CompletableFuture<RegistryAnswer<Long>> tell(String requestId, Command command) {
+        return tell(requestId, command, Optional.empty());
+    }
+
+    @Override
+    public CompletableFuture<RegistryAnswer<Long>> tell(String requestId, Command command, long term) {
+        if (holdsFenced) {
+            var future = new CompletableFuture<RegistryAnswer<Long>>();
+            late.add(() -> future.complete(propose(requestId, command, Optional.of(term))));
+            return future;
+        }
+        return tell(requestId, command, Optional.of(term));
+    }
+
+    boolean holds() {
+        return !late.isEmpty();
+    }
+
+    private CompletableFuture<RegistryAnswer<Long>> tell(String requestId, Command command, Optional<Long> term) {
         if (trouble == Trouble.CUT) {
             return CompletableFuture.completedFuture(new RegistryAnswer.NotNow<>("no quorum"));
         }
         if (trouble == Trouble.DISTANCE) {
             var future = new CompletableFuture<RegistryAnswer<Long>>();
-            late.add(() -> future.complete(propose(requestId, command)));
+            late.add(() -> future.complete(propose(requestId, command, term)));
             return future;
         }
-        RegistryAnswer<Long> answer = propose(requestId, command);
+        RegistryAnswer<Long> answer = propose(requestId, command, term);
         if (trouble == Trouble.ANSWERS_LOST) {
             return CompletableFuture.completedFuture(new RegistryAnswer.Unknown<>("the answer was lost"));
         }
@@ -129,9 +149,9 @@ public final class FakeLink implements RegistryLink {
         return CompletableFuture.completedFuture(answer);
     }
 
-    private RegistryAnswer<Long> propose(String requestId, Command command) {
+    private RegistryAnswer<Long> propose(String requestId, Command command, Optional<Long> term) {
         Receipt receipt = store.propose(
-                new Proposal(requestId, actor, new NodeId("node-" + region), Optional.empty(), command),
+                new Proposal(requestId, actor, new NodeId("node-" + region), term, command),
                 Duration.ofSeconds(1)).join();
         RegistryAnswer<Long> answer = receipt.rejection()
                 .<RegistryAnswer<Long>>map(why -> new RegistryAnswer.Rejected<>(rule(why), why.detail()))

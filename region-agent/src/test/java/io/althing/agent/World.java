@@ -117,6 +117,8 @@ public final class World implements AutoCloseable {
         RegionAgent agent;
         /** Whether the agent's process is away. */
         boolean down;
+        /** The agent's own policy file, once it has a name. */
+        Optional<Path> file = Optional.empty();
         private Optional<Users> users = Optional.empty();
 
         Station(Region region, String name, FakeRouter router, FakeLink link) {
@@ -141,7 +143,9 @@ public final class World implements AutoCloseable {
         }
 
         private RegionAgent agent() {
-            var settings = AgentSettings.of(region, policyPath(region), directory.resolve("memory-" + region + name));
+            var settings = AgentSettings
+                    .of(region, file.orElse(policyPath(region)), directory.resolve("memory-" + region + name))
+                    .named(file.map(own -> name));
             var fresh = new RegionAgent(settings,
                     new AgentParts(link, router, host, users.map(Users::observed).orElse(traffic), journal,
                             signer(region), codecs.json(), () -> new AgentTime(nanos, wall), Runnable::run));
@@ -158,6 +162,13 @@ public final class World implements AutoCloseable {
             }
             journal = journal();
             agent = agent();
+        }
+
+        /** Restarts the agent with its name and a copy of the region's policy file. */
+        Station named() throws IOException {
+            file = Optional.of(Files.copy(policyPath(region), directory.resolve(region + name + ".yaml")));
+            restart();
+            return this;
         }
 
         /** Single users, who come in place of the scripted traffic from the first call on. */
@@ -187,7 +198,11 @@ public final class World implements AutoCloseable {
 
     /** A second agent for a region, beside the first, on the same gateway. */
     Station second(Region region) {
-        var second = new Station(region, "b", station(region).router, new FakeLink(store, region));
+        return second(region, station(region).router);
+    }
+
+    Station second(Region region, FakeRouter router) {
+        var second = new Station(region, "b", router, new FakeLink(store, region));
         stations.put(new Region(region + "-second"), second);
         return second;
     }
@@ -344,6 +359,16 @@ public final class World implements AutoCloseable {
     void resume(RolloutId id) {
         assertThat(asks(ADMIN, Optional.of(rollout(id).revision()), new Command.ResumeRollout(id, "all is well")))
                 .isTrue();
+    }
+
+    void callVote(RolloutId id) {
+        does(ADMIN, new Command.CallRollbackVote(id, "complaints"));
+    }
+
+    /** Time passes in which no process runs. */
+    void sleeps(Duration time) {
+        nanos += time.toNanos();
+        wall = wall.plus(time);
     }
 
     void abort(RolloutId id) {

@@ -50,6 +50,9 @@ final class Evolution {
                     new Excuse(e.rollout(), e.region(), e.absent()));
             case Event.VoterExcused e -> draft.update(Table.ROLLBACK_VOTES, e.rollbackVote().value(),
                     vote -> vote.without(e.region(), at.index()));
+            case Event.AgentsHeard e -> draft.put(Table.AGENTS, e.agents().region().value(), e.agents());
+            case Event.AgentsChanged e -> {
+            }
             case Event.RegionHeard e -> RegionEvolution.heard(draft, e.region());
             case Event.LocalRollbackReported e -> LocalRollbacks.reported(draft, e);
             case Event.TokenIssued e -> draft.put(Table.TOKENS, e.token().sha256().value(), e.token());

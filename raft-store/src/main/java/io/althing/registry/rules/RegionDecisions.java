@@ -38,6 +38,8 @@ final class RegionDecisions {
             case Command.ReturnRegion c -> bringBack(asked, region, c.reason());
             case Command.HoldRegion c -> hold(asked, region, c.reason());
             case Command.ReleaseRegion c -> release(asked, region, c.reason());
+            case Command.ReportAgent c -> AgentLeases.report(asked, c);
+            case Command.ForgetAgent c -> AgentLeases.forget(asked, c);
             case Command.SendHeartbeat c -> region.absent() && region.declaration().isEmpty()
                     ? returned(asked, c.region(), "it was absent, and its agent reports now")
                     : DecisionContext.accept(new Event.RegionHeard(c.region()));

@@ -37,6 +37,7 @@ final class RegionEvolution {
         holdsNothing(draft, region, at);
         draft.delete(Table.REGION_POLICIES, region.value());
         draft.delete(Table.HEARTBEATS, region.value());
+        draft.delete(Table.AGENTS, region.value());
         draft.delete(Table.REGIONS, region.value());
     }
 

@@ -9,6 +9,7 @@ import io.althing.registry.ModelName;
 import io.althing.registry.PolicySet;
 import io.althing.registry.PolicyState;
 import io.althing.registry.Region;
+import io.althing.registry.RegionAgents;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionPolicyFile;
 import io.althing.registry.RegionRollout;
@@ -64,8 +65,9 @@ public record RegionView(Region region, String clusterId, long index, long agree
     /**
      * @param heartbeat a name for the heartbeat that is due
      * @param journals how far the rollbacks of each of the region's journals are in the log
+     * @param agents empty if no agent of the region has a name
      */
-    public record Reports(Optional<String> heartbeat, List<JournalMark> journals) {
+    public record Reports(Optional<String> heartbeat, List<JournalMark> journals, Optional<RegionAgents> agents) {
         /** Copies the list. */
         public Reports {
             journals = List.copyOf(journals);
@@ -115,7 +117,8 @@ public record RegionView(Region region, String clusterId, long index, long agree
                 back(state, targets), FeatureLevel.agreed(state) < FeatureLevel.REGIONS
                         ? Optional.empty()
                         : Optional.of(new Reports(Silence.heartbeatDue(state, region),
-                                state.all(Table.REPORTED_JOURNALS, region + "/"))));
+                                state.all(Table.REPORTED_JOURNALS, region + "/"),
+                                state.get(Table.AGENTS, region.value()))));
     }
 
     private static SortedMap<ModelName, VersionId> back(RegistryState state, List<ServingTarget> targets) {

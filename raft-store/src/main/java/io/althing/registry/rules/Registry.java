@@ -106,7 +106,8 @@ public final class Registry {
             case Command.RequestRollout c -> RolloutRequests.request(asked, c);
             case Command.ApproveRollout c -> Approvals.approve(asked, c);
             case Command.AdvanceRegion c -> RolloutSteps.advance(asked, c);
-            case Command.ReportStepPassed c -> RolloutSteps.passed(asked, c);
+            case Command.ReportStepPassed c ->
+                AgentLeases.fenced(asked, c.region()).orElseGet(() -> RolloutSteps.passed(asked, c));
             case Command.PauseRollout c -> RolloutSteps.pause(asked, c);
             case Command.ResumeRollout c -> RolloutSteps.resume(asked, c);
             case Command.PromoteRollout c -> RolloutSteps.promote(asked, c);
@@ -116,7 +117,8 @@ public final class Registry {
             case Command.ReportActual c -> ServingReports.actual(asked, c);
             case Command.ReportUnservable c -> ServingReports.unservable(asked, c);
             case Command.ReportRecovery c -> ServingReports.recovery(asked, c);
-            case Command.ReportFinding c -> Findings.report(asked, c);
+            case Command.ReportFinding c ->
+                AgentLeases.fenced(asked, c.region()).orElseGet(() -> Findings.report(asked, c));
             case Command.OpenRollbackVote c -> RollbackVoteDecisions.open(asked, c);
             case Command.CallRollbackVote c -> RollbackVoteDecisions.call(asked, c);
             case Command.ReportLocalRollback c -> LocalRollbacks.report(asked, c);

@@ -84,6 +84,7 @@ final class TokenDecisions {
                 yield rollout.isEmpty() || (limits.include(rollout.get().model())
                         && limits.include(rollout.get().scope()));
             }
+            case Command.ForgetAgent forget -> limits.models().isEmpty() && limits.include(List.of(forget.region()));
             case Command.HoldRegion hold -> limits.models().isEmpty() && limits.include(List.of(hold.region()));
             case Command.ReleaseRegion release ->
                 limits.models().isEmpty() && limits.include(List.of(release.region()));

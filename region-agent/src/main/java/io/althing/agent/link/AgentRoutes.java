@@ -50,6 +50,9 @@ final class AgentRoutes {
         if (command instanceof Command.ReportLocalRollback c) {
             return route("POST", "/v1/regions/" + c.region() + "/local-rollbacks", json, c, Set.of("region"));
         }
+        if (command instanceof Command.ReportAgent c) {
+            return route("POST", "/v1/regions/" + c.region() + "/roll-call", json, c, Set.of("region"));
+        }
         if (command instanceof Command.CastVote c) {
             return route("POST", "/v1/rollback-votes/" + c.rollbackVote() + "/votes", json, c, Set.of("rollbackVote"));
         }

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,8 +88,18 @@ public final class HttpRegistryLink implements RegistryLink {
 
     @Override
     public CompletableFuture<RegistryAnswer<Long>> tell(String requestId, Command command) {
+        return tell(requestId, command, UnaryOperator.identity());
+    }
+
+    @Override
+    public CompletableFuture<RegistryAnswer<Long>> tell(String requestId, Command command, long term) {
+        return tell(requestId, command, request -> request.header("If-Match", "\"" + term + "\""));
+    }
+
+    private CompletableFuture<RegistryAnswer<Long>> tell(String requestId, Command command,
+            UnaryOperator<HttpRequest.Builder> condition) {
         AgentRoutes.Route route = AgentRoutes.of(json, command);
-        HttpRequest request = request(route.path()).header("Content-Type", "application/json")
+        HttpRequest request = condition.apply(request(route.path())).header("Content-Type", "application/json")
                 .header("Idempotency-Key", requestId)
                 .method(route.method(), HttpRequest.BodyPublishers.ofByteArray(route.body().bytes())).build();
         return Http.sendAsync(client, request, BodyHandlers.ofByteArray())

@@ -20,7 +20,7 @@ public sealed interface RegistryAnswer<T> {
      */
     record Rejected<T>(String rule, String detail) implements RegistryAnswer<T> {
         private static final Set<String> PASSING = Set.of("bad-signature", "bad-token", "authentication-required",
-                "not-permitted", "body-too-slow", "request-id-reused");
+                "not-permitted", "body-too-slow", "request-id-reused", "lease-lost");
         /** Begins the rule of an answer that is not the registry's own, but that of a proxy before it. */
         public static final String FOREIGN = "status-";
 

@@ -42,6 +42,7 @@ public record AgentPlan(List<AgentAction> actions, Map<String, RuntimeException>
         actions.addAll(situation.each(List.of("policy files"), name -> name, name -> PolicyPlan.actions(situation)));
         actions.addAll(RecoveryPlan.actions(situation));
         actions.addAll(ReportPlan.actions(situation));
+        actions.addAll(RollCallPlan.actions(situation));
         return new AgentPlan(actions, situation.faults());
     }
 
@@ -64,6 +65,10 @@ public record AgentPlan(List<AgentAction> actions, Map<String, RuntimeException>
      * @param faults grows while the plan is made
      */
     record Situation(RegionView view, LocalState local, AgentTime now, Map<String, RuntimeException> faults) {
+        Team team() {
+            return Team.of(view, local.rollCall().name(), local.rollCall().journal());
+        }
+
         /** Plans for each item by itself, so that a fault in one leaves the others their actions. */
         <T> List<AgentAction> each(Iterable<T> items, Function<T, String> name, Function<T, List<AgentAction>> plan) {
             var actions = new ArrayList<AgentAction>();

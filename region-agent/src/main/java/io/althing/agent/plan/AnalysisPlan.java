@@ -68,19 +68,17 @@ final class AnalysisPlan {
     private static List<AgentAction> passed(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
         boolean promotable = state.finding() == AnalysisState.Finding.PROMOTE;
         boolean news = part.part().passed() < part.part().step() || (promotable && !part.part().promotable());
-        boolean sound = switch (state.finding()) {
-            case PROMOTE, CONTINUE, INCONCLUSIVE, NO_DATA -> true;
-            case ROLLBACK, INVALID, NONE, PARTIAL, DOUBTFUL -> false;
-        };
+        boolean sound = state.finding().sound();
         long enough = part.policy().analysis().minSampleSize();
         boolean let = part.part().promotable() && state.finding() == AnalysisState.Finding.INCONCLUSIVE;
         boolean seen = let || Math.min(state.stepCanary(), state.stepStable()) >= enough;
-        boolean later = state.evidence().check() > part.part().lastCheck();
+        RegionEvidence evidence = now.team().after(part.part().lastCheck(), state.evidence());
+        boolean later = evidence.check() > part.part().lastCheck();
         if (!news || !sound || !seen || !later || !paused(now, part, state)
                 || AgentPlan.held(now.view(), now.now().wall()).contains(part.rollout().id())) {
             return List.of();
         }
-        return report(now, part, part.part().step(), state.evidence(), promotable, state.figures());
+        return report(now, part, part.part().step(), evidence, promotable, state.figures());
     }
 
     /** Time is up, and the registry knows by the policy what follows. An analysis that may go on for ever does not do so without data. */
@@ -93,7 +91,9 @@ final class AnalysisPlan {
             case PARTIAL -> stuck(now, part, state) && (silent || stops(part.policy()));
             case NONE, ROLLBACK, PROMOTE, INVALID, DOUBTFUL -> false;
         };
-        if (!over) {
+        boolean speaks = now.team().mayPass(part.rollout().id())
+                || (state.finding() == AnalysisState.Finding.PARTIAL && (!silent || now.team().leads()));
+        if (!over || !speaks) {
             return Optional.empty();
         }
         boolean waits = silent && part.policy().analysis().onNoData() == RegionPolicy.OnNoData.WAIT;
@@ -169,6 +169,9 @@ final class AnalysisPlan {
 
     private static List<AgentAction> report(AgentPlan.Situation now, RegionView.Part part, int step,
             RegionEvidence evidence, boolean promotable, String figures) {
+        if (!now.team().mayPass(part.rollout().id())) {
+            return List.of();
+        }
         return now.tell(
                 Ids.request("passed", part.rollout().id(), now.view().region(), step, evidence.check(),
                         part.revision()),

@@ -46,6 +46,14 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
         /** No harm in what could be had, which was not all: nothing goes forward by it. */
         PARTIAL,
         /** A metric is worse than allowed all over its interval, and the evidence does not suffice yet: nothing goes forward. */
-        DOUBTFUL
+        DOUBTFUL;
+
+        /** Whether a step may pass by it. */
+        boolean sound() {
+            return switch (this) {
+                case PROMOTE, CONTINUE, INCONCLUSIVE, NO_DATA -> true;
+                case ROLLBACK, INVALID, NONE, PARTIAL, DOUBTFUL -> false;
+            };
+        }
     }
 }

@@ -38,6 +38,11 @@ public final class Ids {
         return request("anew", requestId, at.toEpochMilli());
     }
 
+    /** Each leader of the region's agents says things under ids of its own. */
+    public static String inTerm(String requestId, long term) {
+        return request("term", term, requestId);
+    }
+
     /** A request id: facts joined by slashes; where names make it longer than a node takes, the first fact and a digest of all. */
     static String request(Object... facts) {
         var id = new StringBuilder();

@@ -36,14 +36,14 @@ public record LocalState(Region region, Optional<PolicyFile.Result.ForRegion> po
         Map<ModelName, Placed> placed, Set<Hosted> hosted, Map<Hosted, String> unservable,
         Map<RolloutId, AnalysisState> analyses, Outbox outbox,
         Map<RolloutId, Recovery> recovering, Map<Sha256, Blob> blobs, Asked asked,
-        Map<RolloutId, Rehearsed> rehearsed, Map<ModelName, List<RegionPolicy.Tester>> testers) {
+        Map<RolloutId, Rehearsed> rehearsed, Map<ModelName, List<RegionPolicy.Tester>> testers, RollCall rollCall) {
     /** One that has tried no version before its traffic and placed no testers. */
     public LocalState(Region region, Optional<PolicyFile.Result.ForRegion> policy, Contact contact,
             Map<ModelName, Placed> placed, Set<Hosted> hosted, Map<Hosted, String> unservable,
             Map<RolloutId, AnalysisState> analyses, Outbox outbox, Map<RolloutId, Recovery> recovering,
             Map<Sha256, Blob> blobs, Asked asked) {
         this(region, policy, contact, placed, hosted, unservable, analyses, outbox, recovering, blobs, asked, Map.of(),
-                Map.of());
+                Map.of(), new RollCall(Optional.empty(), "", Duration.ZERO));
     }
 
     /** Copies the collections. */
@@ -81,6 +81,14 @@ public record LocalState(Region region, Optional<PolicyFile.Result.ForRegion> po
 
     /** What is served for a model, and since when. */
     public record Placed(ActualWeights actual, AgentTime since) {}
+
+    /**
+     * The newest roll call among the region's agents.
+     *
+     * @param name this agent's, and {@code journal} the id of its journal
+     * @param age for how long the quorum has shown it as the newest
+     */
+    public record RollCall(Optional<String> name, String journal, Duration age) {}
 
     /** A version that is loaded and warm. */
     public record Hosted(ModelName model, VersionId version) {}

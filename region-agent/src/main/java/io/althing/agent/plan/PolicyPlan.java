@@ -22,7 +22,8 @@ final class PolicyPlan {
 
     static List<AgentAction> actions(AgentPlan.Situation now) {
         var actions = new ArrayList<AgentAction>();
-        now.local().policy().ifPresent(own -> actions.addAll(propose(now, own)));
+        now.local().policy().filter(own -> now.team().counts(own.file().digest()))
+                .ifPresent(own -> actions.addAll(propose(now, own)));
         now.view().candidate().ifPresent(candidate -> actions.addAll(vote(now, candidate)));
         return actions;
     }

@@ -45,8 +45,24 @@ final class RollbackVotePlan {
             actions.addAll(missing(now, rollbackVote));
         }
         own.or(() -> former.isPresent() ? Optional.empty() : OpenersCounts.vote(now, rollbackVote, rules))
-                .filter(vote -> replaces(vote, former)).ifPresent(vote -> actions.addAll(cast(now, vote)));
+                .flatMap(vote -> forRegion(now, vote, former)).filter(vote -> replaces(vote, former))
+                .ifPresent(vote -> actions.addAll(cast(now, vote)));
         return actions;
+    }
+
+    /** Of several agents any may vote for rollback, and none takes that vote back; the other votes are the leader's. */
+    private static Optional<Command.CastVote> forRegion(AgentPlan.Situation now, Command.CastVote vote,
+            Optional<Vote> former) {
+        Team team = now.team();
+        boolean harm = vote.choice() == Vote.Choice.ROLLBACK;
+        boolean may = former.filter(v -> v.choice() == Vote.Choice.ROLLBACK)
+                .map(v -> harm && vote.evidence().rollback().atLeast(v.evidence().rollback()))
+                .orElse(harm || team.leads());
+        return team.alone() || may
+                ? Optional.of(new Command.CastVote(vote.rollbackVote(), vote.region(), vote.choice(),
+                        team.after(former.map(v -> v.evidence().check()).orElse(-1L), vote.evidence()), vote.basis(),
+                        vote.signature()))
+                : Optional.empty();
     }
 
     /** A region votes again when it thinks otherwise, and when its evidence of harm has doubled or halved: the registry combines that of all. */

@@ -1,13 +1,14 @@
 package io.althing.agent.plan;
 
-import io.althing.registry.rules.RegionView;
-import io.althing.registry.RegionPolicy;
 import io.althing.agent.Signer;
 import io.althing.registry.Command;
+import io.althing.registry.RegionPolicy;
+import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.VersionId;
-import io.althing.serving.CanaryShare;
+import io.althing.registry.rules.RegionView;
 import io.althing.serving.ActualWeights;
+import io.althing.serving.CanaryShare;
 import io.althing.serving.RouteTarget;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  * Taking the registry's targets. Less of a canary is taken at once from any view. Anything else needs a linearizable view of the
  * last five seconds, versions that are warm, and no act of the region's own that the registry has not taken in.
  */
-final class TargetPlan {
+public final class TargetPlan {
     private static final int HALF = 5_000;
 
     private TargetPlan() {}
@@ -43,7 +44,8 @@ final class TargetPlan {
 
     /** The target, without a canary the region itself took back; one that leaves in steps keeps its share of the moment. */
     private static RouteTarget wanted(AgentPlan.Situation now, ServingTarget target) {
-        Optional<CanaryShare> canary = target.canary().filter(share -> !now.local().wentBack(share.rollout()))
+        Optional<CanaryShare> canary = target.canary().filter(
+                share -> !now.local().wentBack(share.rollout()) && now.team().rolledBack(share.rollout()).isEmpty())
                 .map(share -> new CanaryShare(share.rollout(), share.version(), chosen(now, share), share.salt(),
                         share.mirrored()))
                 .or(() -> target.stable().flatMap(stable -> Descent.of(now, target.model())));
@@ -91,7 +93,7 @@ final class TargetPlan {
             lowered(wanted, actual).ifPresent(less -> actions.add(new AgentAction.ApplyTarget(less)));
             boolean allowed = now.local().contact().allowsForward(now.now())
                     && !now.local().actWaits(wanted.model())
-                    && now.view().index() >= now.local().contact().written();
+                    && now.view().index() >= now.local().contact().written() && !fenced(now, wanted);
             if (allowed) {
                 stableFirst(now, wanted, actual).ifPresent(actions::add);
                 actions.addAll(whenHosted(now, wanted));
@@ -100,6 +102,28 @@ final class TargetPlan {
             }
         }
         return actions;
+    }
+
+    /** A rollout goes forward only at agents with a lease. The way back to an earlier stable version needs none. */
+    private static boolean fenced(AgentPlan.Situation now, RouteTarget wanted) {
+        return now.team().role() == Team.Role.NO_LEASE
+                && now.view().rollouts().stream().anyMatch(part -> part.rollout().model().equals(wanted.model())
+                        && part.rollout().state().analysed() && part.part().serves());
+    }
+
+    /** Whether this agent serves the target, and no version besides. */
+    static boolean serves(AgentPlan.Situation now, ServingTarget target) {
+        ActualWeights actual = now.local().actual(target.model());
+        return same(wanted(now, target), actual) && actual.index() >= target.index()
+                && actual.canary().isPresent() == target.canary().isPresent();
+    }
+
+    /** Why the region leaves a rollout, if that is for this agent to say: the one that rolled back says it, unless it fell silent first. */
+    private static Optional<String> concern(AgentPlan.Situation now, RolloutId rollout) {
+        return now.local().wentBack(rollout)
+                ? Optional.of(now.local().concern(rollout))
+                : now.team().rolledBack(rollout).filter(other -> other.silent() && now.team().leads())
+                        .map(other -> "agent " + other.report().name() + " rolled the canary back and fell silent");
     }
 
     /** The stable version does not wait until the canary beside it is loaded. */
@@ -162,7 +186,7 @@ final class TargetPlan {
     }
 
     /** Whether the target brings anything but less of the canary that runs. */
-    private static boolean forward(RouteTarget wanted, ActualWeights actual) {
+    public static boolean forward(RouteTarget wanted, ActualWeights actual) {
         if (!wanted.stable().equals(actual.stable())) {
             return true;
         }
@@ -185,7 +209,11 @@ final class TargetPlan {
         boolean leaving = target.canary().isEmpty() && wanted.canary().isPresent();
         boolean early = leaving || less && (now.local().failedAnalysisWaits(target.model())
                 || now.view().index() < now.local().contact().written());
-        if (placed == null || known || early || !same(wanted, actual) || actual.index() < target.index()) {
+        Optional<String> concern = less
+                ? concern(now, target.canary().orElseThrow().rollout())
+                : Optional.of("").filter(none -> now.team().mayConfirm(target));
+        if (placed == null || concern.isEmpty() || known || early || !same(wanted, actual)
+                || actual.index() < target.index()) {
             return List.of();
         }
         var report = new ServingTarget.Actual(target.index(), wanted.stable(),
@@ -196,7 +224,7 @@ final class TargetPlan {
                         report.at().toEpochMilli()),
                 "actual/" + target.model(),
                 new Command.ReportActual(target.model(), now.view().region(), report,
-                        less ? now.local().concern(target.canary().orElseThrow().rollout()) : "", Signer.UNSIGNED));
+                        concern.get(), Signer.UNSIGNED));
     }
 
     /** Versions that neither the target names nor a rollback would return to; only by a view that is certainly of now. */

@@ -1,0 +1,36 @@
+package io.althing.registry;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What one of a region's named agents tells the others.
+ *
+ * @param journal the id of its journal, which tells two agents of one name apart
+ * @param policy the digest of its policy file; empty while it has no good one
+ * @param serves the targets that it serves and that the region has not confirmed
+ * @param doubts the rollouts that must pass no step by its analyses
+ * @param rolledBack the rollouts whose canary it rolled back while the target still has it
+ * @param unused whether it analyses canaries and no user has come
+ */
+public record AgentReport(@Most(64) String name, @Most(64) String journal, Optional<Sha256> policy,
+        @Most(MOST) List<Target> serves,
+        @Most(MOST) List<RolloutId> doubts, @Most(MOST) List<RolloutId> rolledBack, boolean unused) {
+    /** The longest that each list may be. */
+    public static final int MOST = 200;
+
+    /** Copies the lists. */
+    public AgentReport {
+        serves = List.copyOf(serves);
+        doubts = List.copyOf(doubts);
+        rolledBack = List.copyOf(rolledBack);
+    }
+
+    /** A model's target, by its log index. */
+    public record Target(ModelName model, long index) {}
+
+    /** Whether it is of this agent. */
+    public boolean of(String agent, String itsJournal) {
+        return name.equals(agent) && journal.equals(itsJournal);
+    }
+}

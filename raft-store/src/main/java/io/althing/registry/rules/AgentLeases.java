@@ -1,0 +1,101 @@
+package io.althing.registry.rules;
+
+import io.althing.registry.AgentReport;
+import io.althing.registry.Command;
+import io.althing.registry.Event;
+import io.althing.registry.Outcome;
+import io.althing.registry.Region;
+import io.althing.registry.RegionAgents;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Sha256;
+import io.althing.registry.Table;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Which of a region's named agents hold a lease, and which leads. The agents measure each other's silence by their own monotonic clocks; the
+ * registry takes a lease away only if its holder has not reported since, so no clock decides who leads.
+ */
+final class AgentLeases {
+    private static final int MOST_AGENTS = 16;
+
+    private AgentLeases() {}
+
+    static Outcome report(DecisionContext asked, Command.ReportAgent command) {
+        RegionAgents before = of(asked.state(), command.region());
+        AgentReport report = command.report();
+        Optional<RegionAgents.Member> known = before.find(report.name(), report.journal());
+        if (!asked.signedBy(command.region(), command)) {
+            return DecisionContext.badSignature(command.region(), "report");
+        }
+        if (known.isEmpty() && before.living().stream().filter(m -> !command.silent().contains(m.revision()))
+                .count() >= MOST_AGENTS) {
+            return DecisionContext.notNow("too-many-agents", "a region has at most " + MOST_AGENTS + " agents");
+        }
+        var self = new RegionAgents.Member(report, Math.clamp(command.call(), 0, before.call() + 1), asked.at().index(),
+                asked.at().time(), false);
+        var members = new ArrayList<>(before.members());
+        known.ifPresentOrElse(former -> members.set(members.indexOf(former), self), () -> members.add(self));
+        var news = new ArrayList<String>();
+        if (known.filter(former -> !former.silent()).isEmpty()) {
+            news.add(report.name() + (known.isEmpty() ? " joined" : " is back"));
+        }
+        for (RegionAgents.Member late : before.awaited()) {
+            if (command.silent().contains(late.revision()) && members.remove(late)) {
+                members.add(new RegionAgents.Member(late.report(), late.call(), late.revision(), late.at(), true));
+                news.add(late.report().name() + " is silent and lost its lease");
+            }
+        }
+        List<String> living = members.stream().filter(member -> !member.silent()).map(member -> member.report().name()).toList();
+members.removeIf(member -> member.silent() && living.contains(member.report().name()));
+List<Sha256> files = before.members().stream().map(RegionAgents.Member::report).filter(former -> former.name().equals(report.name())).flatMap(former -> former.policy().stream()).toList();
+Optional<Sha256> edited = report.policy().filter(file -> !files.isEmpty() && !files.contains(file));
+        return changed(asked, before, members, edited.or(before::policy), news);
+    }
+
+    /** An agent that still runs joins again by itself. */
+    static Outcome forget(DecisionContext asked, Command.ForgetAgent command) {
+        RegionAgents before = of(asked.state(), command.region());
+        List<RegionAgents.Member> rest = before.members().stream()
+                .filter(member -> !member.report().name().equals(command.name())).toList();
+        return rest.size() == before.members().size()
+                ? DecisionContext.noSuch("agent", Table.key(command.region(), command.name()))
+                : changed(asked, before, rest, before.policy(),
+                        List.of(command.name() + " was forgotten by " + asked.actor().id()));
+    }
+
+    /** The sort is stable, so a leader stays until it is silent, or has no users while another agent has. */
+    private static Outcome changed(DecisionContext asked, RegionAgents before, List<RegionAgents.Member> all,
+            Optional<Sha256> policy, List<String> news) {
+        List<RegionAgents.Member> members = all.stream().sorted(
+                Comparator.comparing(RegionAgents.Member::silent).thenComparing(member -> member.report().unused()))
+                .limit(MOST_AGENTS).toList();
+        Optional<AgentReport> leader = members.stream().filter(member -> !member.silent())
+                .map(RegionAgents.Member::report).findFirst();
+        boolean same = leader.flatMap(report -> before.find(report.name(), report.journal()))
+                .filter(member -> before.leader().equals(Optional.of(member))).isPresent();
+        List<Sha256> files = members.stream().flatMap(member -> member.report().policy().stream()).toList();
+        var after = new RegionAgents(before.region(), same ? before.term() : asked.at().index(),
+                policy.filter(files::contains).or(() -> files.stream().findFirst()), members);
+        var events = new ArrayList<Event>(List.of(new Event.AgentsHeard(after)));
+        if (!same || !news.isEmpty()) {
+            events.add(new Event.AgentsChanged(after.region(), leader.map(AgentReport::name), after.term(),
+                    news.isEmpty() ? "no users come to the former leader" : String.join("; ", news)));
+        }
+        return DecisionContext.accept(events);
+    }
+
+    /** Refuses what an agent said under an earlier term, which it gives as the expected revision. */
+    static Optional<Outcome> fenced(DecisionContext asked, Region region) {
+        return asked.proposal().expectedRevision()
+                .flatMap(term -> asked.state().get(Table.AGENTS, region.value()).filter(agents -> agents.term() != term)
+                        .map(agents -> DecisionContext.notNow("lease-lost", "the agents of " + region + " are in term "
+                                + agents.term() + ", not " + term + ": the leader has changed")));
+    }
+
+    private static RegionAgents of(RegistryState state, Region region) {
+        return state.get(Table.AGENTS, region.value()).orElseGet(() -> RegionAgents.none(region));
+    }
+}

@@ -1,0 +1,82 @@
+package io.althing.agent;
+
+import io.althing.agent.plan.AgentTime;
+import io.althing.agent.plan.LocalState;
+import io.althing.agent.plan.RollCallPlan;
+import io.althing.agent.plan.Team;
+import io.althing.policy.PolicyFile;
+import io.althing.registry.rules.RegionView;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Times roll calls and tells people the agent's role. Only on the agent's own thread. */
+final class Lease {
+    private static final Logger LOG = LoggerFactory.getLogger(Lease.class);
+
+    private final Optional<String> name;
+    private final String journal;
+    private Optional<Team> team = Optional.empty();
+    private long call = -1;
+    private long since;
+    private long heard;
+
+    Lease(Optional<String> name, String journal) {
+        this.name = name;
+        this.journal = journal;
+    }
+
+    /** Time in which this agent slept or had no quorum counts against no other. */
+    void watch(RegionView view, LocalState.Contact contact, AgentTime now) {
+        Team seen = Team.of(view, name, journal);
+        if (seen.agents().call() != call || !contact.linearizable()
+                || contact.freshAt() - heard > LocalState.FRESH.toNanos()) {
+            since = now.nanos();
+        }
+        call = seen.agents().call();
+        heard = contact.freshAt();
+        if (name.isPresent() && team.filter(before -> before.role() == seen.role()).isEmpty()) {
+            LOG.info("agent {} {}", name.get(), switch (seen.role()) {
+                case LEADER -> "leads in term " + seen.agents().term();
+                case STANDBY -> "stands by";
+                case NO_LEASE -> "has no lease, and raises no weight until it has one";
+                case ALONE -> "acts alone until every node runs this build";
+            });
+        }
+        team = Optional.of(seen);
+    }
+
+    LocalState.RollCall rollCall() {
+        return new LocalState.RollCall(name, journal, Duration.ofNanos(heard - since));
+    }
+
+    boolean named() {
+        return name.isPresent();
+    }
+
+    Optional<Long> term() {
+        return team.flatMap(Team::term);
+    }
+
+    /** How many analyses share the policy's error probabilities. A named agent expects another. */
+    int agents() {
+        return named() ? Math.max(2, team.map(seen -> seen.agents().members().size()).orElse(0)) : 1;
+    }
+
+    /** An agent that has not heard the quorum for as long as a lease lasts claims none. */
+    Optional<AgentStatus.Member> shown(AgentTime now) {
+        return name.map(given -> new AgentStatus.Member(given,
+                team.filter(seen -> now.since(heard).compareTo(RollCallPlan.LEASE) < 0).map(Team::role)
+                        .orElse(Team.Role.NO_LEASE)));
+    }
+
+    /** What a person should put right. */
+    Optional<String> trouble(Optional<PolicyFile.Result.ForRegion> policy) {
+        return team.filter(seen -> !seen.agents().members().isEmpty()).flatMap(seen -> named()
+                ? policy.filter(own -> !seen.counts(own.file().digest())).map(
+                        own -> "its policy file is not proposed, since another agent's counts; give all agents the same file")
+                : Optional.of(
+                        "this agent has no name beside named ones, so it holds no lease; add `name` to its configuration"));
+    }
+}

@@ -1,0 +1,89 @@
+package io.althing.agent.plan;
+
+import io.althing.agent.Signer;
+import io.althing.registry.AgentReport;
+import io.althing.registry.Command;
+import io.althing.registry.RegionAgents;
+import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
+import io.althing.registry.rules.RegionView;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Making and answering roll calls. They are made only while the region needs a leader, so an idle cluster writes nothing. */
+public final class RollCallPlan {
+    /** How long an agent may leave a roll call unanswered: twice as long as a view lets it raise a weight. */
+    public static final Duration LEASE = LocalState.FRESH.multipliedBy(2);
+    private static final Duration EVERY = Duration.ofSeconds(3);
+
+    private RollCallPlan() {}
+
+    static List<AgentAction> actions(AgentPlan.Situation now) {
+        boolean current = now.local().contact().allowsForward(now.now())
+                && now.view().index() >= now.local().contact().written();
+        return now.each(now.team().name().filter(name -> current).stream().toList(), name -> "roll calls",
+                name -> tell(now, report(now, name)));
+    }
+
+    private static List<AgentAction> tell(AgentPlan.Situation now, AgentReport report) {
+        RegionAgents agents = now.team().agents();
+        Optional<RegionAgents.Member> self = now.team().self();
+        Duration age = now.local().rollCall().age();
+        List<Long> silent = agents.awaited().stream()
+                .filter(member -> age.compareTo(LEASE) >= 0 && !self.equals(Optional.of(member)))
+                .map(RegionAgents.Member::revision).toList();
+        boolean joins = now.team().role() == Team.Role.NO_LEASE;
+        boolean calls = agents.awaited().isEmpty()
+                && (joins || (agents.living().size() > 1 && age.compareTo(EVERY) >= 0 && busy(now.view())));
+        boolean told = self.filter(member -> member.call() == agents.call() && member.report().equals(report))
+                .isPresent();
+        if (told && !joins && !calls && silent.isEmpty()) {
+            return List.of();
+        }
+        var command = new Command.ReportAgent(now.view().region(), report, agents.call() + (calls ? 1 : 0), silent,
+                Signer.UNSIGNED);
+        return now.tell(Ids.request("roll-call", now.view().index(), Ids.digest(command.toString())), "roll-call",
+                command);
+    }
+
+    private static boolean busy(RegionView view) {
+        return !view.rollbackVotes().isEmpty()
+                || view.targets().stream().anyMatch(target -> !target.confirmed() && target.fault().isEmpty())
+                || view.rollouts().stream()
+                        .anyMatch(part -> compares(part) && part.rollout().state() != Rollout.State.PAUSED);
+    }
+
+    private static boolean compares(RegionView.Part part) {
+        return part.part().compares() && part.rollout().state().analysed();
+    }
+
+    private static AgentReport report(AgentPlan.Situation now, String name) {
+        LocalState local = now.local();
+        List<RolloutId> running = now.view().rollouts().stream().filter(RollCallPlan::compares)
+                .map(part -> part.rollout().id()).toList();
+        List<AnalysisState> analyses = running.stream().flatMap(id -> Stream.ofNullable(local.analyses().get(id)))
+                .toList();
+        return new AgentReport(name, now.team().journal(),
+                local.policy().map(own -> own.file().digest())
+                        .or(() -> now.team().self().flatMap(member -> member.report().policy())),
+                now.view().targets().stream()
+                        .filter(target -> (!target.confirmed() || target.fault().isPresent())
+                                && TargetPlan.serves(now, target))
+                        .map(target -> new AgentReport.Target(target.model(), target.index())).limit(AgentReport.MOST)
+                        .toList(),
+                analyses.stream()
+                        .filter(state -> state.finding() != AnalysisState.Finding.NONE && !state.finding().sound()
+                                && !unused(state))
+                        .map(AnalysisState::rollout).limit(AgentReport.MOST).toList(),
+                running.stream().filter(id -> local.wentBack(id) && !local.wentBackForLittle(id))
+                        .limit(AgentReport.MOST).toList(),
+                !analyses.isEmpty() && analyses.stream().allMatch(RollCallPlan::unused));
+    }
+
+    private static boolean unused(AnalysisState state) {
+        return state.lasted().compareTo(LEASE) >= 0 && state.evidence().metrics().stream()
+                .allMatch(metric -> metric.stable().trials() + metric.canary().trials() == 0);
+    }
+}

@@ -1,0 +1,89 @@
+package io.althing.agent.plan;
+
+import io.althing.registry.AgentReport;
+import io.althing.registry.RegionAgents;
+import io.althing.registry.RegionEvidence;
+import io.althing.registry.RolloutId;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.Sha256;
+import io.althing.registry.rules.RegionView;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * An agent among the others of its region.
+ *
+ * @param name empty if it acts alone: it has no name, or the cluster knows no leases yet
+ */
+public record Team(Optional<String> name, String journal, RegionAgents agents) {
+    /** What an agent may do. */
+    public enum Role {
+        ALONE, LEADER, STANDBY, NO_LEASE
+    }
+
+    /** As the view has it. */
+    public static Team of(RegionView view, Optional<String> name, String journal) {
+        return new Team(name.filter(given -> view.reports().isPresent()), journal,
+                view.reports().flatMap(RegionView.Reports::agents).orElseGet(() -> RegionAgents.none(view.region())));
+    }
+
+    public Role role() {
+        if (alone()) {
+            return Role.ALONE;
+        }
+        return self().filter(member -> !member.silent())
+                .map(member -> agents.leader().equals(self()) ? Role.LEADER : Role.STANDBY).orElse(Role.NO_LEASE);
+    }
+
+    /** The term that fences what the agent says; empty if it acts alone. */
+    public Optional<Long> term() {
+        return name.map(given -> agents.term());
+    }
+
+    /** Whether this is the policy file that the region proposes. */
+    public boolean counts(Sha256 file) {
+        return agents.policy().map(file::equals).orElse(alone());
+    }
+
+    boolean alone() {
+        return name.isEmpty();
+    }
+
+    boolean leads() {
+        return alone() || role() == Role.LEADER;
+    }
+
+    Optional<RegionAgents.Member> self() {
+        return name.flatMap(given -> agents.find(given, journal));
+    }
+
+    private Stream<RegionAgents.Member> others() {
+        return name.stream()
+                .flatMap(given -> agents.members().stream().filter(member -> !member.report().of(given, journal)));
+    }
+
+    private Stream<AgentReport> living() {
+        return others().filter(member -> !member.silent()).map(RegionAgents.Member::report);
+    }
+
+    boolean mayPass(RolloutId rollout) {
+        return leads() && living().noneMatch(other -> other.doubts().contains(rollout));
+    }
+
+    boolean mayConfirm(ServingTarget target) {
+        return leads() && living()
+                .allMatch(other -> other.serves().contains(new AgentReport.Target(target.model(), target.index())));
+    }
+
+    /** Another agent that rolled the canary back. */
+    Optional<RegionAgents.Member> rolledBack(RolloutId rollout) {
+        return others().filter(member -> member.report().rolledBack().contains(rollout)).findFirst();
+    }
+
+    /** The region's checks ascend, whichever agent took them. */
+    RegionEvidence after(long lastCheck, RegionEvidence own) {
+        return alone() || own.check() > lastCheck
+                ? own
+                : new RegionEvidence(lastCheck + 1, own.rollback(), own.promote(), own.metrics());
+    }
+}

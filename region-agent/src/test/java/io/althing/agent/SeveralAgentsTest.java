@@ -1,0 +1,195 @@
+package io.althing.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.Region;
+import io.althing.registry.RegionAgents;
+import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.Table;
+import io.althing.registry.VersionId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class SeveralAgentsTest {
+    private final World world;
+    private final World.Station a;
+
+    SeveralAgentsTest(@TempDir Path dir) throws IOException {
+        world = new World(dir);
+        world.writePolicy(World.AP, "ap-south", text -> text.replace("after: 5s", "after: 5m"));
+        a = world.serving().station(World.AP).named();
+    }
+
+    @AfterEach
+    void close() {
+        world.close();
+    }
+
+    private World.Station standby(FakeRouter router) throws IOException {
+        World.Station b = world.second(World.AP, router).named();
+        world.passes(3_000);
+        assertThat(living()).containsExactly("a", "b");
+        return b;
+    }
+
+    private RegionAgents agents() {
+        return world.read(state -> state.get(Table.AGENTS, World.AP.value())).orElseThrow();
+    }
+
+    private List<String> living() {
+        return agents().living().stream().map(member -> member.report().name()).toList();
+    }
+
+    private RolloutId canary(VersionId version, Region... regions) {
+        RolloutId id = world.rollout(version, regions);
+        world.until("the canary runs", () -> world.weight(World.AP) > 0);
+        world.passes(300);
+        return id;
+    }
+
+    private void reaches(RolloutId id, Rollout.State state) {
+        world.until("the rollout is " + state, () -> world.state(id) == state);
+    }
+
+    @Test
+    void both_follow_a_rollout_and_then_write_nothing() throws IOException {
+        World.Station b = standby(new FakeRouter());
+        reaches(canary(World.V2, World.AP), Rollout.State.SUCCEEDED);
+        assertThat(b.router.actual(World.DIGITS).stable()).contains(World.V2);
+        world.passes(1_000);
+        RegionAgents before = agents();
+        world.passes(15_000);
+        assertThat(agents()).isEqualTo(before);
+        assertThat(StatusPage.json(b.status())).contains("\"name\":\"b\",\"role\":\"standby\"");
+    }
+
+    @Test
+    void the_standby_finishes_the_rollout_of_a_killed_leader() throws IOException {
+        standby(new FakeRouter());
+        RolloutId id = canary(World.V2, World.AP);
+        a.down = true;
+        reaches(id, Rollout.State.SUCCEEDED);
+        assertThat(living()).containsExactly("b");
+    }
+
+    @Test
+    void a_pass_that_arrives_after_the_lease_has_ended_raises_nothing() throws IOException {
+        standby(new FakeRouter()).traffic.silent.add(World.V2);
+        a.link.holdsFenced = true;
+        RolloutId id = canary(World.V2, World.AP);
+        world.until("a reports a pass", a.link::holds);
+        a.down = true;
+        world.until("b leads", () -> living().equals(List.of("b")));
+        a.link.now(FakeLink.Trouble.NONE);
+        world.passes(1_000);
+        assertThat(world.part(id, World.AP).passed()).isNegative();
+    }
+
+    @Test
+    void a_woken_leader_only_lowers_and_stands_by() throws IOException {
+        standby(new FakeRouter());
+        RolloutId id = canary(World.V2, World.AP);
+        a.down = true;
+        world.until("b passes the step", () -> world.part(id, World.AP).step() > 0);
+        world.abort(id);
+        int before = a.router.history().size();
+        a.down = false;
+        world.passes(1_000);
+        assertThat(a.router.history().stream().skip(before)).isNotEmpty().allMatch(actual -> actual.canary().isEmpty());
+        assertThat(living()).containsExactly("b", "a");
+    }
+
+    @Test
+    void a_woken_agent_without_quorum_does_not_put_its_old_versions_on_a_shared_router() throws IOException {
+        standby(a.router);
+        RolloutId id = canary(World.V2, World.AP);
+        a.down = true;
+        reaches(id, Rollout.State.SUCCEEDED);
+        a.link.now(FakeLink.Trouble.CUT);
+        int before = a.router.history().size();
+        world.sleeps(Duration.ofMinutes(6));
+        a.down = false;
+        world.passes(1_000);
+        assertThat(a.journal.entries()).isNotEmpty();
+        assertThat(a.router.history()).hasSize(before);
+    }
+
+    @Test
+    void harm_that_only_the_standby_sees_rolls_both_back_at_half_of_alpha() throws IOException {
+        World.Station b = standby(new FakeRouter());
+        b.accuracy.put(World.V2, 0.6);
+
+        RolloutId id = canary(World.V2, World.AP);
+        world.passes(1_000);
+        assertThat(b.status().analyses().getFirst().state().words()).contains("needs 1 in 200");
+        reaches(id, Rollout.State.RECOVERED);
+        assertThat(world.serves(World.AP, World.V1)).isTrue();
+    }
+
+    @Test
+    void the_standby_votes_for_rollback_although_the_leader_sees_no_harm() throws IOException {
+        standby(new FakeRouter()).traffic.failing.add(World.V2);
+        RolloutId id = canary(World.V2, World.AP);
+        world.callVote(id);
+        reaches(id, Rollout.State.RECOVERED);
+    }
+
+    @Test
+    void a_rollback_waits_for_no_lease_and_a_person_is_told_of_the_silent_agent() throws IOException {
+        standby(new FakeRouter());
+        RolloutId id = canary(World.V3, World.AP);
+        a.down = true;
+        reaches(id, Rollout.State.ROLLING_BACK);
+        assertThat(living()).containsExactly("a", "b");
+        reaches(id, Rollout.State.RECOVERED);
+        assertThat(agents().advice()).singleElement().asString().contains("agent a of ap-south is silent");
+    }
+
+    @Test
+    void a_rollback_is_not_confirmed_while_a_living_agent_serves_the_version() throws IOException {
+        World.Station b = standby(new FakeRouter());
+        RolloutId id = canary(World.V2, World.AP);
+        b.router.breaks(true);
+        world.abort(id);
+        world.passes(20_000);
+        assertThat(confirmed()).isFalse();
+        b.router.breaks(false);
+        world.until("it is confirmed", this::confirmed);
+    }
+
+    private boolean confirmed() {
+        return world.read(state -> state.all(Table.TARGETS, "")).stream().allMatch(ServingTarget::confirmed);
+    }
+
+    @Test
+    void a_leader_without_users_hands_over() throws IOException {
+        standby(new FakeRouter());
+        a.traffic.silent.addAll(List.of(World.V1, World.V2));
+        reaches(canary(World.V2, World.AP), Rollout.State.SUCCEEDED);
+        assertThat(living()).containsExactly("b", "a");
+    }
+
+    @Test
+    void the_policy_file_that_changed_last_counts_also_after_restarts() throws IOException {
+        World.Station b = standby(new FakeRouter());
+        Files.writeString(b.file.orElseThrow(),
+                Files.readString(b.file.orElseThrow()).replace("after: 5m", "after: 6m"));
+        world.until("policy set 2", () -> world.actual() == 2);
+        a.restart();
+        b.down = true;
+        world.passes(15_000);
+        assertThat(world.actual()).isEqualTo(2);
+        assertThat(a.status().troubles()).singleElement().asString().contains("give all agents the same file");
+    }
+}
