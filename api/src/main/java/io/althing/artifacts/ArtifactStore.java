@@ -109,22 +109,17 @@ public final class ArtifactStore {
         return directory.resolve(digest + ".damaged");
     }
 
-    /** Every artifact that this node holds. */
+    /** Every artifact that this node holds; people's tools leave other files there. */
     public Set<Sha256> held() throws IOException {
         Files.createDirectories(incoming());
         var held = new HashSet<Sha256>();
-        try (DirectoryStream<Path> files = artifacts()) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory,
+                file -> Sha256.isDigest(file.getFileName().toString()) && Files.isRegularFile(file))) {
             files.forEach(file -> held.add(new Sha256(file.getFileName().toString())));
         } catch (DirectoryIteratorException e) {
             throw e.getCause();
         }
         return held;
-    }
-
-    /** The artifacts among the directory's files: people's tools leave others there. */
-    private DirectoryStream<Path> artifacts() throws IOException {
-        return Files.newDirectoryStream(directory,
-                file -> Sha256.isDigest(file.getFileName().toString()) && Files.isRegularFile(file));
     }
 
     /** The same for somebody who is about to name the artifact: it is not swept away for a while. */

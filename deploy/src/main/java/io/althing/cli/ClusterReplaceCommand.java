@@ -47,6 +47,7 @@ final class ClusterReplaceCommand extends JoiningCommand {
         boolean hasAgent = Files.exists(home.machine(fresh.node()).resolve("agent.json"));
         if (old.peer().equals(fresh.peer())) {
             remove(members, old, acceptLoss);
+            members.avoid(old.region());
             until("you to stop " + old.node() + " and its agent, whose address the new machine takes",
                     () -> members.runs(fresh) || !members.runs(old));
         }

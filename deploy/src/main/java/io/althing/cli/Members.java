@@ -35,7 +35,7 @@ final class Members {
         return client;
     }
 
-    /** Asks the region last from now on: a removed node answers only when its time is up. */
+    /** Asks the region last from now on: a node that is no member answers only when its time is up. */
     void avoid(Region region) {
         client = client.asking(client.places().stream()
                 .sorted(Comparator.comparing(place -> place.region().equals(region.value()))).toList());

@@ -42,7 +42,7 @@ final class RegionAddCommand extends JoiningCommand {
     @Option(names = "--policy", paramLabel = "FILE", description = "the region's policy (default: the profile 'standard')")
     private Optional<Path> policy = Optional.empty();
 
-    @Option(names = "--wave", paramLabel = "N", description = "the wave of the global policy that it joins, from 1 (default: it goes after all waves)")
+    @Option(names = "--wave", paramLabel = "N", description = "the wave of the global policy that it joins, from 1 (default: a new last one)")
     private Optional<Integer> wave = Optional.empty();
 
     @Override
@@ -59,14 +59,12 @@ final class RegionAddCommand extends JoiningCommand {
         if (!isWritten(members, member, Optional.empty())) {
             prepare(home, members, member);
         }
+        waves.change(text -> Waves.with(text, region, wave.orElse(Integer.MAX_VALUE)));
         join(members, member);
         home.list(member);
         spreadTrust(members);
         awaitAgent(members, member);
 
-        if (wave.isPresent()) {
-            waves.change(text -> Waves.with(text, region, wave.get()));
-        }
         await(() -> disagreement(members).or(() -> release(members)
                 ? Optional.empty()
                 : Optional

@@ -61,7 +61,7 @@ record Waves(ClusterOptions cluster, Members members) {
         return new String(members.text(policy), StandardCharsets.UTF_8);
     }
 
-    /** @param wave from 1; a region that is in a wave stays there */
+    /** @param wave from 1, or beyond the last for a new one; a region that is in a wave stays there */
     static String with(String text, Region region, int wave) {
         return edited(text, waves -> {
             if (waves.stream().noneMatch(regions -> regions.contains(region.value()))) {

@@ -77,7 +77,7 @@ public final class NodeMain implements AutoCloseable {
     private final Stack stack;
     private final ApiServer server;
 
-    private static NodeMain start(NodeConfig config, NodeSeams seams, Consumer<FatalError> onFatal) throws Exception {
+    static NodeMain start(NodeConfig config, NodeSeams seams, Consumer<FatalError> onFatal) throws Exception {
         Stack stack = new Stack();
         try {
             return new NodeMain(stack, config, seams, onFatal);
