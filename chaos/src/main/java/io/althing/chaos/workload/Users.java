@@ -27,6 +27,7 @@ import java.util.concurrent.locks.LockSupport;
 /** Sends digits to every region's gateway at a steady rate, and tells it a moment later what was written there, or lies. */
 public final class Users implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration FIRST_PATIENCE = Duration.ofSeconds(30);
     private static final long LABEL_MILLIS = 300;
     private static final int AT_ONCE = 60;
     private static final int CROWD = 20_000;
@@ -70,6 +71,7 @@ public final class Users implements AutoCloseable {
     private void pace(Place place, int perSecond, SplittableRandom random) {
         var room = new Semaphore(AT_ONCE);
         try {
+            warmUp(place);
             pace(place, room, TimeUnit.SECONDS.toNanos(1) / perSecond, random);
             room.acquire(AT_ONCE);
         } catch (InterruptedException e) {
@@ -98,12 +100,26 @@ public final class Users implements AutoCloseable {
         }
     }
 
+    /** The first request loads classes here and in the gateway, so it has more time and no other queues behind it. */
+    private void warmUp(Place place) throws InterruptedException {
+        long sent = recorder.now();
+        try {
+            http.send(request(place, "first", digits.getFirst()).timeout(FIRST_PATIENCE).build(),
+                    HttpResponse.BodyHandlers.discarding());
+        } catch (IOException e) {
+            failed(place.region(), sent, e.toString());
+        }
+    }
+
+    private HttpRequest.Builder request(Place place, String who, Digit digit) {
+        return HttpRequest.newBuilder(place.gateway().resolve("/v2/models/" + model + "/infer"))
+                .header("Content-Type", "application/json").header("x-althing-unit", who)
+                .POST(HttpRequest.BodyPublishers.ofString(DigitCall.body(digit)));
+    }
+
     private void ask(Place place, String who, Digit digit) {
         String region = place.region();
-        HttpRequest request = HttpRequest
-                .newBuilder(place.gateway().resolve("/v2/models/" + model + "/infer"))
-                .timeout(PATIENCE).header("Content-Type", "application/json").header("x-althing-unit", who)
-                .POST(HttpRequest.BodyPublishers.ofString(DigitCall.body(digit))).build();
+        HttpRequest request = request(place, who, digit).timeout(PATIENCE).build();
         long sent = recorder.now();
         try {
             HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
