@@ -5,6 +5,7 @@ import io.althing.client.ExitCode;
 import io.althing.client.UserError;
 import io.althing.local.ClusterHome;
 import io.althing.local.NewMachine;
+import io.althing.node.AgentConfig;
 import io.althing.node.ConfigException;
 import io.althing.node.MachinePort;
 import io.althing.node.NodeConfig;
@@ -61,6 +62,11 @@ final class ClusterReplaceCommand extends JoiningCommand {
         home.move(old, fresh, EnumSet.allOf(MachinePort.class));
         var moved = new Members(cluster, "admin");
         retire(moved, old, fresh);
+        if (hasAgent) {
+            AgentConfig.read(template.resolve("agent.json")).name().ifPresent(
+                    name -> cluster.progress("the registry still lists the old agent: althing region forget-agent "
+                            + old.region() + " " + name));
+        }
         return done(moved, fresh.region(), fresh.node() + " has replaced " + old.node());
     }
 

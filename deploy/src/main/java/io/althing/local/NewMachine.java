@@ -176,6 +176,9 @@ public final class NewMachine {
         if (api.getPort() == MachinePort.API.of(former.peer())) {
             agent.put("api", api.getScheme() + "://" + host(api.getHost()) + ":" + MachinePort.API.of(member.peer()));
         }
+        if (agent.hasNonNull("name")) {
+            agent.put("name", member.node().value());
+        }
         agent.put("key", copy(key, "keys/region.key"));
         listen(agent.withObjectProperty("gateway"), MachinePort.GATEWAY);
         if (agent.get("operations") instanceof ObjectNode operations) {
