@@ -31,11 +31,11 @@ public final class DrillCommands {
 
     /** The scripts that come with Althing. */
     static List<Path> scripts() throws IOException {
-        return files(".yaml");
+        return files("chaos/drills", ".yaml");
     }
 
-    static List<Path> files(String ending) throws IOException {
-        Path directory = home().resolve("chaos/drills");
+    static List<Path> files(String under, String ending) throws IOException {
+        Path directory = home().resolve(under);
         if (!Files.isDirectory(directory)) {
             return List.of();
         }

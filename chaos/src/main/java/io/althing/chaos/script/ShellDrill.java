@@ -10,8 +10,13 @@ import java.util.stream.Stream;
 /** A drill that is an executable shell script: it starts and judges a cluster by itself. */
 record ShellDrill(Path file) {
 
+    private static final String NO_DRILL = "crosscheck.sh";
+
     static List<ShellDrill> all() throws IOException {
-        return DrillCommands.files(".sh").stream().filter(Files::isExecutable).map(ShellDrill::new).toList();
+        return Stream
+                .concat(DrillCommands.files("chaos", ".sh").stream(),
+                        DrillCommands.files("chaos/drills", ".sh").stream())
+                .filter(file -> Files.isExecutable(file) && !file.endsWith(NO_DRILL)).map(ShellDrill::new).toList();
     }
 
     String name() {

@@ -4,6 +4,7 @@ import io.althing.chaos.arena.ServedModel;
 import io.althing.chaos.check.CheckResult;
 import io.althing.chaos.cluster.Waiting;
 import io.althing.chaos.history.History;
+import io.althing.chaos.history.RolloutLine;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ExitCode;
@@ -63,10 +64,24 @@ final class TargetRun {
             cleanUp();
             remove(hook);
         }
-        return runner.judged(script, history, left.isEmpty()
+        return runner.judged(script, history, canaries(script, history), left.isEmpty()
                 ? new CheckResult(CHECK, CheckResult.Standing.HELD,
                         List.of("every fault is healed, and " + config.model() + " is not served"))
                 : new CheckResult(CHECK, CheckResult.Standing.BROKEN, left));
+    }
+
+    /** Without a canary the checks of rollouts pass with nothing to judge. */
+    static CheckResult canaries(DrillScript script, History history) {
+        String check = "canaries-served";
+        if (script.load().rollouts().isEmpty()) {
+            return new CheckResult(check, CheckResult.Standing.SKIPPED, List.of("the drill has no rollouts"));
+        }
+        List<String> versions = history.all(RolloutLine.Gateway.class).stream().map(RolloutLine.Gateway::canary)
+                .filter(version -> !version.isEmpty()).distinct().toList();
+        return versions.isEmpty()
+                ? new CheckResult(check, CheckResult.Standing.UNKNOWN,
+                        List.of("no canary got traffic; see `althing rollout list`, or give a longer --duration"))
+                : new CheckResult(check, CheckResult.Standing.HELD, versions);
     }
 
     private static void remove(Thread hook) {

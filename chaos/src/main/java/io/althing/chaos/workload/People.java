@@ -115,7 +115,8 @@ public final class People implements AutoCloseable {
         }
         if (!within(plan.patience(), () -> ended(id))) {
             ask("abort", version, arena.admin(), ApiRequest.post("/v1/rollouts/" + id + "/abort",
-                    JsonNodes.object().put("reason", "it takes too long")).withKey("abort-" + id));
+                    JsonNodes.object().put("reason", ending.get() ? "the drill ends" : "it takes too long"))
+                    .withKey("abort-" + id));
         }
     }
 

@@ -84,10 +84,7 @@ public final class RolloutLife implements AutoCloseable {
         } else {
             close();
             recorder.add(new Line.Unseen(HistoryChecks.JOURNALS, "the regions' journals are on their own machines"));
-            if (recorder.history().all(RolloutLine.Gateway.class).stream().allMatch(seen -> seen.canary().isEmpty())) {
-                recorder.note(HistoryChecks.FAULTS,
-                        "no canary of " + model + " got traffic; see `althing rollout list`");
-            }
+
         }
     }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.chaos.fault.Faults;
+import io.althing.chaos.history.History;
+import io.althing.chaos.history.RolloutLine;
 import io.althing.client.ApiClient;
 import io.althing.client.UserError;
 import io.althing.policy.PolicyFile;
@@ -120,6 +122,14 @@ class TargetFitTest {
         String told = String.join("\n", obstacles(standard));
         assertThat(told).contains("eu-west's policy for althing-drill is too slow");
         assertThat(obstacles(standard + told.substring(told.indexOf("---")).replace("REGION", "eu-west"))).isEmpty();
+    }
+
+    @Test
+    void a_run_in_which_no_canary_got_traffic_is_no_pass() throws IOException {
+        DrillScript routine = DrillScript.read(Path.of("drills/routine.yaml"));
+        assertThat(List.of("", "v2")).map(canary -> TargetRun
+                .canaries(routine, new History(List.of(new RolloutLine.Gateway("eu", 0, 0, "v1", canary, 0)))).passes())
+                .containsExactly(false, true);
     }
 
     @Test
