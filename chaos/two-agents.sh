@@ -28,13 +28,13 @@ soon() {
 }
 # The node's certificate names the node, not this address.
 api() { curl -fsSk -m 20 -H "Authorization: Bearer $operator" -H 'Content-Type: application/json' "https://127.0.0.1:$((port + 1))/v1/$1" "${@:2}"; }
-operations() { curl -fsS -m 20 -H "Authorization: Bearer $(<"$machine/operations.token")" "http://127.0.0.1:$((gateway[$1] + 1))/$2" "${@:3}"; }
+operations() { curl -fsS -m 20 -H "Authorization: Bearer $(<"$machine/operations.token")" -H 'Content-Type: application/json' "http://127.0.0.1:$((gateway[$1] + 1))/$2" "${@:3}"; }
 shows() { api "$1" | jq -en "input | $2"; }
 status() { operations "$1" status | jq -en "input | $2"; }
 start_agent() { "$home/althing" agent --config "$machine/$1.json" >"$dir/$1.log" 2>&1 & agent[$1]=$!; }
-roll_out() { api rollouts -H "Idempotency-Key: $1" -d "{\"model\": \"iris\", \"version\": \"$1\"}" | jq -er .id; }
+roll_out() { api rollouts -H "Idempotency-Key: $1-$SECONDS" -d "{\"model\": \"iris\", \"version\": \"$1\"}" | jq -er .id; }
 ask() {
-  curl -s -m 20 "http://127.0.0.1:${gateway[$1]}/v2/models/iris/infer" "${@:3}" \
+  curl -s -m 20 "http://127.0.0.1:${gateway[$1]}/v2/models/iris/infer" -H 'Content-Type: application/json' "${@:3}" \
     -d "{\"id\": \"$2\", \"inputs\": [{\"name\": \"X\", \"datatype\": \"FP32\", \"shape\": [1, 4], \"data\": [0, 0, 0, 0]}]}"
 }
 # Users whose labels say that v3 is wrong, once the file `harm` exists.
@@ -82,19 +82,19 @@ start_agent a
 holds "a leads" soon status a '.role == "leader"'
 start_agent b
 althing policy propose "$dir/town/global.yaml" >/dev/null
-api models -d '{"model": "iris"}' >/dev/null
+api models -H 'Idempotency-Key: iris' -d '{"model": "iris"}' >/dev/null
 for version in v1 v2 v3; do
   althing version register iris $version "$home/region-agent/src/test/resources/outside/models/sklearn-no-zipmap/model.onnx" >/dev/null
 done
 holds "b stands by" soon status b '.role == "standby"'
 holds "the policy is active" soon shows regions/eu-west/view '.policySet > 0'
-rollout=$(roll_out v1)
-holds "both serve v1" soon shows "rollouts/$rollout" '.state == "succeeded"'
+rollout=$(soon roll_out v1)
+holds "both serve v1" soon shows "rollouts/$rollout" '.rollout.state == "succeeded"'
 holds "the node shows both" soon shows agents '[.items[].name] == ["a", "b"]'
 right=$(ask a first | jq -e '.outputs[0].data[0]')
 
 send_users b
-rollout=$(roll_out v2)
+rollout=$(soon roll_out v2)
 holds "a gives v2 40 %" soon status a '.serving[0].canary.weightBasisPoints == 4000'
 holds "SIGSTOP to a" kill -STOP "${agent[a]}"
 holds "b leads" soon status b '.role == "leader"'
@@ -107,12 +107,12 @@ holds "a lowers v2 to 0 and stands by" soon status a '.role == "standby" and .se
 holds "a raised no weight and passed no step" no_canary_since $((lines + 1))
 
 send_users a
-rollout=$(roll_out v3)
+rollout=$(soon roll_out v3)
 holds "b leads and serves v3" soon status b '.role == "leader" and .serving[0].canary.version == "v3"'
 kill "${users[b]}"
 holds "SIGKILL to b" kill -KILL "${agent[b]}"
 touch "$dir/harm"
-holds "a's analysis fails, v3 is rolled back, users recover" soon shows "rollouts/$rollout" '.state == "recovered"'
+holds "a's analysis fails, v3 is rolled back, users recover" soon shows "rollouts/$rollout" '.rollout.state == "recovered"'
 holds "none of $(wc -l <"$dir/answers") requests to living gateways failed" test "$(grep -vc '^200' "$dir/answers")" = 0
 althing region agents eu-west
 althing region forget-agent eu-west b

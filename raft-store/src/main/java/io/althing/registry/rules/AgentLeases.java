@@ -48,10 +48,13 @@ final class AgentLeases {
                 news.add(late.report().name() + " is silent and lost its lease");
             }
         }
-        List<String> living = members.stream().filter(member -> !member.silent()).map(member -> member.report().name()).toList();
-members.removeIf(member -> member.silent() && living.contains(member.report().name()));
-List<Sha256> files = before.members().stream().map(RegionAgents.Member::report).filter(former -> former.name().equals(report.name())).flatMap(former -> former.policy().stream()).toList();
-Optional<Sha256> edited = report.policy().filter(file -> !files.isEmpty() && !files.contains(file));
+        List<String> living = members.stream().filter(member -> !member.silent()).map(member -> member.report().name())
+                .toList();
+        members.removeIf(member -> member.silent() && living.contains(member.report().name()));
+        List<Sha256> files = before.members().stream().map(RegionAgents.Member::report)
+                .filter(former -> former.name().equals(report.name())).flatMap(former -> former.policy().stream())
+                .toList();
+        Optional<Sha256> edited = report.policy().filter(file -> !files.isEmpty() && !files.contains(file));
         return changed(asked, before, members, edited.or(before::policy), news);
     }
 
