@@ -109,4 +109,16 @@ class OtherRegionsStoryTest {
         open.rollout(Town.V3);
         assertThat(open.rollout(first).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
     }
+
+    @Test
+    void a_rollback_in_a_region_that_served_the_version_earlier_leaves_its_rollout_elsewhere_alone() {
+        Town later = Town.serving();
+        later.live(Town.V2);
+        RolloutId id = later.rollout(Town.V1, Town.AP);
+        later.advance(id, Town.AP);
+        later.confirmAll();
+        later.does(Town.OPERATOR, later.rollback(Optional.of(Town.V1), Town.US));
+        assertThat(later.rollout(id).state()).isEqualTo(Rollout.State.RUNNING);
+        assertThat(later.part(id, Town.AP).phase()).isEqualTo(RegionRollout.Phase.CANARY);
+    }
 }

@@ -291,7 +291,8 @@ final class EmergencyRollback {
     private static void leaveOwn(Unfolding story, Rollout rollout, Reach reach, String why) {
         Rollbacks.hurry(story, rollout, reach.leaving(), why);
         boolean goesBack = rollout.state() == Rollout.State.ROLLING_BACK && !reach.leaving().isEmpty();
-        if (runs(rollout) || goesBack) {
+        boolean nobody = reach.regions().isEmpty() && FeatureLevel.agreed(story.state()) >= FeatureLevel.REGIONS;
+        if ((runs(rollout) || goesBack) && !nobody) {
             leave(story, rollout, reach.regions(), Reach.regions(reach.back()), why);
         }
         List<Region> stuck = Reach.regions(reach.stuck());

@@ -28,7 +28,7 @@ final class LateVerdict {
         Rollout rollout = place.rollout();
         return asked.state().get(Table.TARGETS, Table.key(rollout.model(), place.part().region()))
                 .filter(t -> asked.follows(FeatureLevel.RULES) && !rollout.state().analysed() && (place.part().full()
-                        || !place.part().open() && check > place.part().lastCheck()))
+                        || (!place.part().open() && check > place.part().lastCheck())))
                 .filter(t -> t.stable().equals(Optional.of(rollout.version())));
     }
 

@@ -103,7 +103,7 @@ public final class RolloutEnd {
         long now = state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).agreedMillis();
         return state.get(Table.ROLLOUTS, id.value()).filter(r -> !silent(state, r).isEmpty())
                 .filter(r -> Deadlines.of(state, Deadline.Kind.CONFIRMATION, id.value()).isEmpty()
-                        || today(state) && silent(state, r).stream().anyMatch(region -> told(events, r, region)))
+                        || (today(state) && silent(state, r).stream().anyMatch(region -> told(events, r, region))))
                 .map(r -> new Event.ReportsAwaited(id, now + Policies.global(state, r.policySet())
                         .regionLostAfterMillis() + window(state, r)));
     }
