@@ -1,5 +1,6 @@
 package io.althing.chaos.fuzz;
 
+import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 
 /** A region's absence takes no other region out of a rollout. A hold does not lift what others require of it. */
 final class OthersGoOn implements Promise {
-    private final Set<String> held = new HashSet<>();
+    private final Set<String> lifted = new HashSet<>();
 
     @Override
     public String name() {
@@ -24,19 +25,20 @@ final class OthersGoOn implements Promise {
 
     @Override
     public void after(Moment moment, Consumer<String> wrong) {
-        moment.each(Event.RegionHeld.class, hold -> moment.each(Event.RegionRolledBack.class, e -> {
-            if (e.region().equals(hold.region())) {
-                held.add(Table.key(e.rollout(), e.region()));
+        moment.each(Event.RegionExcused.class, e -> {
+            if (moment.command().filter(Command.HoldRegion.class::isInstance).isEmpty()) {
+                lifted.add(Table.key(e.rollout(), e.region()));
             }
-        }));
-        moment.each(Event.RegionExcused.class,
-                e -> held.removeIf(key -> e.absent() && key.equals(Table.key(e.rollout(), e.region()))));
+        });
         moment.eachStep(e -> waiting(moment, e.rollout(), e.region()).ifPresent(rollout -> RolloutPolicies
                 .of(moment.state(), rollout, moment.past().part(e.rollout(), e.region()).orElseThrow()).gates()
                 .requires().stream()
-                .filter(other -> held.contains(Table.key(e.rollout(), other)))
+                .filter(other -> !lifted.contains(Table.key(e.rollout(), other)))
+                .filter(other -> moment.state().get(Table.REGION_ROLLOUTS, Table.key(e.rollout(), other))
+                        .filter(part -> part.previous().isPresent() && !part.full()).isPresent())
                 .forEach(other -> wrong
-                        .accept(e.region() + " begins, though it requires " + other + ", which was put on hold"))));
+                        .accept(e.region() + " begins, though it requires " + other
+                                + ", which has not promoted and is not absent"))));
         if (moment.events().stream().noneMatch(Event.RollbackVoteSettled.class::isInstance)) {
             moment.each(Event.RegionAbsent.class, absent -> moment.each(Event.RegionRolledBack.class,
                     e -> waiting(moment, e.rollout(), e.region())

@@ -27,6 +27,12 @@ final class StableUsersStay implements Promise {
         Set<VersionId> named = new HashSet<>();
         moment.each(Event.ModelRolledBack.class, e -> named.add(e.version()));
         moment.each(Event.VersionQuarantined.class, e -> named.add(e.version()));
+        // a region that is held or absent gives up a promotion that it has not confirmed
+        moment.each(Event.RegionExcused.class, e -> moment.past().part(e.rollout(), e.region())
+                .filter(RegionRollout::full)
+                .flatMap(part -> moment.past().rollout(e.rollout()))
+                .filter(r -> moment.past().target(r.model(), e.region()).filter(ServingTarget::confirmed).isEmpty())
+                .ifPresent(r -> named.add(r.version())));
         boolean stopped = moment.events().stream().anyMatch(Event.ServingStopped.class::isInstance);
         boolean sent = moment.command().filter(c -> c instanceof Command.RollbackModel back && back.to().isPresent())
                 .isPresent();

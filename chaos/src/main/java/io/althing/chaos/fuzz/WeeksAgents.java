@@ -111,7 +111,9 @@ final class WeeksAgents {
 
     private Optional<Command> ownPolicy(RegistryState state, Region region) {
         Optional<RegionPolicyFile> known = state.get(Table.REGION_POLICIES, region.value());
-        return known.isPresent() && !dice.chance(0.002)
+        boolean newcomer = known.isEmpty() && !Callers.REGIONS.contains(region);
+        boolean leftOut = theme != Theme.PLAIN && known.flatMap(RegionPolicyFile::leftOut).isPresent();
+        return (known.isPresent() || newcomer) && !dice.chance(newcomer || leftOut ? 0.03 : 0.002)
                 ? Optional.empty()
                 : Optional.of(Papers.policy(policies.region(region),
                         known.map(RegionPolicyFile::revision).orElse(0L)));

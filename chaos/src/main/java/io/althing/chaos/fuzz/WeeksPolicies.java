@@ -65,6 +65,10 @@ final class WeeksPolicies {
         policy = Tampering.with(policy, "analysis",
                 Tampering.with(policy.analysis(), "intervalMillis", dice.pick(List.of(500L, 3_000L))));
         policy = Tampering.with(policy, "gates", Tampering.with(policy.gates(), "windows", windows()));
+        if (theme == Theme.REGIONS && policy.region().equals(Callers.REGIONS.getLast()) && dice.chance(0.6)) {
+            policy = Tampering.with(policy, "gates",
+                    Tampering.with(policy.gates(), "requiresPromoted", Callers.REGIONS.subList(0, 2)));
+        }
         return Tampering.with(policy, "accepts", dice.chance(0.8)
                 ? policy.accepts()
                 : new RegionPolicy.Accepts(maybe(2_500), maybe(500L), Optional.empty(),

@@ -91,6 +91,7 @@ public final class ServingCheck {
     /** A region's agent died before its stuck disk took the entry that says it went back: nobody knows of it any more. */
     public void forgot(Region region, RolloutId rollout) {
         backAlone.remove(key(region, rollout));
+        loweredAlone.remove(key(region, rollout));
     }
 
     /** A region's agent ended a pass: whatever it lowered by itself must be in its journal by now. */
