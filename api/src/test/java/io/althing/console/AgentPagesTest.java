@@ -28,4 +28,11 @@ class AgentPagesTest {
         assertThat(pages.told()).isEqualTo("[{\"region\":\"eu-west\",\"at\":\"1970-01-01T00:00:00Z\"}]");
         assertThatThrownBy(() -> pages.tell(Town.EU, bytes("[1]"))).isInstanceOf(IOException.class);
     }
+
+    @Test
+    void each_named_agent_of_a_region_has_its_page() throws IOException {
+        pages.tell(Town.EU, bytes("{\"name\":\"eu-1\"}"));
+        pages.tell(Town.EU, bytes("{\"name\":\"eu-2\"}"));
+        assertThat(pages.told()).contains("eu-1", "eu-2");
+    }
 }

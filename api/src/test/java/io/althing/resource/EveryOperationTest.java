@@ -96,6 +96,11 @@ class EveryOperationTest {
         ok(region.as(Town.agent(Town.EU)).post(eu + "heartbeat", ""), 204);
         ok(region.as(Town.agent(Town.EU)).post(eu + "roll-call", body(Papers.rollCall(Town.EU, "a", 1), "region")),
                 204);
+        var passed = new Command.ReportStepPassed(new RolloutId(rollout), Town.EU, 0, Papers.evidence(1, 0), false,
+                Town.signed(Town.EU));
+        assertThat(region.as(Town.agent(Town.EU)).with("If-Match", "\"1\"")
+                .post("/v1/rollouts/" + rollout + "/regions/eu-west/passed", body(passed, "rollout", "region")).json()
+                .encode()).contains("lease-lost");
         ok(olga().post(eu + "forget-agent", "{\"name\": \"a\"}"), 204);
         var alone = new LocalRollback(new JournalRef("journal", 1), new RolloutId(rollout), false, "no quorum");
         ok(region.as(Town.agent(Town.EU)).post(eu + "local-rollbacks",
