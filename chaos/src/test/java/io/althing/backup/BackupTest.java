@@ -159,6 +159,18 @@ class BackupTest {
     }
 
     @Test
+    void a_version_that_every_agent_went_back_from_is_quarantined_and_they_stay_where_they_went() throws Exception {
+        town.live(Town.V3);
+        old.follow(town);
+        var fence = List.of(new FenceStore.Fence(Town.DIGITS, LATER, Optional.of(Town.V1)));
+        Restore.Restored restored = restore(new Restore.Plan(dir.resolve("new"), seeds("new"), Optional.empty(),
+                Map.of(Town.AP, fence, Town.EU, fence, Town.US, fence), List.of(), "fire"));
+        assertThat(restored.serving()).extracting(Restore.Serving::version).containsOnly(Optional.of(Town.V1));
+        assertThat(restored.notes().toString()).contains("v3 is rolled back and quarantined",
+                "went back past digits v2");
+    }
+
+    @Test
     void an_unfinished_rollout_is_aborted_and_a_later_promotion_is_told_also_without_the_old_keys() throws Exception {
         town.advance(town.rollout(Town.V3), Town.AP);
         old.follow(town);

@@ -65,9 +65,9 @@ final class Amendments {
         }
         keys.forEach(this::key);
         List<Left> left = left();
-        left.forEach(this::follow);
         left.stream().filter(one -> one.to().isPresent()).map(Left::version).distinct()
                 .forEach(version -> quarantine(version, "an agent went back from it after the backup"));
+        left.forEach(this::follow);
         plan.rolledBack().forEach(version -> quarantine(version, "named by --rolled-back"));
         unfinished().forEach(this::abort);
         rows.all(Table.TARGETS, "").stream().map(ServingTarget::model).distinct()
@@ -115,13 +115,17 @@ final class Amendments {
 
     private void follow(Left left) {
         ModelName model = left.version().model();
+        Optional<VersionId> target = stable(model, left.region());
+        if (target.equals(left.to()) || target.isEmpty()) {
+            return;
+        }
         if (left.to().isEmpty()) {
             require(new Command.StopServing(model, List.of(left.region()), reason));
             notes.add(left.region() + " stopped serving " + model + " after the backup, and does not serve it now");
-        } else {
-            // if the registry refuses that goal, the quarantine chooses one
-            var unused = ask(new Command.RollbackModel(model, Optional.of(left.version().id()), left.to(),
-                    List.of(left.region()), reason));
+        } else if (ask(new Command.RollbackModel(model, target, left.to(), List.of(left.region()), reason)).isEmpty()) {
+            notes.add(left.region() + " also went back past " + model + " " + target.get()
+                    + ". To keep that from all regions, restore again with --rolled-back " + model + ":"
+                    + target.get());
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The backups of one cluster in one place: {@code backups/NAME.json}, {@code states/NAME.gz}, and {@code artifacts/SHA256}, which all share.
@@ -116,8 +117,8 @@ public record Backups(Storage storage, Consumer<String> progress) {
     }
 
     private static List<NamedFile> files(Manifest backup, VerifiedState state) {
-        Set<NamedFile> missing = Set.copyOf(backup.missing());
-        return NamedFile.in(state.rows()).stream().filter(file -> !missing.contains(file)).toList();
+        Set<Sha256> missing = backup.missing().stream().map(NamedFile::digest).collect(Collectors.toSet());
+        return NamedFile.in(state.rows()).stream().filter(file -> !missing.contains(file.digest())).toList();
     }
 
     private Sha256 download(String name, Path to) throws IOException {
