@@ -84,8 +84,8 @@ final class Mutants {
                         + "Evaluator$Hearing",
                         calls("inBytes", method(StateDelta.class, "changes"),
                                 planted("inNoOrder", StateDelta.class))),
-                mutant("forgets-tree-nodes", "the audit tree's nodes are not stored", STORE + "Applier$Application",
-                        calls("append", method(CompactRange.Growth.class, "nodes"),
+                mutant("forgets-tree-nodes", "the audit tree's nodes are not stored", STORE + "LeafTile",
+                        calls("grow", method(CompactRange.Growth.class, "nodes"),
                                 planted("noNodes", CompactRange.Growth.class))),
                 mutant("does-not-see-its-batch", "a command does not see the earlier ones of its batch", STORE
                         + "BatchState",
