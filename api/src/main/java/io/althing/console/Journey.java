@@ -11,6 +11,7 @@ import io.althing.registry.Table;
 import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.Regions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +60,7 @@ public record Journey(Rollout rollout, List<Part> parts) {
     /** Until the region says that it followed, its users may still get the version. */
     private static String back(RegistryState state, Rollout rollout, RegionRollout part) {
         return state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
-                .filter(target -> target.lingering().contains(rollout.version()))
+                .filter(target -> Regions.lingering(state, target).contains(rollout.version()))
                 .map(target -> "not confirmed yet, may still serve " + rollout.version() + "; " + part.why())
                 .orElse(part.why());
     }

@@ -180,7 +180,7 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
                 : Optional.of(new Need(target.region() + words, "/console/models/" + target.model()));
     }
 
-    /** What the region last said it serves and was taken back there, not merely replaced by a rollout, unless it leaves in steps. */
+    /** What the region may still serve and was taken back there, not merely replaced by a rollout, unless it leaves in steps. */
     private static List<VersionId> takenBack(RegistryState state, ServingTarget target, Optional<Rollout> latest) {
         Optional<RegionRollout> part = latest.flatMap(
                 r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())));
@@ -189,7 +189,8 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
         boolean replaced = target.stable().filter(next -> part.filter(RegionRollout::serves).flatMap(p -> latest)
                 .filter(r -> r.version().equals(next)).isPresent()
                 || state.get(Table.SERVED, Table.key(target.model(), target.region(), next)).isEmpty()).isPresent();
-        return target.lingering().stream().filter(v -> !inSteps && (!replaced || failed(state, target, v))).toList();
+        return Regions.lingering(state, target).stream()
+                .filter(v -> !inSteps && (!replaced || failed(state, target, v))).toList();
     }
 
     private static boolean failed(RegistryState state, ServingTarget target, VersionId version) {

@@ -86,7 +86,7 @@ final class Evolution {
             case Event.CandidateAssembled e -> PolicyEvolution.assembled(draft, e, at);
             case Event.CandidateVoted e -> PolicyEvolution.voted(draft, e, at);
             case Event.CandidateRejected e -> PolicyEvolution.rejected(draft, e, at);
-            case Event.PolicySetActivated e -> PolicyEvolution.committed(draft, e, at);
+            case Event.PolicySetActivated e -> activated(draft, e, at);
             case Event.RolloutRequested e -> RolloutEvolution.requested(draft, e, at);
             case Event.RolloutApproved e -> draft.update(Table.ROLLOUTS, e.rollout().value(),
                     r -> r.approvedBy(e.approval(), at.index()));
@@ -129,6 +129,15 @@ final class Evolution {
                 touched(draft, e.model(), at);
                 RolloutEvolution.stopped(draft, e);
             }
+        }
+    }
+
+    /** Agents paced their heartbeats by the former limit of silence, so a shorter one counts from now. */
+    private static void activated(Draft draft, Event.PolicySetActivated event, Applied at) {
+        long former = Silence.limit(draft);
+        PolicyEvolution.committed(draft, event, at);
+        if (FeatureLevel.agreed(draft) >= FeatureLevel.REGIONS && Silence.limit(draft) < former) {
+            Regions.all(draft).forEach(region -> RegionEvolution.heard(draft, region));
         }
     }
 

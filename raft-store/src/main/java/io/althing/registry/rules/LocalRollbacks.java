@@ -58,11 +58,24 @@ final class LocalRollbacks {
         boolean told = Stream
                 .of(rollout.id().value(), JournalRef.of(rollback.journal().journal(), rollout.id(), 1).journal())
                 .anyMatch(journal -> state.get(Table.JOURNAL_MARKS, Table.key(region, journal)).isPresent());
-        return !voted && !told && place.part().step() >= 0 && !place.part().serves()
+        return !voted && !told && place.part().step() >= 0 && left(state, place)
                 && state.get(Table.FEATURE_LEVEL, Table.ONLY).filter(level -> level.index() < place.part().revision())
                         .isPresent()
-                && state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
-                        .flatMap(ModelVersion::quarantine).isEmpty();
+                && (goesOnUnwarned(place) || state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
+                        .flatMap(ModelVersion::quarantine).isEmpty());
+    }
+
+    /** Whether the region has left the version: by a rollback, or for a later one while one of its agents was cut off. */
+    private static boolean left(RegistryState state, RolloutSteps.Place place) {
+        Rollout rollout = place.rollout();
+        return !place.part().serves() || (!rollout.state().analysed()
+                && state.get(Table.TARGETS, Table.key(rollout.model(), place.part().region()))
+                        .filter(target -> target.names(rollout.version())).isEmpty());
+    }
+
+    /** A quarantine stops no rollout that tries the version again. A region that left for known harm watches its users recover. */
+    private static boolean goesOnUnwarned(RolloutSteps.Place place) {
+        return place.rollout().state().analysed() && place.part().recovery() == RegionRollout.Recovery.NONE;
     }
 
     static void reported(Draft draft, Event.LocalRollbackReported event) {

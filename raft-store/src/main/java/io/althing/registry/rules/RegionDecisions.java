@@ -17,7 +17,7 @@ final class RegionDecisions {
     private static final int MOST_REGIONS = 32;
     /** So many fit into an audit entry. */
     private static final int MOST_CONFLICTS = 100;
-    private static final Duration SECOND_PERSON = Duration.ofHours(1);
+    static final Duration SECOND_PERSON = Duration.ofHours(1);
 
     private RegionDecisions() {}
 

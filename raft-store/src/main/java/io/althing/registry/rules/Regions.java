@@ -1,10 +1,13 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.Conflict;
+import io.althing.registry.Finding;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
+import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
@@ -15,6 +18,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** How a region stands beside the others. */
 public final class Regions {
@@ -32,10 +36,39 @@ public final class Regions {
         for (ServingTarget target : state.all(Table.TARGETS, model + "/")) {
             target.stable().filter(v -> !target.region().equals(region) && takesPart(state, target.region()))
                     .filter(v -> !own.equals(Optional.of(v)) && WayBack.sound(state, model, v))
+                    .filter(v -> own.filter(mine -> ahead(state, region, mine, target, v)).isEmpty())
                     .ifPresent(v -> others.computeIfAbsent(v, first -> new ArrayList<>()).add(target.region()));
         }
         return others.entrySet().stream().max(Comparator.comparing(entry -> entry.getValue().size()))
                 .map(most -> new Conflict(model, own, most.getKey(), most.getValue()));
+    }
+
+    /** Whether the region came to its version after the other came to its own, and the other never had that one or rolled it back. */
+    private static boolean ahead(RegistryState state, Region region, VersionId mine, ServingTarget other,
+            VersionId theirs) {
+        ModelName model = other.model();
+        return WayBack.sound(state, model, mine)
+                && state.get(Table.SERVED, Table.key(model, other.region(), mine)).filter(s -> !s.retired()).isEmpty()
+                && since(state, model, region, mine) > since(state, model, other.region(), theirs);
+    }
+
+    /** When the region first confirmed the version, or else was told to serve it. */
+    private static long since(RegistryState state, ModelName model, Region region, VersionId version) {
+        return state.get(Table.SERVED, Table.key(model, region, version)).map(Served::firstIndex)
+                .or(() -> state.get(Table.TARGETS, Table.key(model, region)).map(ServingTarget::index)).orElse(0L);
+    }
+
+    /** What the region may still serve against its target: what it last reported, and a canary that it never confirmed. */
+    public static List<VersionId> lingering(RegistryState state, ServingTarget target) {
+        long reported = target.actual().map(ServingTarget.Actual::index).orElse(0L);
+        Optional<VersionId> unconfirmed = Rollbacks.latest(state, target.model())
+                .filter(r -> !target.confirmed() && !target.names(r.version()))
+                .filter(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region()))
+                        .filter(p -> p.step() >= 0 && reported < p.revision()
+                                && !p.findings().contains(Finding.INVALID))
+                        .isPresent())
+                .map(Rollout::version);
+        return Stream.concat(target.lingering().stream(), unconfirmed.stream()).distinct().toList();
     }
 
     /** What a person has to know or do about the region; empty if it takes part as usual. */
@@ -44,7 +77,7 @@ public final class Regions {
         String why = record.why().orElse("");
         if (record.absent()) {
             String lingering = targets(state, region).stream()
-                    .flatMap(t -> t.lingering().stream().map(v -> t.model() + " " + v)).limit(5)
+                    .flatMap(t -> lingering(state, t).stream().map(v -> t.model() + " " + v)).limit(5)
                     .collect(Collectors.joining(", "));
             return Optional
                     .of(region + " is absent: " + why + (lingering.isEmpty() ? "" : ". It may still serve " + lingering)
@@ -52,13 +85,24 @@ public final class Regions {
                                     ? ". When it is back: althing region return " + region
                                     : ". It is back as soon as its agent reaches a quorum"));
         }
-        return record.declaration().map(first -> first.by() + " asks to mark " + region + " absent (" + first.reason()
-                + "). A second person confirms within an hour: althing region absent " + region
-                + " --reason TEXT; to withdraw it: althing region return " + region)
-                .or(() -> record.paused()
-                        ? Optional.of(region + " is on hold: " + why
-                                + ". To let it take part in rollouts: althing region release " + region)
-                        : Silence.warning(state, region));
+        Optional<String> standing = record.paused()
+                ? Optional.of(region + " is on hold: " + why
+                        + ". To let it take part in rollouts: althing region release " + region)
+                : Silence.warning(state, region);
+        return Stream.concat(request(state, record).stream(), standing.stream())
+                .reduce((one, other) -> one + ". " + other);
+    }
+
+    /** The registry's clock stands still while nothing waits, so the words say when the request was made. */
+    private static Optional<String> request(RegistryState state, RegionRecord record) {
+        Region region = record.region();
+        return record.declaration()
+                .filter(first -> StepGates.clock(state, first.at()).time()
+                        .isBefore(first.at().plus(RegionDecisions.SECOND_PERSON)))
+                .map(first -> first.by() + " asks to mark " + region + " absent (" + first.reason() + ") since "
+                        + first.at()
+                        + ". A second person confirms within an hour: althing region absent " + region
+                        + " --reason TEXT; to withdraw it: althing region return " + region);
     }
 
     static boolean takesPart(RegistryState state, Region region) {
