@@ -7,9 +7,13 @@ import io.althing.audit.MerkleTree;
 import io.althing.audit.TreeHead;
 import io.althing.audit.TreeReader;
 import io.althing.chaos.cluster.FreePorts;
+import io.althing.checkpoint.TrustVersions;
+import io.althing.client.Tokens;
 import io.althing.codec.Codecs;
 import io.althing.node.ConfigException;
 import io.althing.node.KeyFiles;
+import io.althing.node.TrustChange;
+import io.althing.node.TrustFiles;
 import io.althing.raft.FirstSnapshot;
 import io.althing.raft.LeadershipListener;
 import io.althing.raft.RaftNode;
@@ -22,6 +26,7 @@ import io.althing.registry.Command;
 import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
 import io.althing.registry.Proposal;
+import io.althing.registry.Region;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
@@ -189,6 +194,63 @@ class BackupTest {
         assertThat(restore(new Restore.Plan(dir.resolve("new"), seeds("new"), Optional.empty(), Map.of(), both, "fire"))
                 .serving())
                 .hasSize(3).allMatch(row -> row.version().isEmpty());
+    }
+
+    @Test
+    void checkpoints_do_not_wait_for_a_region_that_was_added_after_the_backup() throws Exception {
+        new TrustChange(dir.resolve("old")).write(new TrustChange.Step.Add(new Region("sa-east"), Optional.empty()));
+        restore(withSecrets(Town.V2));
+        assertThat(restoredTrust().othersToAsk("eu-west")).isEqualTo(2);
+        assertThat(restoredTrust().needed()).isEqualTo(2);
+    }
+
+    @Test
+    void a_region_that_was_retired_after_the_backup_gets_new_keys() throws Exception {
+        new TrustChange(dir.resolve("old")).write(new TrustChange.Step.Remove(Town.AP));
+        Files.move(dir.resolve("old/keys/ap-south.key"), dir.resolve("old/keys/ap-south.removed.key"));
+        assertThat(restore(withSecrets(Town.V2)).notes().toString()).contains("ap-south cosigns with a new key");
+        assertThat(restoredTrust().cosigner(Town.AP)).isPresent();
+    }
+
+    @Test
+    void an_old_copy_of_the_secrets_does_not_bring_a_replaced_cosigner_back() throws Exception {
+        new TrustChange(dir.resolve("old")).write(new TrustChange.Step.ReplaceCosigner(Town.AP));
+        old.follow(town);
+        Files.delete(dir.resolve("old/trust/2.tlog-policy"));
+        assertThatThrownBy(() -> restore(withSecrets(Town.V2))).hasMessageContaining("older than the backup");
+    }
+
+    @Test
+    void the_agent_of_an_added_region_keeps_the_token_that_only_its_machine_has() throws Exception {
+        var tokens = Tokens.read(dir.resolve("old/tokens.json")).all();
+        String token = tokens.remove("agent-eu-west");
+        new Tokens(tokens).write(dir.resolve("old/tokens.json"));
+        restore(withSecrets(Town.V2));
+        assertThat(dir.resolve("new/machines/new-eu-west/token-digests.json")).content()
+                .contains(Sha256.of(token).value());
+    }
+
+    @Test
+    void the_name_of_a_machine_that_joined_after_the_backup_is_refused() throws Exception {
+        Files.createDirectory(dir.resolve("old/machines/new-eu-west"));
+        assertThatThrownBy(() -> restore(withSecrets(Town.V2))).hasMessageContaining("new name");
+    }
+
+    @Test
+    void a_backup_without_a_served_file_that_every_region_has_lost_is_not_complete() throws IOException {
+        Town.genesis().seeds().stream().limit(2).forEach(lost -> town.does(Town.ADMIN, new Command.RecordMembership(
+                lost.node(), lost.region(), lost.peer(), Command.MembershipChange.REMOVED, "fire")));
+        old.follow(town);
+        old.answers.remove("/v1/artifacts/" + Sha256.of("v2"));
+        assertThat(take().backup().summary()).contains("no region gave it: digits v2");
+    }
+
+    private Restore.Plan withSecrets(VersionId inEurope) {
+        return plan("new", Optional.of(dir.resolve("old")), inEurope);
+    }
+
+    private TrustVersions restoredTrust() throws ConfigException {
+        return TrustFiles.in(dir.resolve("new/machines/new-eu-west")).read(Town.genesis().origin());
     }
 
     private BackupRun.Taken take() throws IOException {

@@ -13,7 +13,9 @@ import io.althing.checkpoint.TrustVersions;
 import io.althing.client.ApiClient;
 import io.althing.codec.Codecs;
 import io.althing.local.MachineFiles;
+import io.althing.node.ConfigException;
 import io.althing.node.GenesisFiles;
+import io.althing.node.TrustFiles;
 import io.althing.registry.Sha256;
 import io.althing.registry.Town;
 import io.althing.registry.rules.Registry;
@@ -33,7 +35,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -97,13 +98,21 @@ final class OldCluster implements AutoCloseable {
         }
         var seal = new StateSeal(new String(note.bytes(), StandardCharsets.UTF_8),
                 tree().consistency(signed.size(), audit.size()).stream().map(Hash::base64).toList(),
-                List.of(Files.readString(home.resolve("trust/1.tlog-policy"))));
+                policies());
         var bytes = new ByteArrayOutputStream();
         try (var out = new DataOutputStream(new GZIPOutputStream(bytes))) {
             StateImage.write(values, audit, out);
             StateImage.writePart(out, CODECS.json().write(StateSeal.class, seal));
         }
         answers.put(StateResource.PATH, bytes.toByteArray());
+    }
+
+    private List<String> policies() throws IOException {
+        try {
+            return List.copyOf(TrustFiles.in(home).read(ORIGIN).texts().values());
+        } catch (ConfigException e) {
+            throw new IOException(e);
+        }
     }
 
     ApiClient client() {

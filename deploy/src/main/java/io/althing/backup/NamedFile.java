@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param use what it is, for people
  * @param size in bytes, where the registry knows it
- * @param kept false if it was never uploaded, or every region has deleted it by its policy
+ * @param kept false if no region holds it or is to serve it
  */
 public record NamedFile(Sha256 digest, String use, Optional<Long> size, boolean kept) {
     private static final int AT_ONCE = 256;
@@ -26,7 +26,7 @@ public record NamedFile(Sha256 digest, String use, Optional<Long> size, boolean 
         Map<Sha256, NamedFile> files = new LinkedHashMap<>();
         var rows = state.range(Table.VERSIONS, "", Optional.empty(), AT_ONCE);
         while (!rows.isEmpty()) {
-            rows.stream().flatMap(row -> of(row.value()))
+            rows.stream().flatMap(row -> of(row.value(), state))
                     .forEach(file -> files.merge(file.digest, file, (one, other) -> one.kept ? one : other));
             rows = state.range(Table.VERSIONS, "", Optional.of(rows.getLast().key()), AT_ONCE);
         }
@@ -38,10 +38,12 @@ public record NamedFile(Sha256 digest, String use, Optional<Long> size, boolean 
         return List.copyOf(files.values());
     }
 
-    private static Stream<NamedFile> of(ModelVersion version) {
+    private static Stream<NamedFile> of(ModelVersion version, RegistryState state) {
+        boolean kept = !version.verifiedIn().isEmpty() || state.all(Table.TARGETS, version.model() + "/").stream()
+                .anyMatch(target -> target.names(version.version()));
         return version.artifacts().stream().map(file -> new NamedFile(file.digest(),
                 version.model() + " " + version.version() + " " + file.name(), Optional.of(file.size()),
-                !version.verifiedIn().isEmpty()));
+                kept));
     }
 
     String name() {

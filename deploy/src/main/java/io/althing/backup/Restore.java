@@ -89,7 +89,8 @@ public record Restore(Backups backups, InstantSource clock) {
         Set<NodeId> used = Stream.concat(state.genesis().seeds().stream(), state.rows().all(Table.MEMBERS, "").stream())
                 .map(Genesis.Member::node).collect(Collectors.toSet());
         for (Genesis.Member seed : plan.seeds()) {
-            if (used.contains(seed.node())) {
+            if (used.contains(seed.node()) || plan.secrets()
+                    .filter(old -> Files.exists(old.resolve("machines").resolve(seed.node().value()))).isPresent()) {
                 throw UserError.usage("--seed: the old cluster had a node '" + seed.node()
                         + "'. Give each node a new name, so that an old one that returns is no member");
             }

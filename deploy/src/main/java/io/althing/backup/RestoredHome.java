@@ -1,7 +1,9 @@
 package io.althing.backup;
 
+import io.althing.audit.note.TrustPolicy;
 import io.althing.certs.CertificateAuthority;
 import io.althing.certs.NodeDirectory;
+import io.althing.checkpoint.TrustVersions;
 import io.althing.client.Tokens;
 import io.althing.client.UserError;
 import io.althing.codec.RecordJson;
@@ -46,6 +48,7 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
         } else {
             drawSecrets();
         }
+        List<String> notes = fitCosigners();
         boolean issues = CertificateAuthority.exists(path.resolve("ca"));
         if (issues) {
             var authority = CertificateAuthority.open(path.resolve("ca"), CertificateAuthority.Sources.system());
@@ -54,17 +57,57 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
                         new NodeDirectory(path.resolve("certs").resolve(seed.node().value())));
             }
         }
-        Tokens kept = Tokens.read(path.resolve("tokens.json"));
+        Tokens kept = keptTokens();
         machines().write();
         KeptTokens.write(machines(), kept);
         for (Genesis.Member seed : plan.seeds()) {
             TrustFiles.in(machines().machine(seed)).write(TrustFiles.in(path).read(state.genesis().origin()));
         }
         policies();
-        return issues
-                ? List.of()
-                : List.of("the old directory has no authority of its own: give each node tls/node.pem,"
-                        + " node.key and authorities.pem from your PKI, for its new name");
+        if (!issues) {
+            notes.add("the old directory has no authority of its own: give each node tls/node.pem,"
+                    + " node.key and authorities.pem from your PKI, for its new name");
+        }
+        if (plan.secrets().isPresent()) {
+            notes.add("the tokens of tokens.json are valid on the new nodes. If you took one out of the old nodes'"
+                    + " token-digests.json, take it out again");
+        }
+        return notes;
+    }
+
+    /** Makes the backup's regions the cosigners: with an empty memory they would wait for one that has no node. */
+    private List<String> fitCosigners() throws IOException, ConfigException {
+        TrustVersions before = TrustFiles.in(path).read(state.genesis().origin());
+        List<Region> regions = genesis().regions();
+        var trust = new TrustChange(path);
+        List<String> notes = new ArrayList<>();
+        for (Region region : regions) {
+            if (before.cosigner(region).isEmpty()) {
+                trust.write(new TrustChange.Step.Add(region, Optional.empty()));
+                notes.add(region + " cosigns with a new key, since the trust policy had none for it");
+            }
+        }
+        for (var member : before.active().members().entrySet()) {
+            if (member.getValue() instanceof TrustPolicy.Witness witness
+                    && witness.key().name().equals(before.origin() + "/" + member.getKey())
+                    && !regions.contains(new Region(member.getKey()))) {
+                trust.write(new TrustChange.Step.Remove(new Region(member.getKey())));
+                notes.add(member.getKey() + " no longer cosigns, since the backup has no such region");
+            }
+        }
+        if (!notes.isEmpty()) {
+            notes.add("give the new files in " + plan.directory().resolve("trust")
+                    + " to whoever verifies the audit log");
+        }
+        return notes;
+    }
+
+    /** The token of an added region's agent is in its machine's directory alone. */
+    private Tokens keptTokens() throws IOException {
+        Tokens kept = Tokens.read(path.resolve("tokens.json"));
+        return plan.secrets().isEmpty()
+                ? kept
+                : KeptTokens.withAgents(kept, plan.secrets().get(), state.rows().all(Table.MEMBERS, ""));
     }
 
     /** The first genesis with the new seeds. */
@@ -81,16 +124,16 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
     }
 
     private void copySecrets(Path old) throws IOException, ConfigException {
-        List<String> needed = new ArrayList<>(List.of("trust", "tokens.json", "keys/log.key"));
-        genesis().regions().forEach(
-                region -> needed.addAll(List.of("keys/" + region + ".key", "keys/" + region + ".cosigner.key")));
-        for (String name : needed) {
-            if (!Files.exists(old.resolve(name))) {
-                throw UserError.usage("--secrets: there is no " + old.resolve(name) + ". Name the directory that"
-                        + " `althing cluster init` wrote; if it is lost, use --new-secrets");
-            }
-        }
+        require(old, "trust", "tokens.json", "keys/log.key");
         state.requireTrusted(old.resolve("trust"));
+        TrustVersions trust = TrustFiles.in(old).read(state.genesis().origin());
+        if (trust.newest() < state.trust().newest()) {
+            throw UserError.usage("--secrets: " + old + " is older than the backup, whose trust policy is at version "
+                    + state.trust().newest()
+                    + ", so replaced keys would count again. Name a current copy, or use --new-secrets");
+        }
+        genesis().regions().stream().filter(region -> trust.cosigner(region).isPresent())
+                .forEach(region -> require(old, "keys/" + region + ".key", "keys/" + region + ".cosigner.key"));
         for (String name : List.of("trust", "tokens.json", "keys", "ca")) {
             if (Files.exists(old.resolve(name))) {
                 try (Stream<Path> files = Files.walk(old.resolve(name), FileVisitOption.FOLLOW_LINKS)) {
@@ -102,12 +145,21 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
         }
     }
 
+    private static void require(Path old, String... names) {
+        for (String name : names) {
+            if (!Files.exists(old.resolve(name))) {
+                throw UserError.usage("--secrets: there is no " + old.resolve(name) + ". Name the directory that"
+                        + " `althing cluster init` wrote; if it is lost, use --new-secrets");
+            }
+        }
+    }
+
     /** A key that was rotated out may have leaked, and must not count again. */
     private void replaceRetiredKeys() throws IOException, ConfigException {
         for (RegionRecord region : state.rows().all(Table.REGIONS, "")) {
             Path file = key(region.region());
-            if (!region.publicKeys().contains(KeyFiles.publicKey(file))) {
-                Files.delete(file);
+            if (!Files.exists(file) || !region.publicKeys().contains(KeyFiles.publicKey(file))) {
+                Files.deleteIfExists(file);
                 KeyFiles.create(file);
             }
         }

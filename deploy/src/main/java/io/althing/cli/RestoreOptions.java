@@ -15,10 +15,12 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** What {@code restore} and {@code recover} need to know of the new cluster. */
@@ -38,7 +40,7 @@ final class RestoreOptions {
     private boolean newSecrets;
 
     @Option(names = "--fences", paramLabel = "REGION=FILE", description = "a surviving agent's data/agent/fences, which tells of later rollbacks; may be repeated")
-    private Map<String, Path> fences = new TreeMap<>();
+    private List<String> fences = List.of();
 
     @Option(names = "--rolled-back", paramLabel = "MODEL:VERSION", description = "a version that was rolled back later and must not serve again; may be repeated")
     private List<String> rolledBack = List.of();
@@ -78,13 +80,28 @@ final class RestoreOptions {
 
     private Map<Region, List<FenceStore.Fence>> remembered() throws IOException {
         Map<Region, List<FenceStore.Fence>> all = new TreeMap<>();
-        for (var given : fences.entrySet()) {
-            if (!Files.isRegularFile(given.getValue())) {
-                throw UserError.usage("--fences: there is no file " + given.getValue());
+        for (String given : fences) {
+            String[] parts = given.split("=", 2);
+            if (parts.length < 2) {
+                throw UserError.usage("--fences '" + given + "' is not of the form REGION=FILE");
             }
-            all.put(new Region(given.getKey()), FileFenceStore.open(given.getValue()).all());
+            Path file = Path.of(parts[1]);
+            if (!Files.isRegularFile(file)) {
+                throw UserError.usage("--fences: there is no file " + file);
+            }
+            if (Files.size(file) == 0) {
+                throw UserError.usage("--fences: " + file + " is empty; copy it again from the agent");
+            }
+            all.merge(new Region(parts[0]), FileFenceStore.open(file).all(), RestoreOptions::newest);
         }
         return all;
+    }
+
+    private static List<FenceStore.Fence> newest(List<FenceStore.Fence> one, List<FenceStore.Fence> other) {
+        Map<ModelName, FenceStore.Fence> byModel = new TreeMap<>();
+        Stream.concat(one.stream(), other.stream()).sorted(Comparator.comparingLong(FenceStore.Fence::highestIndex))
+                .forEach(fence -> byModel.put(fence.model(), fence));
+        return List.copyOf(byModel.values());
     }
 
     private static Restore.Version version(String text) {

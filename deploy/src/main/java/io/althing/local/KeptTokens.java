@@ -2,16 +2,30 @@ package io.althing.local;
 
 import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
+import io.althing.files.EditedText;
 import io.althing.registry.Genesis;
 import io.althing.security.TokenFileFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /** Gives new machines' directories the tokens that people and running agents have already. */
 public final class KeptTokens {
     private KeptTokens() {}
+
+    /** These tokens, and those of the agents in the members' directories under {@code home}. */
+    public static Tokens withAgents(Tokens kept, Path home, List<Genesis.Member> members) throws IOException {
+        Map<String, String> tokens = kept.all();
+        for (Genesis.Member member : members) {
+            Path file = home.resolve("machines").resolve(member.node().value()).resolve("agent.token");
+            if (Files.exists(file)) {
+                tokens.put(Principals.agent(member.region()), EditedText.read(file).strip());
+            }
+        }
+        return new Tokens(tokens);
+    }
 
     /** Replaces what {@link MachineFiles#write} has drawn. */
     public static void write(MachineFiles machines, Tokens kept) throws IOException {

@@ -1,0 +1,42 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.althing.backup.Restore;
+import io.althing.serving.FenceStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class RestoreOptionsTest {
+    @Test
+    void of_two_agents_of_a_region_the_one_that_has_seen_more_counts(@TempDir Path dir) throws IOException {
+        Restore.Plan plan = plan(dir, "{\"digits\": {\"highestIndex\": 90, \"stable\": \"v1\"}}",
+                "{\"digits\": {\"highestIndex\": 40, \"stable\": \"v2\"}}");
+        assertThat(plan.fences().values().stream().flatMap(List::stream).map(FenceStore.Fence::highestIndex))
+                .containsExactly(90L);
+    }
+
+    @Test
+    void the_empty_file_of_a_failed_copy_is_not_taken_for_an_agent_without_rollbacks(@TempDir Path dir) {
+        assertThatThrownBy(() -> plan(dir, "")).hasMessageContaining("copy it again");
+    }
+
+    private static Restore.Plan plan(Path dir, String... fences) throws IOException {
+        List<String> words = new ArrayList<>(List.of("--into=" + dir.resolve("new"), "--new-secrets", "--reason=fire",
+                "--seed=eu-2.eu-west@127.0.0.1:7700"));
+        for (String text : fences) {
+            words.add("--fences=eu-west=" + Files.writeString(dir.resolve("fences-" + words.size()), text));
+        }
+        return CommandLine.populateCommand(new RestoreOptions(), words.toArray(String[]::new)).plan();
+    }
+}
