@@ -77,6 +77,10 @@ class SignedCommandsTest {
         acts.add(new Act(Town.AP, copy(town),
                 new Command.ReportRecovery(rollout, Town.AP, true, "accuracy is back", Town.signed(Town.AP))));
         acts.add(new Act(Town.AP, copy(town), Papers.alone(Town.AP, rollout, 1, false)));
+        var agent = new AgentReport("a", "journal", Optional.of(Papers.global().file().digest()),
+                List.of(new AgentReport.Target(Town.DIGITS, 1)), List.of(rollout), List.of(rollout), false);
+        acts.add(new Act(Town.AP, copy(town),
+                new Command.ReportAgent(Town.AP, agent, 1, List.of(1L), Town.signed(Town.AP))));
         return acts;
     }
 
