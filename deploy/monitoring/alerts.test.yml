@@ -123,3 +123,16 @@ tests:
             exp_annotations:
               summary: The receiver of webhook chat has taken nothing for 11m 0s
               runbook: "deploy/monitoring/README.md#althingwebhookbehind"
+  - interval: 1m
+    input_series:
+      - {series: 'althing_region_on_hold{instance="a", name="eu-west"}', values: 1x10}
+      - {series: 'althing_region_on_hold{instance="a", name="us-east"}', values: 0x10}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: AlthingRegionOnHold, exp_alerts: []}
+      - eval_time: 6m
+        alertname: AlthingRegionOnHold
+        exp_alerts:
+          - exp_labels: {severity: warning, name: eu-west}
+            exp_annotations:
+              summary: eu-west is absent or on hold, and gets no new versions
+              runbook: "deploy/monitoring/README.md#althingregiononhold"

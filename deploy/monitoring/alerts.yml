@@ -49,6 +49,13 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.instance }} is nearly full"
           runbook: "deploy/monitoring/README.md#althingdisknearlyfull"
+      - alert: AlthingRegionOnHold
+        expr: max by (name) (althing_region_on_hold) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }} is absent or on hold, and gets no new versions"
+          runbook: "deploy/monitoring/README.md#althingregiononhold"
       - alert: AlthingClockWrong
         expr: abs(althing_clock_ahead_seconds) > 0
         for: 5m

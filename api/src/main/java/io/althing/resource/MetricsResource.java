@@ -5,6 +5,7 @@ import io.althing.http.ApiContext;
 import io.althing.http.Call;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
+import io.althing.registry.RegionRecord;
 import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
@@ -30,6 +31,7 @@ final class MetricsResource implements Resource {
     private final ApiContext api;
     private final AtomicInteger openRollbackVotes = new AtomicInteger();
     private final MultiGauge weights;
+    private final MultiGauge held;
     private final RolloutMeters rollouts;
 
     MetricsResource(ApiContext api) {
@@ -37,6 +39,8 @@ final class MetricsResource implements Resource {
         this.rollouts = new RolloutMeters(api.store(), api.meters());
         this.weights = MultiGauge.builder("althing.target.weight")
                 .description("Share of traffic a version is meant to get, 0 to 1")
+                .register(api.meters());
+        this.held = MultiGauge.builder("althing.region.on.hold").description("1 while a region is absent or on hold")
                 .register(api.meters());
         Gauge.builder("althing.open.rollback.votes", openRollbackVotes, AtomicInteger::get)
                 .description("Rollback votes that are open")
@@ -58,7 +62,7 @@ final class MetricsResource implements Resource {
         }
     }
 
-    private record Figures(int openRollbackVotes, List<Weight> weights) {}
+    private record Figures(int openRollbackVotes, List<Weight> weights, List<RegionRecord> regions) {}
 
     @Override
     public void bind(Routes routes) {
@@ -71,6 +75,10 @@ final class MetricsResource implements Resource {
             List<MultiGauge.Row<?>> rows = new ArrayList<>();
             read.value().weights().forEach(weight -> rows.add(weight.row()));
             weights.register(rows, true);
+            held.register(read.value().regions()
+                    .stream().<MultiGauge.Row<?>>map(
+                            r -> MultiGauge.Row.of(Tags.of("name", r.region().value()), r.paused() ? 1 : 0))
+                    .toList(), true);
             return call.aside(() -> {
                 rollouts.count();
                 return api.meters().scrape();
@@ -80,7 +88,7 @@ final class MetricsResource implements Resource {
 
     private static Figures figures(RegistryState state) {
         List<Weight> weights = state.all(Table.TARGETS, "").stream().flatMap(MetricsResource::weights).toList();
-        return new Figures(state.all(Table.OPEN_ROLLBACK_VOTES, "").size(), weights);
+        return new Figures(state.all(Table.OPEN_ROLLBACK_VOTES, "").size(), weights, state.all(Table.REGIONS, ""));
     }
 
     private static Stream<Weight> weights(ServingTarget target) {

@@ -89,6 +89,7 @@ class EveryOperationTest {
         String eu = "/v1/regions/eu-west/";
         String reason = "{\"reason\": \"fire\"}";
         ok(olga().post(eu + "hold", reason), 200);
+        assertThat(region.anyone().get("/metrics").body()).contains("althing_region_on_hold{name=\"eu-west\"} 1");
         assertThat(ok(olga().post(eu + "absent", reason), 200).json().getString("advice")).contains("second person");
         assertThat(ok(region.as(Town.ADMIN).post(eu + "absent", reason), 200).json().getBoolean("absent")).isTrue();
         ok(region.as(Town.ADMIN).post(eu + "return", ""), 200);
