@@ -36,9 +36,11 @@ final class PolicyPlan {
             return List.of();
         }
         long revision = known.map(RegionPolicyFile::revision).orElse(0L);
+        // a region that was removed and added again proposes its first file a second time
+        String replaced = known.isPresent() ? Long.toString(revision) : "first-in-" + now.view().policySet();
         return now.tell(
                 Ids.request("policy", now.view().region(), digest.value().substring(0, DIGEST_CHARS),
-                        file.value().substring(0, DIGEST_CHARS), revision,
+                        file.value().substring(0, DIGEST_CHARS), replaced,
                         own.commit().map(commit -> commit.value().substring(0, DIGEST_CHARS)).orElse("")),
                 "policy", new Command.ProposeRegionPolicy(own.policy(), own.file(), revision, Signer.UNSIGNED,
                         own.commit()));
