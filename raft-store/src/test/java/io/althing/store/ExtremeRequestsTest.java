@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.codec.Codecs;
 import io.althing.codec.MalformedMessage;
-import io.althing.registry.Command;
 import io.althing.registry.Outcome;
 import io.althing.registry.Proposal;
 import io.althing.registry.RegistryState;
@@ -35,7 +34,7 @@ class ExtremeRequestsTest {
     void every_command_with_every_extreme_value_has_an_outcome_and_replicas_stay_equal() {
         var done = new HashSet<Class<?>>();
         for (Town story : AuditReplayTest.stories()) {
-            var town = new Twins(2);
+            var town = new Twins();
             List<Proposal> proposals = story.asked();
             for (int i = 0; i < proposals.size(); i++) {
                 if (done.add(proposals.get(i).command().getClass())) {
