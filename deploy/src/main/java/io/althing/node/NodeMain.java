@@ -174,7 +174,7 @@ public final class NodeMain implements AutoCloseable {
                 .strongReference(true).register(meters);
         Gauge.builder("althing.clock.ahead", raft.raft(), node -> node.clockAhead().toMillis() / 1000.0)
                 .baseUnit("seconds")
-                .description("How far this machine's clock is ahead of most nodes' (negative: behind); 0 up to 10 s")
+                .description("How far this machine's clock is ahead of most nodes' (negative: behind); 0 up to 500 ms")
                 .strongReference(true).register(meters);
         var api = new ApiContext(store, region, new NodeId(config.node()), Authenticator.anyOf(callers), clock,
                 new Ulids(clock, new SecureRandom()), new Wire(codecs.json()),
