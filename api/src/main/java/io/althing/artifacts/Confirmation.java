@@ -87,11 +87,9 @@ public final class Confirmation {
             if (version.isEmpty() || isForgotten(version.get())) {
                 return true;
             }
-            for (Artifact artifact : version.get().artifacts()) {
-                if (store.findToName(artifact.digest()).isEmpty() && !sources.fetch(store, artifact)) {
-                    reportLoss(key, version.get(), timeout);
-                    return false;
-                }
+            if (!fetchAll(version.get())) {
+                reportLoss(key, version.get(), timeout);
+                return false;
             }
             reported.remove(key);
             return version.get().verifiedIn().contains(voice.region()) || confirm(version.get(), timeout);
@@ -100,6 +98,18 @@ public final class Confirmation {
                     String.valueOf(e.getCause()));
             return false;
         }
+    }
+
+    /** Goes on past a lost file. Dates change only once all are here, since {@link Scrub} reads a file again for each new date. */
+    private boolean fetchAll(ModelVersion version) throws IOException, InterruptedException {
+        boolean whole = true;
+        for (Artifact artifact : version.artifacts()) {
+            whole &= store.find(artifact.digest()).isPresent() || sources.fetch(store, artifact);
+        }
+        for (Artifact artifact : version.artifacts()) {
+            whole = whole && store.findToName(artifact.digest()).isPresent();
+        }
+        return whole;
     }
 
     private void reportLoss(ArtifactReplicator.Key key, ModelVersion version, Duration timeout) {

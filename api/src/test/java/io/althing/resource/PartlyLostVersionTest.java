@@ -1,0 +1,54 @@
+package io.althing.resource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.artifacts.ArtifactReplicator;
+import io.althing.artifacts.Confirmation;
+import io.althing.artifacts.Upload;
+import io.althing.registry.Artifact;
+import io.althing.registry.Command;
+import io.althing.registry.NodeId;
+import io.althing.registry.Sha256;
+import io.althing.registry.Town;
+import io.althing.registry.VersionId;
+import io.althing.web.Peers;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class PartlyLostVersionTest {
+    private static final byte[] LEFT = {1};
+
+    @Test
+    void a_new_node_fetches_the_files_that_follow_a_lost_one(@TempDir Path data) throws Exception {
+        try (TestRegion old = TestRegion.start(data.resolve("old"));
+                TestRegion fresh = TestRegion.start(data.resolve("fresh"))) {
+            try (Upload upload = old.artifacts().begin(Sha256.of(LEFT), 1)) {
+                upload.write(ByteBuffer.wrap(LEFT));
+                upload.commit();
+            }
+            old.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
+            Command.RegisterVersion like = Town.version(new VersionId("v"));
+            old.propose(Town.OPERATOR, new Command.RegisterVersion(like.model(), like.version(), "",
+                    List.of(new Artifact("a.onnx", "onnx", Sha256.of("lost"), 4),
+                            new Artifact("b.onnx", "onnx", Sha256.of(LEFT), 1)),
+                    like.ioSchema(), like.lineage(), like.metrics()));
+            var came = new CompletableFuture<Sha256>();
+            fresh.artifacts().onStored(came::complete);
+            var replicator = new ArtifactReplicator(old.store(), fresh.artifacts(),
+                    new Confirmation.Voice(Town.US, new NodeId("us-2")),
+                    ArtifactReplicator.Plan.from(new Peers(List.of(old.base()), Optional.empty(), Optional.empty())));
+            try (replicator) {
+                assertThat(came).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(Sha256.of(LEFT));
+            }
+        }
+    }
+}
