@@ -3,8 +3,10 @@ package io.althing.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
+import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.TextTable;
+import io.althing.client.UserError;
 import io.althing.node.MachinePort;
 import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
@@ -63,8 +65,11 @@ final class ClusterCommands {
             throws IOException {
         var members = new Members(cluster, "admin");
         List<Genesis.Member> before = members.all();
-        ApiResponse answer = members.remove(node, acceptLoss);
         Optional<Genesis.Member> gone = before.stream().filter(member -> member.node().equals(node)).findFirst();
+        gone.flatMap(members::beforeRemoving).ifPresent(step -> {
+            throw new UserError(ExitCode.REFUSED, "first " + step);
+        });
+        ApiResponse answer = members.remove(node, acceptLoss);
         Optional<Genesis.Member> next = gone.flatMap(old -> before.stream()
                 .filter(member -> member.region().equals(old.region()) && !member.equals(old)).findFirst());
         if (next.isPresent()) {

@@ -15,9 +15,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -79,8 +81,7 @@ final class ClusterReplaceCommand extends JoiningCommand {
                     + " is the only node, and a cluster never shrinks to one voter; first: althing cluster add NODE.REGION@HOST:PORT");
         }
         for (Genesis.Member other : members.in(old.region())) {
-            Path config = cluster.directory().machine(other.node()).resolve("node.json");
-            if (Files.exists(config) && NodeConfig.read(config).raft().replaces().equals(Optional.of(old.node()))) {
+            if (predecessors(other.node()).contains(old.node())) {
                 throw new UserError(ExitCode.REFUSED, other.node() + " replaces " + old.node()
                         + " already; replace that one, or first: althing cluster remove " + other.node());
             }
@@ -89,6 +90,21 @@ final class ClusterReplaceCommand extends JoiningCommand {
                 .map(JsonNode::asText).toList();
         return new NewMachine(cluster.directory(), fresh, template, others).asReplacement(keys,
                 members.find("/v1/policies/" + old.region()).map(members::text));
+    }
+
+    /** The node that it replaced, the one before that, and so on. */
+    private Set<NodeId> predecessors(NodeId successor) throws ConfigException {
+        Set<NodeId> all = new HashSet<>();
+        Optional<NodeId> next = replacedBy(successor);
+        while (next.isPresent() && all.add(next.get())) {
+            next = replacedBy(next.get());
+        }
+        return all;
+    }
+
+    private Optional<NodeId> replacedBy(NodeId successor) throws ConfigException {
+        Path config = cluster.directory().machine(successor).resolve("node.json");
+        return Files.exists(config) ? NodeConfig.read(config).raft().replaces() : Optional.empty();
     }
 
     /** By the new agent's own status: the registry's confirmation may be the old agent's. */
@@ -117,6 +133,7 @@ final class ClusterReplaceCommand extends JoiningCommand {
         if (old.peer().equals(fresh.peer())) {
             return;
         }
+        await(() -> members.beforeStopping(old).map("you to "::concat));
         until("another node than " + old.node() + " to lead",
                 () -> !members.all().contains(old) || members.relieve(old));
         await(() -> members.runs(old)

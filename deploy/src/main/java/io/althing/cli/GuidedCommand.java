@@ -99,6 +99,7 @@ abstract class GuidedCommand implements Callable<Integer> {
 
     /** Takes a node out, if it is a member. */
     void remove(Members members, Genesis.Member member, boolean acceptLoss) throws InterruptedException {
+        await(() -> members.beforeRemoving(member).map("you to "::concat));
         until("another node than " + member.node() + " to lead", () -> !members.all().contains(member)
                 || (members.relieve(member) && members.remove(member.node(), acceptLoss).ok()));
         cluster.progress(member.node() + " is no member any more");

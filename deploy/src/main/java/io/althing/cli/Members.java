@@ -126,16 +126,51 @@ final class Members {
                 .mapToDouble(served -> served.path("requestsPerSecond").asDouble()).sum();
     }
 
-    /** Whether another node leads; asks one to if not. */
+    /** Whether another node leads; if not, asks one after the other, since one with a wrong clock is refused. */
     boolean relieve(Genesis.Member member) {
         if (!record(member).path("leads").asBoolean()) {
             return true;
         }
-        all().stream().filter(other -> !other.equals(member) && record(other).path("voter").asBoolean() && runs(other))
-                .findFirst()
-                .ifPresent(other -> change(
-                        ApiRequest.post("/v1/cluster/transfer", JsonNodes.object().put("node", other.node().value()))));
+        Optional<ApiResponse> answer = Optional.empty();
+        for (Genesis.Member other : voters()) {
+            if (answer.filter(ApiResponse::ok).isEmpty() && !other.equals(member) && runs(other)) {
+                answer = Optional.of(client.send(
+                        ApiRequest.post("/v1/cluster/transfer", JsonNodes.object().put("node", other.node().value()))
+                                .withKey(UUID.randomUUID().toString())));
+            }
+        }
+        answer.ifPresent(ApiResponse::orThrow);
         return false;
+    }
+
+    private List<Genesis.Member> voters() {
+        return all().stream().filter(member -> record(member).path("voter").asBoolean()).toList();
+    }
+
+    /** What a person must do first, if stopping the node would cost the quorum. */
+    Optional<String> beforeStopping(Genesis.Member member) {
+        return beforeLosing(member, 0);
+    }
+
+    /** The same for removing it. */
+    Optional<String> beforeRemoving(Genesis.Member member) {
+        return beforeLosing(member, 1);
+    }
+
+    /** If no majority answers here although the cluster works, silence tells nothing about a node. */
+    private Optional<String> beforeLosing(Genesis.Member member, int fewerVoters) {
+        List<Genesis.Member> voters = portsInARow() ? voters() : List.of();
+        if (voters.size() < 2 || !voters.contains(member) || !runs(member)) {
+            return Optional.empty();
+        }
+        List<String> silent = voters.stream().filter(voter -> !voter.equals(member) && !runs(voter))
+                .map(voter -> voter.node().value()).toList();
+        int running = voters.size() - silent.size();
+        if (2 * running <= voters.size() || 2 * (running - 1) > voters.size() - fewerVoters) {
+            return Optional.empty();
+        }
+        return Optional.of((silent.isEmpty() ? "add a voter" : "start or replace " + String.join(", ", silent))
+                + ": without " + member.node() + " the cluster would have no quorum");
     }
 
     ApiResponse remove(NodeId node, boolean acceptLoss) {

@@ -58,6 +58,9 @@ final class RegionAddCommand extends JoiningCommand {
         wave.ifPresent(waves::require);
         if (!isWritten(members, member, Optional.empty())) {
             prepare(home, members, member);
+        } else if (members.find("/v1/regions/" + region).isEmpty()) {
+            throw UserError.usage(member.node() + " was a node of " + region
+                    + " before the region was removed; give --node a name that the cluster has never had");
         }
         waves.change(text -> Waves.with(text, region, wave.orElse(Integer.MAX_VALUE)));
         join(members, member);

@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -77,7 +79,9 @@ final class RegionRemoveCommand extends GuidedCommand {
             throw new UserError(ExitCode.REFUSED, "without " + region + " the cluster would have no quorum: " + running
                     + " of " + voters.size() + " other voters answer. Start or replace the rest first");
         }
-        for (Genesis.Member member : members.in(region)) {
+        // those that run go last: the quorum may need them until then
+        var byRunning = members.in(region).stream().collect(Collectors.partitioningBy(members::runs));
+        for (Genesis.Member member : Stream.of(false, true).map(byRunning::get).flatMap(List::stream).toList()) {
             remove(members, member, acceptLoss);
         }
         members.change(ApiRequest.post("/v1/regions/" + region + "/remove", JsonNodes.object().put("reason", reason)));

@@ -67,7 +67,11 @@ class ChangingMachinesTest {
             throw UserError.usage("broken off");
         }))).contains("trust policy 2 is active", "broken off");
 
+        assertThat(guided("cluster replace us-1 --with us-4@" + address(0) + " --timeout 0", Map.of()))
+                .contains("us-2 replaces us-1 already");
+
         nodes.stop("eu-1");
+        a_voter_that_the_quorum_needs_is_neither_stopped_nor_removed();
         assertThat(guided("cluster replace eu-1 --with eu-2@" + address(1) + " --timeout 90",
                 Map.of("start the node", () -> nodes.start("eu-2")))).contains("eu-2 has replaced eu-1");
         assertThat(town.resolve("machines/eu-2/data/node/artifacts/" + Sha256.of(FILE))).hasBinaryContent(FILE);
@@ -79,6 +83,12 @@ class ChangingMachinesTest {
         assertThat(town.resolve("global.yaml")).content().doesNotContain("[eu]");
         assertThat(Endpoints.read(town.resolve("endpoints.json")).names()).extracting(Region::value)
                 .containsExactly("us", "sa");
+    }
+
+    private void a_voter_that_the_quorum_needs_is_neither_stopped_nor_removed() {
+        assertThat(guided("cluster remove us-2", Map.of())).contains("start or replace eu-1", "no quorum");
+        assertThat(guided("cluster replace us-2 --with us-3@" + address(2) + " --timeout 0", Map.of()))
+                .contains("start or replace eu-1", "no quorum");
     }
 
     private void install() throws Exception {
