@@ -137,6 +137,7 @@ final class StepUnits {
             out.writeByte(sample.halvings());
             placement.save(out);
             var lost = new LongSet();
+            unlabelled.forEach(lost::add);
             awaited.forEach(unit -> lost.add(id(unit)));
             for (LongSet set : new LongSet[]{earlier, step, lost}) {
                 set.save(out);

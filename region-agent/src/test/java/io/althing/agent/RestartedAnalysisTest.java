@@ -46,4 +46,20 @@ class RestartedAnalysisTest extends UsersStory {
         world.passes(4_000);
         assertThat(world.weight(AP)).isEqualTo(100);
     }
+
+    @Test
+    void users_whose_labels_were_lost_count_after_a_second_restart_too() {
+        policy(QUARTER, BRISK.replace("20s", "60s"), ERRORS + "," + ACCURACY.replace("3s", "15s"));
+        users.regulars = 600;
+        world.rollout(World.V3, AP);
+        world.passes(12_000);
+        users.perTick = 0;
+        for (int restarts = 0; restarts < 2; restarts++) {
+            world.station(AP).restart();
+            world.passes(7_000);
+        }
+        users.perTick = 40;
+        world.passes(25_000);
+        assertThat(world.serves(AP, World.V1)).isTrue();
+    }
 }

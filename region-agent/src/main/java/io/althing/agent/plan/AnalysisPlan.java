@@ -69,9 +69,8 @@ final class AnalysisPlan {
         boolean promotable = state.finding() == AnalysisState.Finding.PROMOTE;
         boolean news = part.part().passed() < part.part().step() || (promotable && !part.part().promotable());
         boolean sound = state.finding().sound();
-        long enough = part.policy().analysis().minSampleSize();
-        boolean let = part.part().promotable() && state.finding() == AnalysisState.Finding.INCONCLUSIVE;
-        boolean seen = let || Math.min(state.stepCanary(), state.stepStable()) >= enough;
+        boolean let = letGo(part) && state.finding() == AnalysisState.Finding.INCONCLUSIVE;
+        boolean seen = let || convinces(part, state);
         RegionEvidence evidence = now.team().after(part.part().lastCheck(), state.evidence());
         boolean later = evidence.check() > part.part().lastCheck();
         if (!news || !sound || !seen || !later || !paused(now, part, state)
@@ -81,13 +80,31 @@ final class AnalysisPlan {
         return report(now, part, part.part().step(), evidence, promotable, state.figures());
     }
 
+    /** Whether the step had enough users, and no metric looks worse than allowed. */
+    private static boolean convinces(RegionView.Part part, AnalysisState state) {
+        return Math.min(state.stepCanary(), state.stepStable()) >= part.policy().analysis().minSampleSize()
+                && state.early() != AnalysisState.Finding.DOUBTFUL;
+    }
+
+    /** Whether the policy or a person lets the region go on without a result. */
+    private static boolean letGo(RegionView.Part part) {
+        return part.part().promotable() && (part.part().findings().contains(Finding.INCONCLUSIVE)
+                || part.part().findings().contains(Finding.NO_DATA));
+    }
+
+    /** Whether the analysis had its result. Where no metric has to be proven, a passed step is one. */
+    private static boolean decided(RegionView.Part part) {
+        return part.part().promotable() || (part.part().passed() >= 0
+                && Gating.metrics(part.policy()).stream().allMatch(rule -> rule.promoteWithin().isEmpty()));
+    }
+
     /** Time is up, and the registry knows by the policy what follows. An analysis that may go on for ever does not do so without data. */
     private static Optional<List<AgentAction>> undecided(AgentPlan.Situation now, RegionView.Part part,
             AnalysisState state) {
         boolean silent = Math.min(state.stepCanary(), state.stepStable()) == 0;
         boolean over = switch (state.finding()) {
-            case INCONCLUSIVE -> !part.part().promotable();
-            case NO_DATA, CONTINUE -> !part.part().promotable() && silent && overdue(now, part, state);
+            case INCONCLUSIVE -> !decided(part) || (!letGo(part) && !convinces(part, state) && stuck(now, part, state));
+            case NO_DATA, CONTINUE -> silent && overdue(now, part, state) && stuck(now, part, state);
             case PARTIAL -> stuck(now, part, state) && (silent || stops(part.policy()));
             case NONE, ROLLBACK, PROMOTE, INVALID, DOUBTFUL -> false;
         };
@@ -109,7 +126,7 @@ final class AnalysisPlan {
 
     /** Whether time is up for an analysis that lacks something. One that had its result has as long again for each step. */
     private static boolean stuck(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
-        return state.lasted().toMillis() >= longest(part) && (!part.part().promotable()
+        return state.lasted().toMillis() >= longest(part) && (!decided(part)
                 || (part.part().passed() < part.part().step() && overdue(now, part, state)));
     }
 

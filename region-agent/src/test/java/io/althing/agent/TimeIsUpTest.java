@@ -1,0 +1,75 @@
+package io.althing.agent;
+
+import static io.althing.agent.World.AP;
+import static io.althing.agent.World.V1;
+import static io.althing.agent.World.V2;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What follows after {@code maxDuration}, and what does not. */
+class TimeIsUpTest extends UsersStory {
+
+    TimeIsUpTest(@TempDir Path directory) {
+        super(directory);
+    }
+
+    private RolloutId usersLeaveInTheSecondStep(String rules, long afterMillis) {
+        policy(steps("{setWeight: 25}, {pause: {duration: 5s}}, {setWeight: 50}"), BRISK + rules, ERRORS);
+        RolloutId id = world.rollout(V2, AP);
+        world.until("half", () -> world.weight(AP) == 5_000);
+        world.passes(afterMillis);
+        users.perTick = 0;
+        world.passes(25_000);
+        return id;
+    }
+
+    @Test
+    void a_later_step_without_users_waits_for_them() {
+        usersLeaveInTheSecondStep("", 0);
+        assertThat(world.weight(AP)).isEqualTo(5_000);
+        users.perTick = 40;
+        world.until("promoted", () -> world.serves(AP, V2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pause", "extend"})
+    void a_later_step_without_users_is_rolled_back_if_the_policy_says_so(String undecided) {
+        usersLeaveInTheSecondStep(", onNoData: rollback, onInconclusive: " + undecided, 0);
+        assertThat(world.serves(AP, V1)).isTrue();
+    }
+
+    @Test
+    void a_later_step_with_too_few_users_asks_a_person() {
+        RolloutId id = usersLeaveInTheSecondStep("", 300);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);
+        world.resume(id);
+        world.until("promoted", () -> world.serves(AP, V2));
+    }
+
+    @Test
+    void a_passed_step_waits_for_its_person_where_no_metric_has_to_be_proven() {
+        policy(steps("{setWeight: 25}, {pause: {}}"), BRISK + ", onInconclusive: rollback",
+                "{name: error_rate, kind: rate, bad: increase}");
+        rollsOutFor(25);
+        assertThat(world.weight(AP)).isEqualTo(2_500);
+    }
+
+    @Test
+    void a_pause_is_no_time_without_data() {
+        policy(QUARTER, BRISK + ", onNoData: rollback", ERRORS);
+        users.perTick = 0;
+        RolloutId id = rollsOutFor(2);
+        world.pause(id);
+        world.passes(25_000);
+        assertThat(world.weight(AP)).isEqualTo(2_500);
+        world.resume(id);
+        world.until("back", () -> world.serves(AP, V1));
+    }
+}
