@@ -25,8 +25,10 @@ import io.althing.raft.registry.JraftStore;
 import io.althing.registry.Command;
 import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
+import io.althing.registry.Papers;
 import io.althing.registry.Proposal;
 import io.althing.registry.Region;
+import io.althing.registry.RegionPolicy;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
@@ -38,6 +40,7 @@ import io.althing.store.Consistency;
 import io.althing.store.Ed25519Check;
 import io.althing.store.WriteSet;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -243,6 +246,35 @@ class BackupTest {
         old.follow(town);
         old.answers.remove("/v1/artifacts/" + Sha256.of("v2"));
         assertThat(take().backup().summary()).contains("no region gave it: digits v2");
+    }
+
+    @Test
+    void recorded_requests_of_the_active_policy_are_backed_up_though_a_later_proposal_names_none() {
+        town.agrees(Papers.regionPolicy(Town.AP).with(new RegionPolicy.Validation(Sha256.of("recorded"),
+                List.of(new RegionPolicy.Requirement("accuracy", true, new BigDecimal("0.9"))))));
+        town.proposes(Papers.regionPolicy(Town.AP));
+        assertThat(NamedFile.in(town.state())).extracting(NamedFile::digest).contains(Sha256.of("recorded"));
+    }
+
+    @Test
+    void a_later_backup_is_the_newest_also_after_one_whose_clock_was_ahead() throws IOException {
+        now = Town.NOON.plus(Duration.ofDays(365));
+        take();
+        now = Town.NOON;
+        Manifest later = take().backup();
+        assertThat(backups.chosen(Optional.empty()).name()).isEqualTo(later.name());
+        assertThat(later.at()).isEqualTo(now);
+    }
+
+    @Test
+    void a_node_gets_a_file_that_its_backup_lacked_and_a_later_one_stored() throws IOException {
+        old.answers.remove("/v1/artifacts/" + Sha256.of("v2"));
+        Manifest backup = take().backup();
+        Files.writeString(dir.resolve("place/artifacts/" + Sha256.of("v2")), "v2");
+        try (Scratch work = Scratch.in(dir); VerifiedState state = backups.state(backup, work)) {
+            assertThat(backups.fill(dir.resolve("node"), backup, state)).isEmpty();
+        }
+        assertThat(dir.resolve("node/artifacts/" + Sha256.of("v2"))).hasContent("v2");
     }
 
     private Restore.Plan withSecrets(VersionId inEurope) {

@@ -58,7 +58,7 @@ public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock)
                 long copied = copy(named, stored, staging.path().resolve("artifact"));
                 List<NamedFile> missing = named.stream().filter(file -> !stored.containsKey(file.digest().value()))
                         .toList();
-                var backup = new Manifest(NAME.format(at), id, at, region, state.index(), state.head().size(),
+                var backup = new Manifest(name(at, earlier), id, at, region, state.index(), state.head().size(),
                         state.head().root().base64(), state.cosigned(), digest(image), named.size() - missing.size(),
                         named.stream().mapToLong(file -> stored.getOrDefault(file.digest().value(), 0L)).sum(),
                         missing);
@@ -69,6 +69,15 @@ public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock)
                 return new Taken(backup, copied);
             }
         }
+    }
+
+    /** Sorts after the earlier backups, whatever their clocks said. The clock's milliseconds keep two runs apart. */
+    private String name(Instant at, List<String> earlier) throws IOException {
+        if (earlier.isEmpty()) {
+            return NAME.format(at);
+        }
+        Instant last = NAME.parse(backups.manifest(earlier.getLast()).name(), Instant::from);
+        return NAME.format(at.isAfter(last) ? at : last.plusMillis(1 + at.toEpochMilli() % 60_000));
     }
 
     private String fetchState(Optional<String> survivor, Path into) throws IOException {

@@ -79,7 +79,7 @@ public record Backups(Storage storage, Consumer<String> progress) {
     public List<String> faults(Manifest backup, VerifiedState state) throws IOException {
         Set<String> stored = storage.list(ARTIFACTS).keySet();
         List<String> faults = new ArrayList<>();
-        for (NamedFile file : files(backup, state)) {
+        for (NamedFile file : files(backup, state, stored)) {
             progress.accept("verifying " + file.use());
             if (!stored.contains(file.digest().value())) {
                 faults.add(file.name() + " (" + file.use() + ") is missing");
@@ -101,7 +101,7 @@ public record Backups(Storage storage, Consumer<String> progress) {
         var node = new DirectoryStorage(data);
         try (Scratch staging = node.staging()) {
             Path part = staging.path().resolve("part");
-            for (NamedFile file : files(backup, state)) {
+            for (NamedFile file : files(backup, state, stored)) {
                 if (Files.exists(data.resolve(file.name()))) {
                     continue;
                 }
@@ -116,8 +116,10 @@ public record Backups(Storage storage, Consumer<String> progress) {
         return faults;
     }
 
-    private static List<NamedFile> files(Manifest backup, VerifiedState state) {
-        Set<Sha256> missing = backup.missing().stream().map(NamedFile::digest).collect(Collectors.toSet());
+    /** Also those that the backup lacked and a later one has stored. */
+    private static List<NamedFile> files(Manifest backup, VerifiedState state, Set<String> stored) {
+        Set<Sha256> missing = backup.missing().stream().map(NamedFile::digest)
+                .filter(digest -> !stored.contains(digest.value())).collect(Collectors.toSet());
         return NamedFile.in(state.rows()).stream().filter(file -> !missing.contains(file.digest())).toList();
     }
 

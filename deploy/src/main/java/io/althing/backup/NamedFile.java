@@ -1,7 +1,7 @@
 package io.althing.backup;
 
+import io.althing.artifacts.Datasets;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.RegionPolicyFile;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
@@ -30,8 +30,7 @@ public record NamedFile(Sha256 digest, String use, Optional<Long> size, boolean 
                     .forEach(file -> files.merge(file.digest, file, (one, other) -> one.kept ? one : other));
             rows = state.range(Table.VERSIONS, "", Optional.of(rows.getLast().key()), AT_ONCE);
         }
-        state.all(Table.REGION_POLICIES, "").stream().map(RegionPolicyFile::policy)
-                .flatMap(policy -> Stream.concat(Stream.of(policy), policy.forModels().stream()))
+        Datasets.policies(state)
                 .forEach(policy -> policy.validation().ifPresent(validation -> files.putIfAbsent(validation.dataset(),
                         new NamedFile(validation.dataset(), "recorded requests of " + policy.region(), Optional.empty(),
                                 true))));
