@@ -78,7 +78,15 @@ public record ReferenceSketch(String name, List<BigDecimal> edges, List<Long> co
 
     static int cell(double[] edges, double value) {
         int at = Arrays.binarySearch(edges, value);
-        return at >= 0 ? at : -at - 1;
+        if (at >= 0) {
+            return at;
+        }
+        // an FP32 input rounds 0.1 to just beside the edge 0.1; the first edge lies just below the smallest training value
+        int cell = -at - 1;
+        if (cell == 0) {
+            return edges.length > 0 && (float) edges[0] == value ? 1 : 0;
+        }
+        return cell > 1 && (float) edges[cell - 1] == value ? cell - 1 : cell;
     }
 
     double[] edgeValues() {
