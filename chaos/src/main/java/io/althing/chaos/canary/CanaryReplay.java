@@ -172,6 +172,6 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
     }
 
     private static String oneIn(double log) {
-        return log > 20 ? "over a billion" : String.format(Locale.ROOT, "%.1f", Math.exp(log));
+        return log > Math.log(1e9) ? "over a billion" : String.format(Locale.ROOT, "%.1f", Math.exp(log));
     }
 }

@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
- * Counts each unit of a recording once, in the check in which it comes first: by its worst value of a rate or a quantile, by its last of
+ * Counts each unit of a recording once for each metric, in the check of its first value: by its worst value of a rate or a quantile, by its last of
  * anything else. Routing throws the dice for units, not for their requests, so counting requests would take one unlucky user for many. A
  * unit seen in both arms is left out. Who was counted is remembered as one bit of a hash, so that a recording may be larger than the memory.
  */
@@ -45,7 +45,7 @@ final class RecordedUnits {
 
     void see(Recording.Row row) {
         long id = LongSet.hash(row.unit());
-        if (counted.contains(id)) {
+        if (counted.contains(key(id, row.metric()))) {
             return;
         }
         Unit unit = open.computeIfAbsent(id, first -> new Unit(row.arm()));
@@ -73,8 +73,12 @@ final class RecordedUnits {
             if (!unit.inBoth) {
                 unit.values.forEach((metric, value) -> analysis.record(unit.arm, metric, value));
             }
-            counted.add(id);
+            (unit.inBoth ? metrics.keySet() : unit.values.keySet()).forEach(metric -> counted.add(key(id, metric)));
         });
         open.clear();
+    }
+
+    private static long key(long unit, String metric) {
+        return unit + LongSet.hash(metric);
     }
 }

@@ -12,6 +12,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +50,10 @@ final class Table {
 
     /** @throws UserError if the file cannot be read or is empty, saying why and what to do */
     static Table open(Path file) {
+        if (Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
+            throw UserError
+                    .usage(file + " is a pipe or a device, and a table is read more than once; save it as a file");
+        }
         try (BufferedReader lines = EditedText.reader(file)) {
             List<Character> separators = SEPARATORS;
             int number = 0;
@@ -79,8 +84,10 @@ final class Table {
     }
 
     private static CSVReader reader(Reader text, char separator) {
-        return new CSVReaderBuilder(text).withCSVParser(new CSVParserBuilder().withSeparator(separator)
-                .withEscapeChar(ICSVParser.NULL_CHARACTER).build()).build();
+        return new CSVReaderBuilder(new StrayQuotes(text, separator))
+                .withCSVParser(new CSVParserBuilder().withSeparator(separator)
+                        .withEscapeChar(ICSVParser.NULL_CHARACTER).build())
+                .build();
     }
 
     /** What the first row calls them. */

@@ -43,6 +43,9 @@ final class WrittenNumbers {
      * @throws AmbiguousException if neither it nor the file tells which sign is which
      */
     OptionalDouble read(String written) {
+        if (written.equalsIgnoreCase("true") || written.equalsIgnoreCase("false")) {
+            return OptionalDouble.of(Boolean.parseBoolean(written) ? 1 : 0);
+        }
         String text = BLANKS.matcher(written.strip()).replaceAll("").replace('\u2212', '-');
         if (PLAIN.matcher(text).matches() && !EITHER.matcher(text).matches()) {
             return OptionalDouble.of(Double.parseDouble(text));

@@ -177,4 +177,43 @@ class CanaryFilesTest {
                 .matches(finding -> finding.quantity().equals("training: x[0]"), "names the input that moved")
                 .matches(finding -> finding.logEvidence() > Math.log(100), "and has evidence");
     }
+
+    @Test
+    void requests_that_repeat_the_training_data_in_single_precision_have_not_moved() throws Exception {
+        assertThat(run(new CanaryProfile(), file("train.csv", "x[0],x[1]\n" + "0.1,0.7\n0.2,0.9\n".repeat(500))))
+                .isZero();
+        ReferenceProfile profile = ReferenceBlob.read(new RecordJson(),
+                Blob.of(out.toString().getBytes(StandardCharsets.UTF_8)));
+        RequestWatch watch = new RequestWatch(Optional.of(profile), 1, Instant.EPOCH);
+        List<Sighting> seen = new ArrayList<>();
+        for (int i = 0; i < 500; i++) {
+            List<Double> row = i % 2 == 0
+                    ? List.of((double) 0.1f, (double) 0.7f)
+                    : List.of((double) 0.2f, (double) 0.9f);
+            seen.add(new Sighting("u" + i, Arm.CANARY, new Measures.Sight("x", row, OptionalDouble.empty())));
+        }
+        watch.check(seen, Instant.EPOCH);
+        assertThat(watch.findings(1)).noneMatch(finding -> finding.logEvidence() > 1);
+    }
+
+    @Test
+    void a_sign_for_inches_swallows_no_rows() throws Exception {
+        String rows = "27\" screen,1\nmouse,2\n\"a \"\"b\"\",\nc\",3\n \"d, e\",4\ndisk 3.5\",5\n\"\",6\n";
+        assertThat(run(new CanaryProfile(), file("train.csv", "item,x[0]\n" + rows.repeat(10)))).isZero();
+        assertThat(err.toString()).contains("of 60 examples");
+    }
+
+    @Test
+    void truth_values_are_one_and_zero() throws Exception {
+        assertThat(run(new CanaryProfile(), file("numbers.csv", "x[0]\n" + "1\n0\n0\n".repeat(10)))).isZero();
+        String expected = out.toString();
+        assertThat(run(new CanaryProfile(), file("truths.csv", "x[0]\n" + "True\nFALSE\nfalse\n".repeat(10)))).isZero();
+        assertThat(out.toString()).isEqualTo(expected + expected);
+    }
+
+    @Test
+    void what_can_be_read_only_once_is_refused() {
+        assertThat(run(new CanaryProfile(), "/dev/null")).isEqualTo(2);
+        assertThat(err.toString()).contains("is a pipe or a device");
+    }
 }

@@ -8,6 +8,7 @@ import io.althing.canary.CanaryAnalysis;
 import io.althing.canary.CanarySettings;
 import io.althing.canary.MetricCounts;
 import io.althing.canary.MetricSettings;
+import java.util.List;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -47,5 +48,19 @@ class RecordedUnitsTest {
         see("bob", Arm.STABLE, 0);
         see("cid", Arm.CANARY, 0);
         assertThat(counts()).isEqualTo(new MetricCounts("error", ArmCounts.rate(1, 0), ArmCounts.rate(1, 0)));
+    }
+
+    @Test
+    void a_label_that_comes_a_check_after_its_request_counts() {
+        CanaryAnalysis both = Setup.begun(CanarySettings.of(MetricSettings.errorRate("error", Setup.anyHarm()),
+                MetricSettings.errorRate("wrong", Setup.anyHarm())));
+        var users = new RecordedUnits(both, 1 << 20);
+        for (String metric : List.of("error", "wrong")) {
+            users.see(new Recording.Row(1, 1, "ann", Arm.CANARY, metric, 1));
+            users.see(new Recording.Row(2, 1, "bob", Arm.STABLE, metric, 0));
+            users.close();
+            assertThat(both.closeCheck(Setup.T0).counts().metrics())
+                    .contains(new MetricCounts(metric, ArmCounts.rate(1, 1), ArmCounts.rate(1, 0)));
+        }
     }
 }
