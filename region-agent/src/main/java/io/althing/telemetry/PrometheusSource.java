@@ -279,7 +279,12 @@ public final class PrometheusSource implements MetricSource {
                     + "; field prometheus.headers names the file with them");
         }
         try {
-            return mapper.readTree(response.body());
+            JsonNode answer = mapper.readTree(response.body());
+            if (!answer.has("data") && !answer.hasNonNull("error")) {
+                throw failure(query, "it answered " + response.statusCode()
+                        + " without a result; check the server and any proxy before it");
+            }
+            return answer;
         } catch (JsonProcessingException e) {
             throw failure(query, "it answered " + response.statusCode()
                     + " without JSON; check that the address is a Prometheus server's");

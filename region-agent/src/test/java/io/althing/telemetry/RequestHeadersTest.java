@@ -27,12 +27,16 @@ class RequestHeadersTest {
     private static final String NOBODY = "{\"status\":\"success\",\"data\":{\"resultType\":\"vector\",\"result\":[]}}";
 
     private static void drain(String... lines) throws Exception {
+        drain(401, "no", lines);
+    }
+
+    private static void drain(int status, String refusal, String... lines) throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/api/v1/query", exchange -> {
             boolean known = "Bearer s3cret".equals(exchange.getRequestHeaders().getFirst("Authorization"))
                     && "team-a".equals(exchange.getRequestHeaders().getFirst("X-Scope-OrgID"));
-            byte[] body = (known ? NOBODY : "no").getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(known ? 200 : 401, body.length);
+            byte[] body = (known ? NOBODY : refusal).getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(known ? 200 : status, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });
@@ -57,7 +61,7 @@ class RequestHeadersTest {
 
     @Test
     void a_server_that_wants_credentials_is_named_with_the_field_that_gives_them() {
-        assertThatThrownBy(RequestHeadersTest::drain).isInstanceOf(UncheckedIOException.class)
+        assertThatThrownBy(() -> drain()).isInstanceOf(UncheckedIOException.class)
                 .hasMessageContaining("it answered 401 and wants credentials; field prometheus.headers");
     }
 
@@ -68,5 +72,11 @@ class RequestHeadersTest {
         assertThatThrownBy(() -> drain("X-Scope-OrgID: team-a", "s3cret")).isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("line 2 is no header").hasMessageNotContaining("s3cret");
         assertThat(new RequestHeaders(SharedSecret.of("A: s3cret")).toString()).doesNotContain("s3cret");
+    }
+
+    @Test
+    void what_a_proxy_turns_away_is_not_blamed_on_the_expression() {
+        assertThatThrownBy(() -> drain(503, "")).hasMessageContaining("it answered 503");
+        assertThatThrownBy(() -> drain(429, "{\"message\":\"slow down\"}")).hasMessageContaining("it answered 429");
     }
 }
