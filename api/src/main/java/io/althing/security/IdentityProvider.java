@@ -85,8 +85,8 @@ final class IdentityProvider {
                     JsonNode described = json(text);
                     return get(URI.create(described.path("jwks_uri").asText()))
                             .thenApply(keys -> new Published(spelling(described), keys(keys),
-                                    Optional.ofNullable(described.get("userinfo_endpoint"))
-                                            .map(address -> URI.create(address.asText())),
+                                    Optional.ofNullable(described.path("userinfo_endpoint").textValue())
+                                            .filter(address -> !address.isBlank()).map(URI::create),
                                     now));
                 }).handle((found, failure) -> {
                     if (failure == null) {

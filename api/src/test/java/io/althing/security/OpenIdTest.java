@@ -253,4 +253,13 @@ class OpenIdTest {
         asked(openId);
         assertThat(refusal(openId, token + "=")).contains("does not accept this token any more");
     }
+
+    @Test
+    void a_provider_that_writes_null_for_its_userinfo_endpoint_is_not_asked() throws Exception {
+        provider.start();
+        other = Optional.of(new Other("/openid-configuration", 200,
+                "{\"userinfo_endpoint\":null,\"jwks_uri\":\"" + provider.jwksUrl(ISSUER) + "\"}"));
+        OpenId openId = openId();
+        assertThat(refusal(openId, used(openId, "ada"))).isEmpty();
+    }
 }
