@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.local.GlobalPolicyProposal;
+import io.althing.policy.YamlText;
 import io.althing.registry.Region;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +18,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -113,7 +113,7 @@ record Waves(ClusterOptions cluster, Members members) {
 
     private static Optional<SequenceNode> find(String text) {
         return StreamSupport
-                .stream(new Compose(LoadSettings.builder().build()).composeAllFromString(text).spliterator(), false)
+                .stream(new Compose(YamlText.settings(text).build()).composeAllFromString(text).spliterator(), false)
                 .flatMap(root -> field(root, "spec")).flatMap(spec -> field(spec, "waves"))
                 .filter(SequenceNode.class::isInstance).map(SequenceNode.class::cast).findFirst();
     }

@@ -15,6 +15,7 @@ import io.althing.node.ConfigException;
 import io.althing.node.KeyFiles;
 import io.althing.node.MachinePort;
 import io.althing.node.TrustFiles;
+import io.althing.policy.YamlText;
 import io.althing.raft.formation.HostPort;
 import io.althing.registry.Genesis;
 import io.althing.security.TokenEntry;
@@ -31,7 +32,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
  * The directory of a machine that joins a running cluster. It takes the settings of another machine, with the files that they name. Name, addresses, keys,
@@ -236,8 +236,8 @@ public final class NewMachine {
     }
 
     private ObjectNode settings(String name) throws IOException {
-        return (ObjectNode) JsonNodes
-                .tree(new Load(LoadSettings.builder().build()).loadFromString(EditedText.read(template.resolve(name))));
+        String text = EditedText.read(template.resolve(name));
+        return (ObjectNode) JsonNodes.tree(new Load(YamlText.settings(text).build()).loadFromString(text));
     }
 
     private void secret(String name, String text) throws IOException {

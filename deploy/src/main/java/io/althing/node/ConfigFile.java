@@ -43,7 +43,7 @@ final class ConfigFile {
         String text = "";
         try {
             text = EditedText.read(file);
-            LoadSettings settings = LoadSettings.builder().setLabel(file.toString()).setTagConstructors(AS_WRITTEN)
+            LoadSettings settings = YamlText.settings(text).setLabel(file.toString()).setTagConstructors(AS_WRITTEN)
                     .build();
             YamlText.needShallow(settings, text);
             Object tree = new Load(settings).loadFromString(text);

@@ -112,4 +112,11 @@ class AgentConfigTest {
         assertThatThrownBy(() -> prometheus(fields)).isInstanceOf(ConfigException.class)
                 .hasMessageContaining("agent.yaml").hasMessageContaining(field).hasMessageContaining(remedy);
     }
+
+    @Test
+    void an_emoji_may_stand_at_any_place() throws Exception {
+        for (String comment : List.of("#", "# ")) {
+            assertThat(read(comment + "🚀".repeat(1_200) + "\n" + GOOD)).isEqualTo(read(GOOD));
+        }
+    }
 }

@@ -72,7 +72,7 @@ final class YamlDocument {
     }
 
     private static void compose(String file, String text, List<YamlDocument> documents) {
-        LoadSettings settings = LoadSettings.builder().setLabel(file).setSchema(new CoreSchema()).build();
+        LoadSettings settings = YamlText.settings(text).setLabel(file).setSchema(new CoreSchema()).build();
         var broken = new YamlDocument(file);
         try {
             YamlText.needShallow(settings, text);

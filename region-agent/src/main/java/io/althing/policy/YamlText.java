@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.LoadSettingsBuilder;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
@@ -17,6 +18,11 @@ public final class YamlText {
     private static final Pattern MARKED = Pattern.compile("(?:[:,\\[-]\\s+|\\[)([*&!%@`])");
 
     private YamlText() {}
+
+    /** Settings that read the text in one piece: the parser fails where a piece ends in the middle of an emoji. */
+    public static LoadSettingsBuilder settings(String text) {
+        return LoadSettings.builder().setBufferSize(text.length() + 1);
+    }
 
     /**
      * Refuses a text whose tree would be too deep to read; reads it without going deeper itself.
