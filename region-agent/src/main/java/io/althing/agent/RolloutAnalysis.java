@@ -347,7 +347,9 @@ final class RolloutAnalysis {
                 if (!current && (found != AnalysisState.Finding.PROMOTE || lacking().isPresent())) {
                     yield AnalysisState.Finding.NONE;
                 }
-                boolean waits = found == AnalysisState.Finding.CONTINUE && doubt().isPresent();
+                boolean lull = found == AnalysisState.Finding.NO_DATA && last.map(Check::totals)
+                        .filter(totals -> Math.min(totals.stepCanary(), totals.stepStable()) > 0).isPresent();
+                boolean waits = (found == AnalysisState.Finding.CONTINUE || lull) && doubt().isPresent();
                 yield lacking().isPresent()
                         ? AnalysisState.Finding.PARTIAL
                         : waits ? AnalysisState.Finding.DOUBTFUL : found;

@@ -86,6 +86,17 @@ final class AnalysisPlan {
                 && state.early() != AnalysisState.Finding.DOUBTFUL;
     }
 
+    /** Whether the analysis holds the region's leader up, as it would an agent that acts alone. */
+    static boolean doubts(RegionView.Part part, AnalysisState state) {
+        boolean steps = part.part().phase() != RegionRollout.Phase.MONITORING;
+        return switch (state.finding()) {
+            case ROLLBACK, INVALID -> true;
+            case PARTIAL, DOUBTFUL -> steps;
+            case INCONCLUSIVE -> steps && state.early() == AnalysisState.Finding.DOUBTFUL && !letGo(part);
+            case NONE, PROMOTE, CONTINUE, NO_DATA -> false;
+        };
+    }
+
     /** Whether the policy or a person lets the region go on without a result. */
     private static boolean letGo(RegionView.Part part) {
         return part.part().promotable() && (part.part().findings().contains(Finding.INCONCLUSIVE)
@@ -108,7 +119,7 @@ final class AnalysisPlan {
             case PARTIAL -> stuck(now, part, state) && (silent || stops(part.policy()));
             case NONE, ROLLBACK, PROMOTE, INVALID, DOUBTFUL -> false;
         };
-        boolean speaks = now.team().mayPass(part.rollout().id())
+        boolean speaks = now.team().mayPass(part.rollout().id()) || state.early() == AnalysisState.Finding.DOUBTFUL
                 || (state.finding() == AnalysisState.Finding.PARTIAL && (!silent || now.team().leads()));
         if (!over || !speaks) {
             return Optional.empty();

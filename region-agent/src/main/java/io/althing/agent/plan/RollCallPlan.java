@@ -17,6 +17,8 @@ public final class RollCallPlan {
     /** How long an agent may leave a roll call unanswered: twice as long as a view lets it raise a weight. */
     public static final Duration LEASE = LocalState.FRESH.multipliedBy(2);
     private static final Duration EVERY = Duration.ofSeconds(3);
+    /** A fault may last for days. */
+    private static final Duration EVERY_IN_FAULT = Duration.ofMinutes(1);
 
     private RollCallPlan() {}
 
@@ -36,7 +38,7 @@ public final class RollCallPlan {
                 .map(RegionAgents.Member::revision).toList();
         boolean joins = now.team().role() == Team.Role.NO_LEASE;
         boolean calls = agents.awaited().isEmpty()
-                && (joins || (agents.living().size() > 1 && age.compareTo(EVERY) >= 0 && busy(now.view())));
+                && (joins || (agents.living().size() > 1 && due(now, age)));
         boolean told = self.filter(member -> member.call() == agents.call() && member.report().equals(report))
                 .isPresent();
         if (told && !joins && !calls && silent.isEmpty()) {
@@ -46,6 +48,14 @@ public final class RollCallPlan {
                 Signer.UNSIGNED);
         return now.tell(Ids.request("roll-call", now.view().index(), Ids.digest(command.toString())), "roll-call",
                 command);
+    }
+
+    /** A fault in a target that this agent serves is another agent's, and ends if that one is gone. */
+    private static boolean due(AgentPlan.Situation now, Duration age) {
+        return (age.compareTo(EVERY) >= 0 && busy(now.view()))
+                || (age.compareTo(EVERY_IN_FAULT) >= 0 && now.view().targets().stream().anyMatch(
+                        target -> target.fault().isPresent() && target.stable().isPresent()
+                                && TargetPlan.serves(now, target)));
     }
 
     private static boolean busy(RegionView view) {
@@ -73,13 +83,18 @@ public final class RollCallPlan {
                                 && TargetPlan.serves(now, target))
                         .map(target -> new AgentReport.Target(target.model(), target.index())).limit(AgentReport.MOST)
                         .toList(),
-                analyses.stream()
-                        .filter(state -> state.finding() != AnalysisState.Finding.NONE && !state.finding().sound()
-                                && !unused(state))
+                now.view().rollouts().stream().filter(RollCallPlan::compares)
+                        .flatMap(part -> Stream.ofNullable(local.analyses().get(part.rollout().id()))
+                                .filter(state -> AnalysisPlan.doubts(part, state) && !unused(state)))
                         .map(AnalysisState::rollout).limit(AgentReport.MOST).toList(),
                 running.stream().filter(id -> local.wentBack(id) && !local.wentBackForLittle(id))
                         .limit(AgentReport.MOST).toList(),
-                !analyses.isEmpty() && analyses.stream().allMatch(RollCallPlan::unused));
+                !analyses.isEmpty() && analyses.stream().allMatch(state -> unused(state) || unusedInStep(now, state)));
+    }
+
+    private static boolean unusedInStep(AgentPlan.Situation now, AnalysisState state) {
+        return state.finding() != AnalysisState.Finding.NONE && state.stepCanary() + state.stepStable() == 0
+                && now.now().since(state.since()).compareTo(LEASE) >= 0;
     }
 
     private static boolean unused(AnalysisState state) {

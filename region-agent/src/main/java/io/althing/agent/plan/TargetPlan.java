@@ -207,8 +207,8 @@ public final class TargetPlan {
         boolean known = target.confirmed() && (target.fault().isEmpty() || target.stable().isEmpty())
                 && (!less || target.actual().filter(e -> e.canary().isPresent()).isEmpty());
         boolean leaving = target.canary().isEmpty() && wanted.canary().isPresent();
-        boolean early = leaving || less && (now.local().failedAnalysisWaits(target.model())
-                || now.view().index() < now.local().contact().written());
+        boolean early = leaving || (less && (now.local().failedAnalysisWaits(target.model())
+                || now.view().index() < now.local().contact().written()));
         Optional<String> concern = less
                 ? concern(now, target.canary().orElseThrow().rollout())
                 : Optional.of("").filter(none -> now.team().mayConfirm(target));
@@ -219,8 +219,12 @@ public final class TargetPlan {
         var report = new ServingTarget.Actual(target.index(), wanted.stable(),
                 wanted.canary().map(CanaryShare::version), actual.canary().map(CanaryShare::live).orElse(0),
                 placed.since().wall());
+        // after another agent's fault the leader says again what it has said before
+        String kind = target.fault().isPresent() && !now.team().alone()
+                ? "actual-in-call-" + now.team().agents().call() + "-" + Ids.digest(target.fault().get().why())
+                : "actual";
         return now.tell(
-                Ids.request("actual", now.view().region(), target.model(), target.index(),
+                Ids.request(kind, now.view().region(), target.model(), target.index(),
                         report.at().toEpochMilli()),
                 "actual/" + target.model(),
                 new Command.ReportActual(target.model(), now.view().region(), report,
