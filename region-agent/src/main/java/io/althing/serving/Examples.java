@@ -204,7 +204,7 @@ public final class Examples {
         if (value instanceof Double number && expected.isNumber()) {
             double wanted = expected.doubleValue();
             return Double.compare(number, wanted) == 0
-                    || Math.abs(number - wanted) <= NEAR * Math.max(1, Math.abs(wanted));
+                    || (Double.isFinite(wanted) && Math.abs(number - wanted) <= NEAR * Math.max(1, Math.abs(wanted)));
         }
         return LabelMatch.of(value.toString(), expected.asText()) == LabelMatch.RIGHT;
     }

@@ -93,4 +93,11 @@ class ExamplesTest {
         assertThat(refusal("{\"inputs\": [], \"outputs\": []}")).contains("0 rows");
         assertThat(refusal("inputs")).contains("no JSON");
     }
+
+    @Test
+    void an_infinite_answer_of_the_library_equals_no_finite_one() {
+        assertThat(
+                refusal("{" + ROWS + ", \"outputs\": {\"output_probability\": [[0.99437, 0.00563], [1e999, 1e999]]}}"))
+                .contains("in example 2");
+    }
 }
