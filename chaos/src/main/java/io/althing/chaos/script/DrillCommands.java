@@ -206,7 +206,12 @@ public final class DrillCommands {
             if (!Files.isRegularFile(file)) {
                 throw UserError.usage(file + " does not exist; give the history.jsonl of a drill");
             }
-            DrillReport report = new Runner(file.resolveSibling("again"), home(), 0, "any", line -> {}).judge(file);
+            DrillReport report;
+            try {
+                report = new Runner(file.resolveSibling("again"), home(), 0, "any", line -> {}).judge(file);
+            } catch (IOException | IllegalArgumentException e) {
+                throw new UserError(ExitCode.USAGE, "cannot judge " + file + ": " + e.getMessage(), e);
+            }
             spec.commandLine().getOut().print(report.text());
             spec.commandLine().getOut().flush();
             return report.passed() ? ExitCode.OK : ExitCode.REFUSED;

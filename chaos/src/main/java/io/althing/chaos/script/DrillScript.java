@@ -8,10 +8,11 @@ import io.althing.chaos.fault.Fault;
 import io.althing.chaos.fault.Faults;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
+import io.althing.files.EditedText;
 import io.althing.policy.Durations;
+import io.althing.policy.YamlText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
@@ -95,7 +95,7 @@ public record DrillScript(String name, String question, int nodes, Duration dura
      */
     public static DrillScript read(Path file) throws IOException {
         String name = file.getFileName().toString().replaceFirst("\\.ya?ml$", "");
-        return parse(name, file.toString(), Files.readString(file));
+        return parse(name, file.toString(), EditedText.read(file));
     }
 
     /** Reads a script's text. */
@@ -155,7 +155,7 @@ public record DrillScript(String name, String question, int nodes, Duration dura
 
     private static JsonNode tree(String where, String yaml) {
         try {
-            Object loaded = new Load(LoadSettings.builder().setLabel(where).build()).loadFromString(yaml);
+            Object loaded = new Load(YamlText.settings(yaml).setLabel(where).build()).loadFromString(yaml);
             return JsonNodes.tree(loaded == null ? List.of() : loaded);
         } catch (YamlEngineException e) {
             throw UserError.usage(where + " is no YAML: " + e.getMessage());

@@ -5,6 +5,8 @@ import io.althing.client.ApiClient;
 import io.althing.client.Endpoints;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
+import io.althing.files.EditedText;
+import io.althing.policy.YamlText;
 import io.althing.web.NodeTrust;
 import java.io.IOException;
 import java.net.URI;
@@ -19,7 +21,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import javax.net.ssl.SSLContext;
 import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
@@ -109,8 +110,9 @@ record TargetConfig(Map<String, Node> nodes, String token, Duration electionTime
 
     private static JsonNode tree(Path file) throws IOException {
         try {
-            Object loaded = new Load(LoadSettings.builder().setLabel(file.toString()).build())
-                    .loadFromString(Files.readString(file));
+            String text = EditedText.read(file);
+            Object loaded = new Load(YamlText.settings(text).setLabel(file.toString()).build())
+                    .loadFromString(text);
             return JsonNodes.tree(Optional.ofNullable(loaded).orElse(Map.of()));
         } catch (YamlEngineException e) {
             throw UserError.usage(file + " is no YAML: " + e.getMessage());
