@@ -74,6 +74,11 @@ final class RegionRemoveCommand extends GuidedCommand {
         List<Genesis.Member> voters = members.all().stream()
                 .filter(member -> !member.region().equals(region) && members.record(member).path("voter").asBoolean())
                 .toList();
+        if (voters.size() < 2
+                && members.in(region).stream().anyMatch(member -> members.record(member).path("voter").asBoolean())) {
+            throw new UserError(ExitCode.REFUSED, "without " + region
+                    + " fewer than two voters would remain. Add one first: althing cluster add NODE.REGION@HOST:PORT");
+        }
         long running = voters.stream().filter(members::runs).count();
         if (2 * running <= voters.size()) {
             throw new UserError(ExitCode.REFUSED, "without " + region + " the cluster would have no quorum: " + running
