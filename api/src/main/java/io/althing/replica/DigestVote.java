@@ -80,6 +80,15 @@ final class DigestVote {
                         + " have become different, and no majority of the " + voters + " voters says who is right");
     }
 
+    /** Whether a majority of the voters has been what this replica was, at that index or a later one. */
+    boolean confirms(Map<NodeId, List<DigestMark>> others, long since) {
+        long same = others.values().stream()
+                .filter(marks -> marks.stream()
+                        .anyMatch(mark -> mark.index() >= since && mark.digest().equals(own.get(mark.index()))))
+                .count();
+        return isMajority((int) same + (selfVotes ? 1 : 0));
+    }
+
     private boolean isMajority(int count) {
         return 2 * count > voters;
     }

@@ -50,6 +50,7 @@ public final class ReplicaCheck implements AutoCloseable {
     /** Who differed when nobody had a majority: they stay different also while they say nothing. */
     private final Set<NodeId> odd = new HashSet<>();
     private long settledAt = -1;
+    private long differedAt;
 
     /** A check that has not started. */
     public ReplicaCheck(RegistryStore store, Replica replica, Peers peers) {
@@ -92,7 +93,12 @@ public final class ReplicaCheck implements AutoCloseable {
                     .ifPresent(told -> others.put(told.node(), told.marks()));
         }
         List<DigestMark> own = replica.recentDigests();
-        conclude(new DigestVote(voters.size(), voters.contains(status.node()), own).judge(others),
+        var vote = new DigestVote(voters.size(), voters.contains(status.node()), own);
+        if (vote.confirms(others, differedAt)) {
+            // whoever differed may have seen this majority first, and stopped
+            odd.clear();
+        }
+        conclude(vote.judge(others),
                 own.getLast().index(), voters, status.node());
     }
 
@@ -112,6 +118,7 @@ public final class ReplicaCheck implements AutoCloseable {
             }
             case Verdict.Undecided undecided -> {
                 odd.addAll(undecided.odd());
+                differedAt = index;
                 doubtful(Optional.of(undecided.detail()));
             }
             case Verdict.Outvoted outvoted -> replica.fence(outvoted.detail());

@@ -39,15 +39,17 @@ class ReplicaCheckTest {
     private final AtomicInteger asked = new AtomicInteger();
     private volatile boolean silent;
     private volatile List<NodeId> voters = List.of(A, B);
+    private volatile Digests answer = new Digests(B, List.of(new DigestMark(7, Sha256.of("b"))));
     private HttpServer peer;
 
     /** Another replica became something else at the same index. */
     @BeforeEach
     void b_differs() throws IOException {
-        byte[] digests = CanonicalJson.write(new Digests(B, List.of(new DigestMark(7, Sha256.of("b")))).json());
+
         peer = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         peer.createContext("/", exchange -> {
             asked.incrementAndGet();
+            byte[] digests = CanonicalJson.write(answer.json());
             exchange.sendResponseHeaders(silent ? 503 : 200, digests.length);
             exchange.getResponseBody().write(digests);
             exchange.close();
@@ -100,6 +102,20 @@ class ReplicaCheckTest {
             assertThat(check.doubt()).isPresent();
             voters = List.of(A);
             RaftTestCluster.await("the other one is no voter any more", () -> check.doubt().isEmpty());
+        }
+    }
+
+    @Test
+    void a_majority_ends_the_doubt_although_the_replica_that_differed_has_stopped() {
+        var third = new NodeId("c");
+        voters = List.of(A, B, third);
+        var peers = new Peers(List.of(URI.create("http://127.0.0.1:" + peer.getAddress().getPort())), Optional.empty(),
+                Optional.empty());
+        try (RegistryStore store = store(); var check = new ReplicaCheck(store, replica(), peers)) {
+            check.start(Duration.ofMillis(1));
+            RaftTestCluster.await("the difference is seen", () -> check.doubt().isPresent());
+            answer = new Digests(third, replica().recentDigests());
+            RaftTestCluster.await("two of three agree", () -> check.doubt().isEmpty());
         }
     }
 }
