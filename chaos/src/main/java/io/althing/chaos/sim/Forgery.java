@@ -58,7 +58,7 @@ final class Forgery {
         return new RegionEvidence(check, LogWealth.ONE, LogWealth.ONE, List.of());
     }
 
-    /** One region's agent says that another's target is active. */
+    /** One region's agent says that another's target is active, and sends its heartbeat, which needs no signature. */
     void impersonate(int number, int other) {
         Region region = Library.REGIONS.get(number);
         Region victim = Library.REGIONS.get(other);
@@ -70,6 +70,7 @@ final class Forgery {
                         new ServingTarget.Actual(t.index(), t.stable(), Optional.empty(), 0,
                                 SimClock.BEGINNING),
                         "", FORGED))));
+        cluster.people().ask(Wish.of(agent(region), new Command.SendHeartbeat(victim)));
     }
 
     /** Moves the alias, having seen its present revision or the one before. */

@@ -105,6 +105,7 @@ final class PolicyCheck {
             case Command.ReportUnservable c -> Optional.of(c.region());
             case Command.ReportRecovery c -> Optional.of(c.region());
             case Command.ConfirmArtifacts c -> Optional.of(c.region());
+            case Command.SendHeartbeat c -> Optional.of(c.region());
             case Command.CastVote c -> Optional.of(c.region());
             case Command.OpenRollbackVote c -> Optional.of(c.region());
             default -> Optional.empty();
