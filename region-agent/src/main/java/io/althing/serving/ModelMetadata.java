@@ -13,36 +13,22 @@ final class ModelMetadata {
     private ModelMetadata() {}
 
     /**
-     * Tensors that are left out are none.
+     * Leaves out outputs that the server does not answer as announced. MLServer passes those with a content type through a codec, which renames
+     * MLflow's {@code output-0} to {@code output-1} and gives a list a second dimension.
      *
      * @throws IOException if that is no JSON
      * @throws IllegalArgumentException if a tensor is not described in full
      */
-    static ModelSchema read(byte[] metadata) throws IOException {
-        JsonNode json = JSON.readTree(metadata);
-        return new ModelSchema(specs(json.path("inputs")), specs(json.path("outputs")));
-    }
-
-    /**
-     * The same of another server, without outputs that it does not answer as announced. MLServer passes those with a content type through a
-     * codec, which renames MLflow's {@code output-0} to {@code output-1} and gives a list a second dimension.
-     */
     static ModelSchema reliable(byte[] metadata) throws IOException {
-        ModelSchema told = read(metadata);
-        for (JsonNode output : JSON.readTree(metadata).path("outputs")) {
+        JsonNode json = JSON.readTree(metadata);
+        var told = new ModelSchema(specs(json.path("inputs")), specs(json.path("outputs")));
+        for (JsonNode output : json.path("outputs")) {
             if (output.path("parameters").hasNonNull("content_type")
                     && (output.path("name").asText().equals("output-0") || output.path("shape").size() == 1)) {
                 return new ModelSchema(told.inputs(), List.of());
             }
         }
         return told;
-    }
-
-    static byte[] write(ModelSchema schema) {
-        return OipWriter.object(json -> {
-            OipWriter.specs(json, "inputs", schema.inputs());
-            OipWriter.specs(json, "outputs", schema.outputs());
-        });
     }
 
     private static List<TensorSpec> specs(JsonNode tensors) {

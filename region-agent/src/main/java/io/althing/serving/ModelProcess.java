@@ -98,12 +98,12 @@ final class ModelProcess implements PromptModel {
 
     private void load(Hosting.Wanted wanted) throws IOException, ModelLoadException {
         FrameChannel first = free.getFirst();
-        byte[] declared = ModelMetadata.write(wanted.declared());
+        byte[] declared = TensorBytes.of(wanted.declared());
         first.send(new Frame(0, declared));
         Frame answer = first.read();
         switch (answer.word()) {
             case 0 -> {
-                schema = ModelMetadata.read(answer.bytes());
+                schema = TensorBytes.schema(answer.bytes());
                 answered = question(first.read().bytes());
             }
             case ModelServer.NEVER -> throw new ModelLoadException(wanted.model(), wanted.version(), answer.text());

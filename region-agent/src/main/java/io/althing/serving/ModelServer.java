@@ -16,6 +16,7 @@ import java.util.Optional;
 /**
  * The process that runs one version of a model for an agent. It connects to the agent's socket, several times, and answers on each connection one
  * question after the other. It holds no key and ends with its agent. See {@link ModelProcess} for the other side.
+ * Its classes ask for a logger only when they log, and build no JSON mapper: starting either takes a sixth of the time until the first answer.
  */
 final class ModelServer {
     /** Of the first answer: the version cannot be served, however often it is tried. */
@@ -67,7 +68,7 @@ final class ModelServer {
     private static void run(ModelName model, VersionId version, Path file, List<FrameChannel> agent, int longest,
             Duration patience) throws IOException {
         FrameChannel first = agent.getFirst();
-        ModelSchema declared = ModelMetadata.read(first.read().bytes());
+        ModelSchema declared = TensorBytes.schema(first.read().bytes());
         LoadedModel loaded;
         try {
             loaded = new OnnxRuntimeModels(patience, Optional.empty()).load(model, version, file, declared);
@@ -77,7 +78,7 @@ final class ModelServer {
         }
         var server = new ModelServer(model, version, loaded, longest);
         agent.subList(1, agent.size()).forEach(other -> Thread.ofPlatform().start(() -> server.answerAll(other)));
-        first.send(new Frame(0, ModelMetadata.write(loaded.schema())));
+        first.send(new Frame(0, TensorBytes.of(loaded.schema())));
         first.send(new Frame(0, loaded.answered().map(TensorBytes::of).filter(bytes -> bytes.length <= longest)
                 .orElse(new byte[0])));
         server.answerAll(first);

@@ -4,7 +4,6 @@ import ai.onnxruntime.OrtEnvironment;
 import ai.onnxruntime.OrtLoggingLevel;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -12,7 +11,6 @@ import org.slf4j.LoggerFactory;
  * answer, and they crash the process. A second reference to the native part, never given back, keeps it until the process is gone.
  */
 final class OnnxEnvironment {
-    private static final Logger LOG = LoggerFactory.getLogger(OnnxEnvironment.class);
     private static final OrtEnvironment SHARED = open();
 
     private OnnxEnvironment() {}
@@ -36,7 +34,7 @@ final class OnnxEnvironment {
             reference.setAccessible(true);
             reference.invoke(null, api(), OrtLoggingLevel.ORT_LOGGING_LEVEL_FATAL.getValue(), "althing");
         } catch (ReflectiveOperationException | RuntimeException e) {
-            LOG.warn(
+            LoggerFactory.getLogger(OnnxEnvironment.class).warn(
                     "ONNX Runtime {} cannot be kept loaded until the process ends ({}); stop the agent only "
                             + "while no model answers",
                     environment.getVersion(), e.toString());

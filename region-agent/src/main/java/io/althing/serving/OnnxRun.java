@@ -3,13 +3,10 @@ package io.althing.serving;
 import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtSession;
 import java.time.Duration;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One run of a session, ended when its time is over. ONNX Runtime looks between two operators, and in each round of a loop. */
 final class OnnxRun implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(OnnxRun.class);
-
     private final OrtSession.RunOptions options;
     private final TimeLimits.Limit limit;
     private boolean closed;
@@ -30,7 +27,8 @@ final class OnnxRun implements AutoCloseable {
             try {
                 options.setTerminate(true);
             } catch (OrtException e) {
-                LOG.warn("a model run that takes too long cannot be stopped: {}", e.getMessage());
+                LoggerFactory.getLogger(OnnxRun.class).warn("a model run that takes too long cannot be stopped: {}",
+                        e.getMessage());
             }
         }
     }

@@ -39,6 +39,25 @@ final class TensorBytes {
         return bytes(out -> tensors(out, tensors));
     }
 
+    static byte[] of(ModelSchema schema) {
+        return bytes(out -> {
+            specs(out, schema.inputs());
+            specs(out, schema.outputs());
+        });
+    }
+
+    private static void specs(DataOutputStream out, List<TensorSpec> specs) throws IOException {
+        out.writeInt(specs.size());
+        for (TensorSpec spec : specs) {
+            text(out, spec.name());
+            text(out, spec.datatype());
+            out.writeInt(spec.shape().size());
+            for (long length : spec.shape()) {
+                out.writeLong(length);
+            }
+        }
+    }
+
     private static byte[] bytes(Content content) {
         var bytes = new ByteArrayOutputStream(512);
         try {
@@ -84,6 +103,29 @@ final class TensorBytes {
     /** @throws InferenceException if those are no tensors, whatever else the bytes are */
     static List<Tensor> tensors(byte[] bytes) throws InferenceException {
         return read(bytes, TensorBytes::tensors);
+    }
+
+    /** @throws IOException if that is no schema */
+    static ModelSchema schema(byte[] bytes) throws IOException {
+        try {
+            return read(bytes, in -> new ModelSchema(specs(in), specs(in)));
+        } catch (InferenceException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private static List<TensorSpec> specs(ByteBuffer in) {
+        List<TensorSpec> specs = new ArrayList<>();
+        for (int left = in.getInt(); left > 0; left--) {
+            String name = text(in);
+            String datatype = text(in);
+            List<Long> shape = new ArrayList<>();
+            for (int dimensions = in.getInt(); dimensions > 0; dimensions--) {
+                shape.add(in.getLong());
+            }
+            specs.add(new TensorSpec(name, datatype, shape));
+        }
+        return specs;
     }
 
     private interface Reader<T> {

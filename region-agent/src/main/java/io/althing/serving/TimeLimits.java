@@ -6,7 +6,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -14,7 +13,6 @@ import org.slf4j.LoggerFactory;
  * for each would cost more than most of what it watches. Any thread.
  */
 final class TimeLimits {
-    private static final Logger LOG = LoggerFactory.getLogger(TimeLimits.class);
     private static final long LOOK_MILLIS = 50;
 
     private final ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(1,
@@ -66,7 +64,7 @@ final class TimeLimits {
         try {
             limit.over.run();
         } catch (RuntimeException | Error e) {
-            LOG.error("what took too long could not be ended", e);
+            LoggerFactory.getLogger(TimeLimits.class).error("what took too long could not be ended", e);
         }
     }
 

@@ -200,7 +200,7 @@ class ModelProcessesTest extends ModelRuntimeContract {
                 agent.add(new FrameChannel(SocketChannel.open(UnixDomainSocketAddress.of(arguments[0])), 1 << 20));
             }
             agent.getFirst().read();
-            agent.getFirst().send(new Frame(0, ModelMetadata.write(ModelSchema.UNKNOWN)));
+            agent.getFirst().send(new Frame(0, TensorBytes.of(ModelSchema.UNKNOWN)));
             agent.getFirst().send(new Frame(0, new byte[0]));
             byte[] tooLong = new byte[Integer.parseInt(arguments[2])];
             for (FrameChannel each : agent) {

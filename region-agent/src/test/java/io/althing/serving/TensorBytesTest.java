@@ -1,6 +1,7 @@
 package io.althing.serving;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.util.Arrays;
 import java.util.List;
@@ -55,5 +56,15 @@ class TensorBytesTest {
             }
         }
         assertThat(refused).isBetween(25_000, 49_999);
+    }
+
+    @Test
+    void a_schema_arrives_as_it_was_and_one_that_is_cut_off_is_refused() throws Exception {
+        var schema = new ModelSchema(List.of(new TensorSpec("Größe", "BYTES", List.of(-1L, 1L))),
+                List.of(new TensorSpec("label", "INT64", List.of()), new TensorSpec("p", "FP32", List.of(-1L))));
+        byte[] bytes = TensorBytes.of(schema);
+
+        assertThat(TensorBytes.schema(bytes)).isEqualTo(schema);
+        assertThatIOException().isThrownBy(() -> TensorBytes.schema(Arrays.copyOf(bytes, bytes.length - 1)));
     }
 }
