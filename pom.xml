@@ -519,6 +519,8 @@
           <failOnWarning>false</failOnWarning>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-classfile,-options,-exports,-requires-automatic,-requires-transitive-automatic</arg>
+            <!-- a forked javac ends before the second compiler pays off; .mvn/jvm.config says the same for Maven -->
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
           </compilerArgs>
         </configuration>
       </plugin>
