@@ -3,6 +3,7 @@ package io.althing.chaos.canary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.chaos.canary.rule.UsualRule;
+import io.althing.page.Page;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -28,6 +29,8 @@ class BenchCanaryTest {
     void harmless_canaries_are_seldom_rolled_back_however_often_the_evidence_is_read() {
         assertThat(new RateStreams(SMALL).falseRollback("A1", "rate 0.01", i -> 0.01))
                 .allSatisfy(bar -> assertThat(bar.measured()).isLessThan(0.05));
+        assertThat(new LatencyStreams(SMALL).falseRollback(LatencyStreams.Rule.ANY_HARM, 1.5)).isNotEmpty()
+                .allMatch(Bar::met);
     }
 
     @Test
@@ -38,8 +41,8 @@ class BenchCanaryTest {
 
     @Test
     void regions_agree_against_liars_and_vetoes() {
-        assertThat(new Regions(SMALL).bars()).filteredOn(bar -> bar.scenario().contains("sends")).hasSize(2)
-                .allMatch(Bar::met);
+        assertThat(new Regions(SMALL).bars()).allMatch(Bar::met).filteredOn(bar -> bar.scenario().contains("sends"))
+                .hasSize(2);
     }
 
     @Test
@@ -51,6 +54,8 @@ class BenchCanaryTest {
         assertThat(table.rows()).extracting(FigureTable.Row::name).anyMatch(name -> name.contains("Kolmogorov"))
                 .anyMatch(name -> name.contains("Mann")).anyMatch(name -> name.contains("Pocock"))
                 .anyMatch(name -> name.contains("Kayenta"));
+        assertThat(Page.of("bench.jte", new BenchPage(new BenchReport(List.of(), List.of(table), List.of()))))
+                .contains("fixed threshold");
     }
 
     @Test
@@ -62,15 +67,15 @@ class BenchCanaryTest {
     }
 
     @Test
-    void the_quick_benchmark_meets_every_bar_that_is_not_a_speed() throws Exception {
+    void the_quick_benchmark_meets_the_bars_that_have_no_test_of_their_own() throws Exception {
         StringWriter out = new StringWriter();
         Path page = directory.resolve("bench.html");
         int exit = new CommandLine(new BenchCanary()).setOut(new PrintWriter(out)).execute("--quick", "--only",
-                "A1,A2,A3,A4,A5,A6,A7,A8,A12",
+                "A2,A4,A5,A7,A8",
                 "-o", "json", "--html", page.toString());
         assertThat(exit).isZero();
         assertThat(out.toString()).startsWith("{\"allMet\":true");
-        assertThat(Files.readString(page)).contains("<svg").contains("fixed threshold");
+        assertThat(Files.readString(page)).contains("<svg");
     }
 
     @Test

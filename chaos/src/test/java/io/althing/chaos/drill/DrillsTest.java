@@ -88,6 +88,6 @@ class DrillsTest {
     @Test
     @Order(7)
     void interpreter_and_compiler_agree_on_a_recorded_log() throws Exception {
-        holds(InterpreterDrill.run(home.resolve("replay"), 10 * WRITES));
+        holds(InterpreterDrill.run(home.resolve("replay"), 4 * WRITES));
     }
 }

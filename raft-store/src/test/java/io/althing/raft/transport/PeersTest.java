@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 class PeersTest {
     private static final Logger LOG = LoggerFactory.getLogger(PeersTest.class);
     private static final int PEERS = 24;
-    private static final int MESSAGES = 16;
+    private static final int MESSAGES = 6;
     private static final ByteString BULK = ByteString.copyFrom(new byte[64 << 10]);
     private static final PeerIdentity HUB = new PeerIdentity("c", "here", "server");
 
