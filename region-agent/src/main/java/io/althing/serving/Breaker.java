@@ -72,7 +72,7 @@ public final class Breaker {
      * @return whether this failure ejected the candidate; not again until it has succeeded once
      */
     synchronized boolean failed(long since) {
-        if (troubledAt - since >= 0) {
+        if (stableTroubled(since)) {
             undecided();
             return false;
         }
@@ -83,6 +83,11 @@ public final class Breaker {
         }
         ejectedUntil = nanoClock.getAsLong() + settings.coolDown().toNanos();
         return !wasOut;
+    }
+
+    /** Whether stable has failed often at some moment since then. */
+    synchronized boolean stableTroubled(long since) {
+        return troubledAt - since >= 0;
     }
 
     /** Stable answered a request, or failed. */

@@ -69,7 +69,11 @@ final class RequestReport {
     /** Stable answered in the candidate's place. */
     void answeredFor(Fallback why, VersionId stable) {
         placement.breaker().ifPresent(own -> own.stable(false));
-        if (why.excused()) {
+        boolean outage = why == Fallback.FAILED && waitedOutAnOutage();
+        if (outage) {
+            undecided();
+        }
+        if (outage || why.excused()) {
             tell(false, Optional.of(stable), Optional.empty(), Measures.NONE, false);
             return;
         }
@@ -78,6 +82,12 @@ final class RequestReport {
                     placement.model(), shared.settings.breaker().coolDown());
         }
         tell(true, Optional.of(stable), Optional.empty(), Measures.NONE, true);
+    }
+
+    /** Stable failed too when the candidate did, and answered only after a queue; so did it for its own users of that moment. */
+    private boolean waitedOutAnOutage() {
+        return 2 * waited > shared.parts.chance().nanoClock().getAsLong() - receivedAt
+                && placement.breaker().filter(own -> own.stableTroubled(receivedAt)).isPresent();
     }
 
     /**

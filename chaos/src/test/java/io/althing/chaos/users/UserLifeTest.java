@@ -32,4 +32,11 @@ class UserLifeTest {
 
         assertThat(life.breach()).as(life.plan().words()).isEmpty();
     }
+
+    @Test
+    void a_canary_is_not_blamed_for_an_outage_of_both_versions_that_the_queue_of_stable_outlasts() {
+        UserLife.Outcome life = UserLife.of(921_000_048, new Library());
+
+        assertThat(life.end()).as(life.plan().words()).isEqualTo(Rollout.State.SUCCEEDED);
+    }
 }
