@@ -12,7 +12,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The fence every router stands behind: rules on a target, remembers its index durably before a forward move, and then lets the
- * adapter act. Calls for all models are taken one at a time.
+ * adapter act. A disk that cannot be written only keeps a canary from growing, since a rollback changes the stable version, too. Calls for
+ * all models are taken one at a time.
  */
 public final class Fenced {
     private static final Logger LOG = LoggerFactory.getLogger(Fenced.class);
@@ -68,15 +69,22 @@ public final class Fenced {
         try {
             remember(current.model(), highest, store.find(current.model()).flatMap(FenceStore.Fence::stable));
         } catch (IOException e) {
-            LOG.error("index {} of model {} could not be written to disk, so its canary gets no more traffic; "
-                    + "check the disk",
-                    highest, target.model(), e);
-            return current.kept(current.index(), "the index could not be made durable (" + e.getMessage()
-                    + "); check the disk of this agent");
+            if (widens(current, target)) {
+                LOG.error("index {} of model {} could not be written to disk, so its canary gets no more traffic; "
+                        + "check the disk",
+                        highest, target.model(), e);
+                return current.kept(current.index(), "the index could not be made durable (" + e.getMessage()
+                        + "); check the disk of this agent");
+            }
         }
         ActualWeights result = act.apply(current.with(target, highest, Optional.empty()));
         rememberAfter(result);
         return result;
+    }
+
+    private static boolean widens(ActualWeights current, RouteTarget target) {
+        return target.canary().filter(share -> share.weightBasisPoints() > current.canary()
+                .filter(share::sameCandidateAs).map(CanaryShare::weightBasisPoints).orElse(0)).isPresent();
     }
 
     private void rememberAfter(ActualWeights result) {

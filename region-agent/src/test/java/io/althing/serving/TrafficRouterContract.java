@@ -170,6 +170,30 @@ abstract class TrafficRouterContract {
     }
 
     @Test
+    void a_full_disk_keeps_no_stable_version_from_being_rolled_back() {
+        router().apply(stable(3, V2));
+        fences.full(true);
+
+        ActualWeights back = router().apply(stable(4, V1));
+        fences.full(false);
+
+        assertThat(back.stable()).contains(V1);
+        assertThat(back.refusal()).isEmpty();
+    }
+
+    @Test
+    void a_full_disk_keeps_no_holdback_from_leaving_its_version() {
+        router().apply(canary(3, FIRST, 9_800));
+        fences.full(true);
+
+        ActualWeights ahead = router().apply(stable(4, V2));
+        fences.full(false);
+
+        assertThat(ahead.stable()).contains(V2);
+        assertThat(ahead.refusal()).isEmpty();
+    }
+
+    @Test
     void a_repeated_target_writes_nothing() {
         router().apply(stable(3, V1));
         router().apply(canary(9, FIRST, 500));
