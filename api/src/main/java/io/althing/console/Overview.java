@@ -164,7 +164,9 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
         Optional<Rollout> latest = state.get(Table.LATEST_ROLLOUTS, target.model().value())
                 .flatMap(last -> state.get(Table.ROLLOUTS, last.rollout().value()));
         List<VersionId> stopped = takenBack(state, target, latest);
-        boolean coming = latest.filter(r -> !r.ended(state) && target.stable().equals(Optional.of(r.version())))
+        boolean coming = latest
+                .filter(r -> !r.ended(state) && r.state() != Rollout.State.AWAITING_APPROVAL
+                        && target.stable().equals(Optional.of(r.version())))
                 .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())))
                 .filter(p -> p.phase() != RegionRollout.Phase.ROLLED_BACK).isPresent();
         boolean kept = Leftovers.of(state, target.model(), target.region()).kept().isPresent();

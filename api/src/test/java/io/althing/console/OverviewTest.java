@@ -53,6 +53,11 @@ class OverviewTest {
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
         town.confirmAll();
         assertThat(needs()).singleElement().asString().startsWith("eu-west serves digits v2, which is quarantined");
+
+        town.does(Town.OPERATOR, new Command.RequestRollout(new RolloutId("01JAAAAAAAAAAAAAAAAAAAAZZZ"), Town.DIGITS,
+                Town.V2, List.of(), "it was not the model"));
+        assertThat(needs()).as("while a new request waits for approval")
+                .anyMatch(need -> need.startsWith("eu-west serves digits v2, which is quarantined"));
     }
 
     @Test
