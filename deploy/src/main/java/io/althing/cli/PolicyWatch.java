@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 
 /**
  * Does what the files directly in a directory say, once they are at rest: proposes the global policy and starts rollouts. A file is taken once
- * until it changes. Nothing starts the rollout of a version anew but a file that changes while it is watched.
+ * until it changes, or leaves and comes back. Nothing starts the rollout of a version anew but a file that changes while it is watched.
  */
 final class PolicyWatch {
     /** What a rollout may have to wait for. */
@@ -85,6 +85,8 @@ final class PolicyWatch {
         private boolean first;
         private Optional<Blob> tried = Optional.empty();
         private Optional<Wish> wish = Optional.empty();
+        /** Whether it was missing since it was tried. */
+        private boolean left;
         private boolean waits;
         private int pause;
         /** Its place among the files, by when each first said what it says now. */
@@ -115,6 +117,7 @@ final class PolicyWatch {
         try (Stream<Path> all = Files.list(directory)) {
             listed = all.filter(file -> file.getFileName().toString().matches("[^.].*\\.ya?ml"))
                     .filter(Files::isRegularFile).sorted().toList();
+            files.forEach((file, its) -> its.left |= !listed.contains(file));
             takeInTurn(listed.stream().flatMap(file -> look(file, first, failed).stream())
                     .sorted(Comparator.comparingLong(open -> open.its().turn)).toList());
             begun = true;
@@ -141,7 +144,9 @@ final class PolicyWatch {
 
     private Optional<Open> look(Watched its, Path file, byte[] bytes) {
         Optional<Blob> whole = its.rest.look(Blob.of(bytes), AtRest.looks(bytes));
-        if (whole.isPresent() && !whole.equals(its.tried)) {
+        if (whole.isPresent() && (its.left || !whole.equals(its.tried))) {
+            its.told = its.left ? "" : its.told;
+            its.left = false;
             its.first = its.first && its.tried.isEmpty();
             its.tried = whole;
             its.pause = 0;

@@ -102,6 +102,36 @@ class PolicyWatchTest {
     }
 
     @Test
+    void a_global_policy_that_a_revert_brings_back_is_proposed_again() throws IOException {
+        String text = Files.readString(Path.of("policies", "global.yaml"));
+        PolicyWatch watch = watch();
+        Path usual = Files.writeString(dir.resolve("global.yaml"), text);
+        look(watch, 3);
+        Files.delete(usual);
+        Path peak = Files.writeString(dir.resolve("peak.yaml"), text.replace("bakeTime: 1s", "bakeTime: 48h"));
+        look(watch, 3);
+        Files.delete(peak);
+        Files.writeString(usual, text);
+        look(watch, 5);
+        assertThat(sent("PUT /v1/policies/global")).isEqualTo(3);
+        assertThat(said).last().asString().startsWith(usual + ": proposed");
+    }
+
+    @Test
+    void the_file_of_an_earlier_rollout_that_comes_back_says_that_it_starts_nothing() throws IOException {
+        PolicyWatch watch = watch();
+        Path file = Files.writeString(dir.resolve("v2.yaml"), ROLLOUT.formatted("v2", "better"));
+        look(watch, 3);
+        had(List.of(id() + " v2", "01JBBBBBBBBBBBBBBBBBBBBBBB v3"));
+        Files.delete(file);
+        look(watch, 3);
+        Files.writeString(file, ROLLOUT.formatted("v2", "better"));
+        look(watch, 3);
+        assertThat(sent("POST /v1/rollouts")).isEqualTo(1);
+        assertThat(said).last().asString().contains("starts nothing", "althing rollout start digits v2");
+    }
+
+    @Test
     void a_file_starts_one_rollout_however_it_is_written_and_a_changed_one_the_next() throws IOException {
         Path file = Files.writeString(dir.resolve("digits.yaml"), ROLLOUT.formatted("v2", "better"));
         look(watch(), 5);
