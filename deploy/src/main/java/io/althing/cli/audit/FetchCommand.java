@@ -25,7 +25,7 @@ final class FetchCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         ApiClient client = cluster.reader();
-        Log log = LogOptions.answering(client.places().stream()
+        Log log = LogOptions.longest(client.places().stream()
                 .map(place -> LogOptions.region(client, place, Optional.empty())).toList());
         int files = Failing.at(log.name(),
                 () -> DirectoryTiles.copy(log.tiles(), CheckpointReader.unsigned(), directory));

@@ -1,6 +1,7 @@
 package io.althing.cli.audit;
 
 import io.althing.audit.TileSource;
+import io.althing.audit.json.MalformedException;
 import io.althing.audit.note.CheckpointReader;
 import io.althing.audit.note.Trust;
 import io.althing.audit.note.TrustCheck;
@@ -99,12 +100,12 @@ record Log(String name, TileSource tiles, boolean local, Optional<TrustPolicy> p
                 .map(group -> group.needed() + " of " + String.join(", ", group.names()));
     }
 
-    /** Whether it can be read now. */
-    boolean answers() {
+    /** How many entries its checkpoint claims, unverified; -1 if no checkpoint can be read now. */
+    long claimedSize() {
         try {
-            return tiles.checkpoint().isPresent();
-        } catch (IOException e) {
-            return false;
+            return tiles.checkpoint().map(bytes -> CheckpointReader.unsigned().read(bytes).head().size()).orElse(-1L);
+        } catch (IOException | MalformedException e) {
+            return -1;
         }
     }
 

@@ -13,6 +13,7 @@ import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -61,16 +62,17 @@ final class LogOptions {
         return client.places().stream().map(place -> region(client, place, trusted)).toList();
     }
 
-    /** One log: the named one, or that of the first region that answers. */
+    /** One log: the named one, or that of the region that has most entries. */
     Log log(ClusterOptions cluster) {
-        return answering(logs(cluster));
+        return longest(logs(cluster));
     }
 
-    /** The first that answers; if none does, the first, whose failure is then told. */
-    static Log answering(List<Log> logs) {
+    /** A region that is cut off still answers, with an old log. If none answers, the first, whose failure is then told. */
+    static Log longest(List<Log> logs) {
         return logs.size() == 1
                 ? logs.getFirst()
-                : logs.stream().filter(Log::answers).findFirst().orElse(logs.getFirst());
+                : logs.stream().map(log -> Map.entry(log, log.claimedSize()))
+                        .reduce((best, next) -> next.getValue() > best.getValue() ? next : best).orElseThrow().getKey();
     }
 
     /** A log by a region's name, a directory or an address. */
