@@ -162,6 +162,7 @@ final class Letters {
     private Stream<Trouble> troubles(long auditIndex, byte[] entry) {
         AuditEntryCodec.Entry read = codec.read(entry);
         var last = new LinkedHashMap<RolloutId, Event.RolloutMoved>();
+        unrecovered(read.events()).forEach(moved -> last.put(moved.rollout(), moved));
         moves(read.events()).filter(this::matters).forEach(moved -> last.put(moved.rollout(), moved));
         Stream<Trouble> moved = last.values().stream().map(move -> new Trouble("rollout", move.rollout().value(),
                 severity(move.state()), move.why(), read.at().time(),
@@ -171,6 +172,17 @@ final class Letters {
         Stream<Trouble> over = Stream.concat(ended.stream(), endedLate(auditIndex, read))
                 .map(back -> trouble(back, Optional.empty(), read));
         return Stream.of(moved, begun, over).flatMap(each -> each);
+    }
+
+    /**
+     * A region's own report that its users did not recover calls people as an escalation does: a rollout that went back in some regions only never
+     * escalates.
+     */
+    private static Stream<Event.RolloutMoved> unrecovered(List<Event> events) {
+        return events.stream().filter(Event.RegionRecovery.class::isInstance).map(Event.RegionRecovery.class::cast)
+                .filter(report -> !report.recovered() && report.signature().isPresent())
+                .map(report -> new Event.RolloutMoved(report.rollout(), Rollout.State.ESCALATED,
+                        "users did not recover in " + report.region() + "; " + report.basis()));
     }
 
     /** Rollbacks from before what {@link OpenRollbacks} knows are found by a report that names their entry. */

@@ -119,6 +119,20 @@ class LettersTest {
     }
 
     @Test
+    void people_are_called_about_users_who_did_not_recover_in_a_region_that_rolled_back_without_the_others() {
+        var pager = webhook(Format.PAGERDUTY);
+        var signed = Optional.of(Town.signed(Town.EU));
+        assertThat(told(pager, "well", new Event.RegionRecovery(ROLLOUT, Town.EU, true, "", signed))).isEmpty();
+        assertThat(told(pager, "unwatched", new Event.RegionRecovery(ROLLOUT, Town.EU, false, "", Optional.empty())))
+                .isEmpty();
+        var ill = new Event.RegionRecovery(ROLLOUT, Town.EU, false, "errors stay high", signed);
+        assertThat(told(pager, "ill", ill).getFirst()).contains("trigger", ROLLOUT + "/escalated", "critical",
+                "digits v3 needs a person: users did not recover in eu-west; errors stay high");
+        assertThat(told(pager, "last", ill, new Event.RolloutMoved(ROLLOUT, Rollout.State.ESCALATED, "in both")))
+                .filteredOn(letter -> letter.contains("trigger")).singleElement().asString().contains("in both");
+    }
+
+    @Test
     void an_incident_ends_with_the_rollback_if_no_region_has_users_to_watch() {
         var pager = webhook(Format.PAGERDUTY);
         var begun = new JsonObject(moved(pager, Rollout.State.ROLLING_BACK).getFirst());
