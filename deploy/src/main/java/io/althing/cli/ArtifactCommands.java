@@ -44,7 +44,7 @@ final class ArtifactCommands {
     @Command(description = "Store a file, such as recorded requests for a policy's validation, and print its SHA-256.")
     int put(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "FILE") Path file) {
         ArtifactFile artifact = ArtifactFile.of(file);
-        artifact.send(cluster.client("operator"), cluster::progress);
+        artifact.send(cluster.client("operator").connectedFirst(), cluster::progress);
         return cluster.print(JsonNodes.object().put("digest", artifact.digest()).put("size", artifact.size()),
                 (json, out) -> out.println("sha256:" + artifact.digest()));
     }

@@ -141,7 +141,7 @@ final class VersionCommands {
                         + " name the table's columns after the model's input, such as " + inputs.getFirst() + "[0]");
     }
 
-    @Command(description = "Store a model file in the region that answers first and register it as a version; the other regions fetch it.")
+    @Command(description = "Store a model file in the first region that has a quorum and register it as a version; the other regions fetch it.")
     int register(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
             @Parameters(paramLabel = "VERSION") VersionId version,
             @Parameters(paramLabel = "FILE", description = "the model, in ONNX form") Path file, @Mixin About about) {
@@ -156,7 +156,7 @@ final class VersionCommands {
         body.set("ioSchema", schema);
         body.set("lineage", about.lineage());
         body.set("metrics", JsonNodes.tree(about.metrics));
-        ApiClient client = cluster.client("operator");
+        ApiClient client = cluster.client("operator").connectedFirst();
         files.values().forEach(part -> part.store(client, cluster::progress));
         ApiRequest call = ApiRequest.post("/v1/models/" + model + "/versions", body)
                 .withKey(UUID.randomUUID().toString());

@@ -104,6 +104,18 @@ public final class ApiClient {
         return asking(places.stream().sorted(Comparator.comparing(place -> !place.region().equals(region))).toList());
     }
 
+    /**
+     * The same, asking first a region that has a quorum, if there is one. A region that is cut off takes uploads too, but the others cannot fetch
+     * them.
+     */
+    public ApiClient connectedFirst() {
+        if (places.size() == 1) {
+            return this;
+        }
+        ApiResponse answer = send(ApiRequest.get("/v1/models?consistency=linearizable&pageSize=1"));
+        return answer.ok() ? first(answer.region()) : this;
+    }
+
     /** The same, asking these in this order. */
     public ApiClient asking(List<Place> otherPlaces) {
         return new ApiClient(http, otherPlaces, token);

@@ -2,11 +2,13 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.client.ArtifactFile;
 import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -73,6 +75,25 @@ class ReadsInTroubleTest {
     void a_region_that_hears_its_leader_is_the_only_one_asked() {
         assertThat(run("region", "list")).isZero();
         assertThat(eu.asked).isEmpty();
+    }
+
+    @Test
+    void files_are_not_left_in_a_region_that_is_cut_off() throws IOException {
+        Path model = Files.writeString(dir.resolve("model.bin"), "weights");
+        Path schema = Files.writeString(dir.resolve("io.json"), "{\"inputs\": [], \"outputs\": []}");
+        String upload = "PUT /v1/artifacts/" + ArtifactFile.of(model).digest();
+        String read = "GET /v1/models?consistency=linearizable&pageSize=1";
+        String register = "POST /v1/models/digits/versions";
+        us.answer(upload, 201, "{}").answer(read, 503, "{}").answer(register, 503, "{}");
+        eu.answer(upload, 201, "{}").answer(read, 200, "{}").answer(register, 201, "{}");
+
+        assertThat(run("version", "register", "digits", "v2", model.toString(), "--untried", "--io-schema=" + schema))
+                .isZero();
+        assertThat(run("artifact", "put", model.toString())).isZero();
+        assertThat(eu.asked).filteredOn(asked -> asked.line().equals(upload)).hasSize(2);
+
+        eu.close();
+        assertThat(run("artifact", "put", model.toString())).as("without a quorum anywhere").isZero();
     }
 
     @Test
