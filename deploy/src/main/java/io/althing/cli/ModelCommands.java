@@ -67,7 +67,7 @@ final class ModelCommands {
         ObjectNode body = JsonNodes.object().put("reason", reason);
         Optional.ofNullable(regions).orElse(List.of()).forEach(body.withArray("regions")::add);
         ApiRequest call = ApiRequest.post("/v1/models/" + model + "/stop", body).withKey(UUID.randomUUID().toString());
-        ApiClient client = cluster.client("operator");
+        ApiClient client = cluster.client("operator").connectedFirst();
         JsonNode stopped = client.need(call).json();
         int exit = cluster.print(stopped,
                 (json, out) -> out.println(model + " is no longer served in " + Views.join(json.path("regions"))

@@ -47,7 +47,7 @@ final class RollbackCommand implements Callable<Integer> {
         regions.forEach(region -> body.withArray("regions").add(region.value()));
         ApiRequest call = ApiRequest.post("/v1/models/" + model + "/rollback", body)
                 .withKey(UUID.randomUUID().toString());
-        ApiClient client = cluster.client("operator");
+        ApiClient client = cluster.client("operator").connectedFirst();
         ApiResponse answer = client.need(call);
         var news = new RollbackNews(client, model.value());
         int code = cluster.print(answer, news::print);

@@ -173,7 +173,8 @@ final class RolloutCommands {
     @Command(description = "Stop a rollout where it is.")
     int pause(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
             @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason) {
-        return cluster.print(stop(cluster, rollout, "pause", reason), Views::rolloutHead);
+        return cluster.print(stop(cluster.client("operator").connectedFirst(), rollout, "pause", reason),
+                Views::rolloutHead);
     }
 
     @Command(description = "Let a paused rollout go on.")
@@ -192,9 +193,10 @@ final class RolloutCommands {
     int abort(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
             @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason)
             throws InterruptedException {
-        JsonNode aborted = stop(cluster, rollout, "abort", reason);
+        ApiClient client = cluster.client("operator").connectedFirst();
+        JsonNode aborted = stop(client, rollout, "abort", reason);
         int exit = cluster.print(aborted, Views::rolloutHead);
-        new RollbackNews(cluster.client("operator"), Views.text(aborted, "model")).printLate(JsonNodes.object()
+        new RollbackNews(client, Views.text(aborted, "model")).printLate(JsonNodes.object()
                 .put("version", Views.text(aborted, "version")).set("regions", aborted.path("scope")),
                 cluster.toPerson());
         return exit;
@@ -220,9 +222,9 @@ final class RolloutCommands {
     }
 
     /** Stopping takes effect whatever has happened meanwhile. */
-    private static JsonNode stop(ClusterOptions cluster, RolloutId rollout, String verb, String reason) {
+    private static JsonNode stop(ApiClient client, RolloutId rollout, String verb, String reason) {
         ApiRequest call = verb(rollout, verb, JsonNodes.object().put("reason", reason));
-        return cluster.client("operator").need(call).json();
+        return client.need(call).json();
     }
 
     private static ApiRequest verb(RolloutId rollout, String verb, JsonNode body) {

@@ -33,7 +33,7 @@ final class VoteCommands {
             @Option(names = "--reason", required = true, description = "why; kept in the audit log") String reason) {
         ApiRequest call = ApiRequest.post("/v1/rollouts/" + rollout + "/vote", JsonNodes.object().put("reason", reason))
                 .withKey(UUID.randomUUID().toString());
-        return cluster.print(cluster.client("operator").need(call), (json, out) -> {
+        return cluster.print(cluster.client("operator").connectedFirst().need(call), (json, out) -> {
             whole(json, out);
             out.println("for the result: althing vote show " + Views.text(json.path("rollbackVote"), "id"));
         });

@@ -21,7 +21,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLException;
 
 /**
@@ -33,6 +36,10 @@ public final class ApiClient {
     /** Slow lines need a while for what has left this process and waits in the system's buffers. */
     private static final Duration PAUSE = Duration.ofMinutes(2);
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(500);
+    /** How long a region is asked for its quorum before the next one is asked, too. */
+    private static final Duration HEAD_START = Duration.ofMillis(300);
+    /** Enough for an election. */
+    private static final Duration CHOOSING = Duration.ofSeconds(5);
     private static final int HTTP_OK = 200;
     /** A proxy without its node, no quorum, or no answer from it in time: another region may do better. */
     private static final Set<Integer> UNAVAILABLE = Set.of(502, 503, 504);
@@ -105,15 +112,32 @@ public final class ApiClient {
     }
 
     /**
-     * The same, asking first a region that has a quorum, if there is one. A region that is cut off takes uploads too, but the others cannot fetch
-     * them.
+     * The same, asking first a region that has a quorum, if one shows that soon. A region that is cut off refuses a change only after seconds, and
+     * takes uploads that the others cannot fetch.
      */
     public ApiClient connectedFirst() {
         if (places.size() == 1) {
             return this;
         }
-        ApiResponse answer = send(ApiRequest.get("/v1/models?consistency=linearizable&pageSize=1"));
-        return answer.ok() ? first(answer.region()) : this;
+        var found = new CompletableFuture<ApiClient>();
+        CompletableFuture.allOf(IntStream.range(0, places.size()).mapToObj(turn -> CompletableFuture.runAsync(() -> {
+            if (!found.isDone() && hasQuorum(places.get(turn))) {
+                found.complete(first(places.get(turn).region()));
+            }
+        }, CompletableFuture.delayedExecutor(turn * HEAD_START.toMillis(), TimeUnit.MILLISECONDS,
+                Thread::startVirtualThread))).toArray(CompletableFuture<?>[]::new))
+                .whenComplete((all, failure) -> found.complete(this));
+        return found.completeOnTimeout(this, CHOOSING.toMillis(), TimeUnit.MILLISECONDS).join();
+    }
+
+    private boolean hasQuorum(Place place) {
+        try {
+            return !UNAVAILABLE
+                    .contains(
+                            exchange(place, ApiRequest.get("/v1/models?consistency=linearizable&pageSize=1")).status());
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** The same, asking these in this order. */

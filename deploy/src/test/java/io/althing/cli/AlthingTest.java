@@ -289,7 +289,8 @@ class AlthingTest {
         us.answer("POST /v1/models/digits/rollback", 503, "{\"title\":\"No quorum\",\"type\":\"x/no-quorum\"}");
         eu.answer("POST /v1/models/digits/rollback", 200, "{\"regions\":[\"us-east\"],\"auditIndex\":7}");
         assertThat(run("rollback", "digits", "--reason", "wrong")).isEqualTo(ExitCode.OK);
-        assertThat(eu.asked.element().key()).isEqualTo(us.asked.element().key());
+        assertThat(List.copyOf(eu.asked)).filteredOn(asked -> asked.line().startsWith("POST")).singleElement()
+                .extracting(FakeRegion.Asked::key).isEqualTo(List.copyOf(us.asked).getLast().key());
     }
 
     @Test

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Commands that read while regions are cut off or out of reach. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -94,6 +96,20 @@ class ReadsInTroubleTest {
 
         eu.close();
         assertThat(run("artifact", "put", model.toString())).as("without a quorum anywhere").isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rollback digits v2, /v1/models/digits/rollback", "model stop digits, /v1/models/digits/stop",
+            "rollout pause 01JAAAAAAAAAAAAAAAAAAAA001, /v1/rollouts/01JAAAAAAAAAAAAAAAAAAAA001/pause"})
+    void what_stops_a_version_does_not_wait_for_a_region_that_says_nothing(String command, String path) {
+        String read = "GET /v1/models?consistency=linearizable&pageSize=1";
+        us.answer(read, FakeRegion.SILENT_STREAM, "");
+        eu.answer(read, 200, "{}").answer("POST " + path, 200, "{}");
+
+        run((command + " --reason harm").split(" "));
+
+        assertThat(eu.asked).extracting(FakeRegion.Asked::line).contains("POST " + path);
+        assertThat(us.asked).isEmpty();
     }
 
     @Test
