@@ -26,7 +26,7 @@ public record Answered(String requestId, String unit, TrafficSplit.Cause cause, 
      *
      * @param counts whether the request says anything of the version it was meant for; else too many were waiting for that version or it was
      * restarting, and only the arrival counts
-     * @param waited nanoseconds that it waited for the requests of others: that says how many came, not how fast the version is
+     * @param waited nanoseconds that it waited for the requests of others, or for stable's answer in the candidate's place: neither says how fast the version is
      * @param share by which it was placed; the traffic may be split otherwise by now
      */
     public record Part(boolean counts, long waited, Optional<CanaryShare> share) {

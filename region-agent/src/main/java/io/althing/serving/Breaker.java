@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Keeps requests away from a candidate that fails where stable answers: after some such failures in a row it is not asked for a while, then one
- * request tries it again. While stable fails by itself, a failure says nothing of the candidate. Safe for use by several threads.
+ * request tries it again. While stable fails by itself, and for a cool-down afterwards, a failure says nothing of the candidate. Safe for use by several threads.
  */
 public final class Breaker {
     /**
@@ -72,7 +72,7 @@ public final class Breaker {
      * @return whether this failure ejected the candidate; not again until it has succeeded once
      */
     synchronized boolean failed(long since) {
-        if (stableTroubled(since)) {
+        if (since - troubledAt <= settings.coolDown().toNanos()) {
             undecided();
             return false;
         }

@@ -17,8 +17,8 @@ import java.util.Optional;
  * One inference request from its body to its answer. Everything happens on the request's event loop, except that versions are asked
  * in their own threads; so nothing here needs a lock.
  *
- * <p>A candidate that is late may still answer, while stable is asked as well: the caller gets the first answer. The candidate has failed if it is
- * silent even when stable has answered and as much time has gone again (a tenth of a candidate's time at least); so whatever makes both slow is no mark against either.
+ * <p>A candidate that is late may still answer, while stable is asked as well: the caller gets the first answer. Like stable, the candidate has failed only if it is
+ * silent until the deadline.
  */
 final class InferCall {
     private static final String WAITING = "too many requests are waiting; try again";
@@ -249,6 +249,9 @@ final class InferCall {
     }
 
     private void outcome(Turn turn, Outcome outcome) {
+        if (turn.question().candidate()) {
+            report.ifPresent(own -> own.candidateTook(elapsed() - turn.waited()));
+        }
         if (late.filter(turn::equals).isPresent()) {
             if (outcome instanceof Outcome.Away) {
                 report.ifPresent(RequestReport::restarted);
@@ -302,9 +305,6 @@ final class InferCall {
             report.ifPresent(own -> own.answeredFor(fallback.get(), version));
         } else {
             replied = Optional.of(version);
-            Turn candidate = late.get();
-            candidate.endAfter(Math.max(elapsed() - turn.question().after(), candidatesTime().toNanos() / 10),
-                    () -> lateEnded(candidate, Optional.empty()));
         }
         fallback.ifPresent(why -> request.response().putHeader(Headers.FALLBACK, why.word()));
         request.response().putHeader(Headers.VERSION, version.value());
@@ -317,7 +317,7 @@ final class InferCall {
         if (replied.isPresent()) {
             report.ifPresent(own -> own.waited(turn.waited()));
             report.ifPresent(own -> answer.ifPresentOrElse(
-                    given -> own.answered(true, turn.version(), given),
+                    given -> own.answeredLate(turn.version(), given),
                     () -> own.answeredFor(fallback.orElse(Fallback.TIMEOUT), replied.get())));
         } else if (answer.isPresent()) {
             asked.ifPresent(Turn::end);

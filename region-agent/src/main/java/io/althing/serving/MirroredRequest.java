@@ -27,6 +27,8 @@ final class MirroredRequest {
     private long allowed;
     /** The candidate's usual time is over, and stable has not answered either. */
     private boolean bothLate;
+    /** The caller was answered long ago, and the label may have come already: the copy's prediction is left out. */
+    private boolean overdue;
 
     MirroredRequest(GatewayServer.Shared shared, ContextInternal context, RequestFacts facts, ModelRoute route,
             long receivedAt) {
@@ -98,7 +100,7 @@ final class MirroredRequest {
         });
     }
 
-    /** It gets twice what stable needed, if that is more than its usual time. */
+    /** When it is late: after twice what stable needed, if that is more than its usual time. */
     static long allowed(GatewaySettings.Patience patience, long stableNanos) {
         return Math.min(patience.deadline().toNanos(), Math.max(patience.candidate().toNanos(), 2 * stableNanos));
     }
@@ -108,8 +110,10 @@ final class MirroredRequest {
     }
 
     private void late(HostedVersion candidate) {
-        if (begun || candidate.slowerThan(shared.settings.patience().candidate())) {
-            failed();
+        if (copy == null && (begun || candidate.slowerThan(shared.settings.patience().candidate()))) {
+            overdue = true;
+            long left = shared.settings.patience().deadline().toNanos() - elapsed();
+            context.owner().setTimer(Math.max(1, TimeUnit.NANOSECONDS.toMillis(left)), fired -> failed());
         } else {
             arrived();
         }
@@ -118,7 +122,7 @@ final class MirroredRequest {
     private void outcome(Outcome outcome) {
         switch (outcome) {
             case Outcome.Answer answer ->
-                done(false, answer.prediction(), new Measures(Map.of(), answer.sight()), true);
+                done(false, answer.prediction().filter(made -> !overdue), new Measures(Map.of(), answer.sight()), true);
             case Outcome.Away away -> arrived();
             case Outcome.Busy busy -> arrived();
             case Outcome.Malformed malformed -> failed();

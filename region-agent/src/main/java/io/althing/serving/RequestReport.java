@@ -21,6 +21,7 @@ final class RequestReport {
     private Optional<MirroredRequest> mirrored = Optional.empty();
     private boolean tried;
     private long waited;
+    private Optional<Long> candidateTook = Optional.empty();
 
     /**
      * Where the request belongs.
@@ -66,6 +67,16 @@ final class RequestReport {
         tell(false, Optional.of(version), answer.prediction(), new Measures(Map.of(), answer.sight()), true);
     }
 
+    /** The candidate's own time until its outcome, in nanoseconds. */
+    void candidateTook(long nanos) {
+        candidateTook = Optional.of(nanos);
+    }
+
+    /** The candidate answered after the caller had stable's answer. Its prediction is left out, since the label may have come already. */
+    void answeredLate(VersionId version, Outcome.Answer answer) {
+        answered(true, version, new Outcome.Answer(answer.message(), Optional.empty(), answer.sight()));
+    }
+
     /** Stable answered in the candidate's place. */
     void answeredFor(Fallback why, VersionId stable) {
         placement.breaker().ifPresent(own -> own.stable(false));
@@ -81,7 +92,9 @@ final class RequestReport {
             LOG.warn("circuit breaker open: the canary of model {} keeps failing and gets no requests for {}",
                     placement.model(), shared.settings.breaker().coolDown());
         }
-        tell(true, Optional.of(stable), Optional.empty(), Measures.NONE, true);
+        long nanos = shared.parts.chance().nanoClock().getAsLong() - receivedAt;
+        candidateTook.ifPresent(own -> waited = nanos - own);
+        tell(true, Optional.of(stable), Optional.empty(), Measures.NONE, true, nanos);
     }
 
     /** Stable failed too when the candidate did, and answered only after a queue; so did it for its own users of that moment. */

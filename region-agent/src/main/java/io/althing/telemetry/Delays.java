@@ -11,22 +11,35 @@ final class Delays {
     /** How many of the canary's users one arm may be ahead of the other. */
     private static final int SLACK = 20;
 
+    /** Standard deviations. */
+    private static final double CHANCE = 3;
+    /** After about so many answered users of the smaller arm, refusals of both are forgotten. */
+    private static final double MEMORY = 100;
+
     /** Both in users of stable: above 0 if it is stable's turn, below 0 if the canary's. */
     private double toDelay;
     private double toAdmit;
+    /** Refusals that both versions had of late, in users of the smaller arm. What chance leaves over of them delays nobody: few are answered then. */
+    private double shared;
 
     /** @param odds users of stable for each user of the canary */
     void turnedAway(Arm arm, double odds) {
-        toDelay = balance(toDelay, arm, odds);
+        double user = user(arm, odds);
+        shared += toDelay * user < 0 ? Math.min(Math.abs(toDelay), Math.abs(user)) / Math.max(1, odds) : 0;
+        toDelay = balance(toDelay, arm, odds, chance(odds));
     }
 
     /** A user whose version turned a request away is answered now. */
     void answeredAfterAll(Arm arm, double odds) {
-        toAdmit = balance(toAdmit, arm, odds);
+        toAdmit = balance(toAdmit, arm, odds, 0);
     }
 
-    private static double balance(double before, Arm arm, double odds) {
-        double most = SLACK * Math.max(1, odds);
+    private double chance(double odds) {
+        return CHANCE * Math.sqrt(shared) * Math.max(1, odds);
+    }
+
+    private static double balance(double before, Arm arm, double odds, double chance) {
+        double most = SLACK * Math.max(1, odds) + chance;
         return Math.clamp(before + user(arm, odds), -most, most);
     }
 
@@ -37,7 +50,8 @@ final class Delays {
     /** Whether the next new user of the arm is delayed. */
     boolean delays(Arm arm, double odds) {
         double user = user(arm, odds);
-        boolean due = -toDelay / user >= 1;
+        boolean due = -toDelay / user >= 1 + chance(odds) / Math.abs(user);
+        shared *= 1 - Math.min(1, odds) / (MEMORY * (1 + odds));
         toDelay += due ? user : 0;
         return due;
     }
@@ -53,5 +67,6 @@ final class Delays {
     void clear() {
         toDelay = 0;
         toAdmit = 0;
+        shared = 0;
     }
 }

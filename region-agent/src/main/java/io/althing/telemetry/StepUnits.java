@@ -60,6 +60,8 @@ final class StepUnits {
     private final LongSet delayed = new LongSet();
     private final Placement placement = new Placement();
     private final Delays delays = new Delays();
+    /** Of requests that name no unit. */
+    final Thinning unnamed = new Thinning();
     private final Returns returns = new Returns();
     private UnitSample sample = UnitSample.ALL;
 

@@ -301,7 +301,9 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
             if (!belated && key.rollout().isPresent()) {
                 visitors.came(request.unit(), request.counts());
             }
-            if (!request.counts()) {
+            boolean thinned = !belated && !named && key.rollout().isPresent()
+                    && !units(key.model(), key.rollout().get()).unnamed.keeps(request, key.arm().orElseThrow());
+            if (thinned || !request.counts()) {
                 if (!belated && (!named || units(key.model(), key.rollout().get()).turnedAway(request.unit(),
                         key.arm().orElseThrow()))) {
                     counters.arrived();

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /**
  * The gateway's meters: {@code althing_gateway_requests_total}, {@code althing_gateway_errors_total} and
  * {@code althing_gateway_latency_seconds} by model, version and arm ({@code stable}, {@code canary}, {@code explicit}), and
- * {@code althing_gateway_answering_seconds}, the version's own part of it;
+ * {@code althing_gateway_answering_seconds}, the version's own part of it, with {@link Thinning};
  * {@code althing_gateway_overloaded_total} by model; {@code althing_gateway_mirrored_total} by model, and whether both versions answered the same; {@code althing_traffic_weight}, the share of each version between 0 and 1.
  * Testers count as {@code explicit}, for they choose their version. Rollouts are not a tag, and of the versions that are no longer loaded only each model's last has
  * series, so that their number stays small.
@@ -47,11 +47,10 @@ public final class TrafficMeters implements TrafficObserver {
     /** The version of each model that was unloaded last. */
     private final Map<ModelName, VersionId> unloaded = new ConcurrentHashMap<>();
 
-    private record ArmMeters(Counter requests, Counter errors, Timer latency, Timer answering)
-            implements
-                ArmObserver {
-        @Override
-        public void answered(Answered request) {
+    private final Map<ModelName, Thinning> thinnings = new ConcurrentHashMap<>();
+
+    private record ArmMeters(Counter requests, Counter errors, Timer latency, Timer answering) {
+        void answered(Answered request, boolean compared) {
             if (!request.counts()) {
                 return;
             }
@@ -60,7 +59,9 @@ public final class TrafficMeters implements TrafficObserver {
                 errors.increment();
             }
             latency.record(request.nanos(), TimeUnit.NANOSECONDS);
-            answering.record(request.worked(), TimeUnit.NANOSECONDS);
+            if (compared) {
+                answering.record(request.worked(), TimeUnit.NANOSECONDS);
+            }
         }
     }
 
@@ -79,7 +80,15 @@ public final class TrafficMeters implements TrafficObserver {
     @Override
     public ArmObserver arm(ArmKey key) {
         ArmMeters own = meters(key, key.arm());
-        return request -> (request.cause() == Cause.OVERRIDE ? meters(key, Optional.empty()) : own).answered(request);
+        Thinning thinning = thinnings.computeIfAbsent(key.model(), model -> new Thinning());
+        return request -> {
+            if (request.cause() == Cause.OVERRIDE) {
+                meters(key, Optional.empty()).answered(request, true);
+            } else {
+                own.answered(request, request.cause() == Cause.MIRRORED || key.arm().isEmpty()
+                        || thinning.keeps(request, key.arm().get()));
+            }
+        };
     }
 
     private ArmMeters meters(ArmKey key, Optional<Arm> arm) {

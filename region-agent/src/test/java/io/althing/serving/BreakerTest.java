@@ -58,6 +58,9 @@ class BreakerTest {
         now.incrementAndGet();
         failsInARow(10, before);
         assertThat(breaker.allows()).isTrue();
+        failsInARow(10, now.get());
+        assertThat(breaker.allows()).as("stable's trouble may not be over").isTrue();
+        now.addAndGet(100);
         failsInARow(3, now.get());
         assertThat(breaker.allows()).as("what came after stable's trouble is the candidate's own").isFalse();
     }

@@ -44,13 +44,17 @@ class GatewayFallbackTest {
         bed.close();
     }
 
-    private void assertAnsweredByStable(String why) throws Exception {
-        int before = bed.seen().size();
+    private void assertRepliedByStable(String why) throws Exception {
         HttpResponse<String> answer = bed.infer();
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(GatewayBed.version(answer)).isEqualTo("v1");
         assertThat(GatewayBed.header(answer, "althing-arm")).isEqualTo("canary");
         assertThat(GatewayBed.header(answer, "althing-fallback")).isEqualTo(why);
+    }
+
+    private void assertAnsweredByStable(String why) throws Exception {
+        int before = bed.seen().size();
+        assertRepliedByStable(why);
         long end = System.nanoTime() + Duration.ofSeconds(10).toNanos();
         while (bed.seen().size() == before && System.nanoTime() < end) {
             Thread.sleep(2);
@@ -100,7 +104,7 @@ class GatewayFallbackTest {
     @Test
     void a_candidate_that_hangs_is_answered_for_by_stable_within_the_deadline() throws Exception {
         bed.models().mood(V2, FakeModels.Mood.HANGS);
-        assertAnsweredByStable("timeout");
+        assertRepliedByStable("timeout");
     }
 
     @Test
@@ -170,7 +174,7 @@ class GatewayFallbackTest {
     @Test
     void a_version_whose_requests_do_not_end_is_given_no_more_until_they_do() throws Exception {
         bed.models().mood(V2, FakeModels.Mood.HANGS);
-        assertAnsweredByStable("timeout");
+        assertRepliedByStable("timeout");
         AtomicInteger asked = bed.models().asked.getOrDefault(V2, new AtomicInteger());
         int before = asked.get();
         Optional<HostedVersion.Admission> admission = Optional.empty();

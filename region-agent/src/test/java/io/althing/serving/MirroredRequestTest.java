@@ -115,11 +115,8 @@ class MirroredRequestTest {
     }
 
     @Test
-    void a_candidate_that_fails_or_hangs_harms_nobody_and_is_counted() throws Exception {
+    void a_candidate_that_fails_harms_nobody_and_is_counted() throws Exception {
         bed.models().mood(V2, FakeModels.Mood.FAILS);
-        assertThat(copies()).isNotEmpty().allMatch(copy -> copy.request().failed());
-        bed.seen().clear();
-        bed.models().mood(V2, FakeModels.Mood.HANGS);
         assertThat(copies()).isNotEmpty().allMatch(copy -> copy.request().failed());
     }
 }

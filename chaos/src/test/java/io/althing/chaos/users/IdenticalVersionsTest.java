@@ -1,0 +1,212 @@
+package io.althing.chaos.users;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.althing.chaos.sim.time.Agenda;
+import io.althing.registry.ModelName;
+import io.althing.registry.Region;
+import io.althing.registry.RolloutId;
+import io.althing.registry.VersionId;
+import io.althing.serving.CanaryShare;
+import io.althing.serving.FileFenceStore;
+import io.althing.serving.Gateway;
+import io.althing.serving.GatewayParts;
+import io.althing.serving.GatewaySettings;
+import io.althing.serving.InferRequest;
+import io.althing.serving.InferenceException;
+import io.althing.serving.LoadedModel;
+import io.althing.serving.ModelLoadException;
+import io.althing.serving.ModelRuntime;
+import io.althing.serving.ModelSchema;
+import io.althing.serving.RouteTarget;
+import io.althing.serving.Tensor;
+import io.althing.telemetry.ArmWindow;
+import io.althing.telemetry.ArmWindows;
+import io.althing.telemetry.FeedbackJoin;
+import io.althing.telemetry.Telemetry;
+import io.althing.telemetry.TrafficMeters;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.MultiMap;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleUnaryOperator;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Two versions that behave alike are counted alike, whatever hits both. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class IdenticalVersionsTest {
+    private static final ModelName MODEL = new ModelName("shop");
+    private static final RolloutId ROLLOUT = new RolloutId("01JAAAAAAAAAAAAAAAAAAAAAAA");
+    private static final VersionId STABLE = new VersionId("v1");
+    private static final VersionId CANARY = new VersionId("v2");
+    private static final Buffer BODY = Buffer
+            .buffer("{\"inputs\":[{\"name\":\"input\",\"shape\":[1,1],\"datatype\":\"BYTES\",\"data\":[\"1\"]}]}");
+
+    @TempDir
+    Path directory = Path.of("");
+    private final Random random = new Random(1);
+    private final Agenda agenda = new Agenda();
+    private final LoopTime time = new LoopTime(agenda);
+    private final Loop loop = new Loop(time);
+    private final MeterRegistry meters = new SimpleMeterRegistry();
+    private final List<String> fallbacks = new ArrayList<>();
+    private int weight = 2_500;
+    private int perSecond = 100;
+    private boolean mirrored;
+    private int ids;
+
+    /** @param millis of an answer that begins in a second; below 0 if it then fails */
+    private ArmWindows counted(int seconds, DoubleUnaryOperator millis) throws IOException, ModelLoadException {
+        var telemetry = new Telemetry(new FeedbackJoin.Settings(Duration.ofSeconds(1), 1_000), time::nanos);
+        var standard = GatewaySettings.standard(new Region("eu"), new GatewaySettings.Address("simulated", 1));
+        var gateway = new Gateway(standard, new GatewayParts(loop.vertx(), new Timed(millis),
+                FileFenceStore.open(directory.resolve("fences")), telemetry.and(new TrafficMeters(meters)), telemetry,
+                new GatewayParts.Chance(() -> "r" + ids++, time::nanos,
+                        (name, most, queue) -> new Workers(time, 8, queue)),
+                Optional.empty()));
+        gateway.start();
+        for (VersionId version : List.of(STABLE, CANARY)) {
+            gateway.install(MODEL, version, Path.of("model"));
+        }
+        gateway.apply(new RouteTarget(MODEL, 1, Optional.of(STABLE),
+                Optional.of(new CanaryShare(ROLLOUT, CANARY, weight, "salt", mirrored))));
+        for (int each = 0; each < seconds * perSecond; each++) {
+            agenda.after(Duration.ofSeconds(each).dividedBy(perSecond), "request", this::ask);
+        }
+        while (agenda.next().isPresent()) {
+            agenda.step();
+        }
+        return telemetry.drain(MODEL, ROLLOUT);
+    }
+
+    private void ask() {
+        Call.Asked asked = Call.post("/v2/models/shop/infer",
+                MultiMap.caseInsensitiveMultiMap().add("content-length", "" + BODY.length()), BODY,
+                answer -> answer.fallback().ifPresent(fallbacks::add));
+        loop.receive(asked);
+        asked.send();
+    }
+
+    private static double slowerThan(long millis, ArmWindow arm) {
+        return arm.latencies().stream().filter(latency -> latency.micros() > millis * 1_000)
+                .mapToLong(ArmWindow.LatencyCount::count).sum() / (double) arm.requests();
+    }
+
+    private double meanMillis(String arm) {
+        return meters.get("althing.gateway.answering").tag("arm", arm).timer().mean(TimeUnit.MILLISECONDS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_slow_answer_is_no_failure_of_either_version(boolean copies) throws Exception {
+        mirrored = copies;
+        ArmWindows seen = counted(8, second -> random.nextDouble() < 0.03 ? 1_500 : 20);
+        assertThat(seen.canary().errors()).isZero();
+        assertThat(slowerThan(1_400, seen.canary())).isPositive();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void no_answer_in_time_is_a_failure_of_either_version(boolean copies) throws Exception {
+        mirrored = copies;
+        perSecond = 20;
+        ArmWindows seen = counted(20, second -> random.nextDouble() < 0.03 ? 60_000 : 20);
+        assertThat(List.of(seen.canary().errors(), seen.stable().errors())).allMatch(errors -> errors > 0);
+    }
+
+    @Test
+    void the_time_that_stable_takes_in_its_place_is_not_the_canarys() throws Exception {
+        ArmWindows seen = counted(4, second -> random.nextDouble() < 0.2 ? -20 : 20);
+        assertThat(fallbacks).contains("failed");
+        assertThat(slowerThan(21, seen.canary())).isZero();
+    }
+
+    @Test
+    void a_slow_spell_in_which_only_stable_turns_requests_away_weighs_the_same_in_both() throws Exception {
+        weight = 1_000;
+        ArmWindows seen = counted(30, second -> second > 5 && second < 20 ? 497.3 : 20);
+        assertThat(slowerThan(400, seen.canary())).isCloseTo(slowerThan(400, seen.stable()), within(0.15));
+        assertThat(meanMillis("canary")).isCloseTo(meanMillis("stable"), within(75.0));
+    }
+
+    @Test
+    void an_outage_that_fails_half_of_the_requests_of_both_ejects_nobody() throws Exception {
+        weight = 9_000;
+        counted(30, second -> random.nextBoolean() ? -1 : 2);
+        assertThat(fallbacks).contains("failed").doesNotContain("ejected");
+    }
+
+    @Test
+    void failures_for_which_stables_queue_outlasts_an_outage_of_both_are_not_the_canarys() throws Exception {
+        perSecond = 40;
+        counted(12, second -> second < 8 ? -497.3 : 20);
+        long answeredByStable = fallbacks.stream().filter("failed"::equals).count();
+        assertThat(answeredByStable).isGreaterThan(20);
+        assertThat(errors("canary") / requests("canary")).isLessThan(errors("stable") / requests("stable") + 0.2);
+    }
+
+    private double errors(String arm) {
+        return meters.get("althing.gateway.errors").tag("arm", arm).counter().count();
+    }
+
+    private double requests(String arm) {
+        return meters.get("althing.gateway.requests").tag("arm", arm).counter().count();
+    }
+
+    private final class Timed implements ModelRuntime, LoadedModel {
+        private final DoubleUnaryOperator millis;
+
+        Timed(DoubleUnaryOperator millis) {
+            this.millis = millis;
+        }
+
+        @Override
+        public LoadedModel load(ModelName model, VersionId version, Path artifact, ModelSchema declared) {
+            return this;
+        }
+
+        @Override
+        public ModelSchema schema() {
+            return ModelSchema.of(Models.SCHEMA);
+        }
+
+        @Override
+        public List<Tensor> infer(InferRequest request, Duration patience) throws InferenceException {
+            double drawn = millis.applyAsDouble(time.nanos() / 1e9);
+            time.takes(Math.min(patience.toNanos(), (long) (Math.abs(drawn) * 1e6)));
+            if (drawn < 0) {
+                throw new InferenceException(InferenceException.Fault.MODEL, "no answer");
+            }
+            return List.of(new Tensor.Longs("output", new long[]{1, 1}, new long[]{1}));
+        }
+
+        @Override
+        public void warm(ModelSchema declared, Duration patience) {
+            // answers at once
+        }
+
+        @Override
+        public String platform() {
+            return "simulated";
+        }
+
+        @Override
+        public void close() {
+            // holds nothing
+        }
+    }
+}
