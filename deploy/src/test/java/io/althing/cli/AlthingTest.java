@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -289,8 +290,8 @@ class AlthingTest {
         us.answer("POST /v1/models/digits/rollback", 503, "{\"title\":\"No quorum\",\"type\":\"x/no-quorum\"}");
         eu.answer("POST /v1/models/digits/rollback", 200, "{\"regions\":[\"us-east\"],\"auditIndex\":7}");
         assertThat(run("rollback", "digits", "--reason", "wrong")).isEqualTo(ExitCode.OK);
-        assertThat(List.copyOf(eu.asked)).filteredOn(asked -> asked.line().startsWith("POST")).singleElement()
-                .extracting(FakeRegion.Asked::key).isEqualTo(List.copyOf(us.asked).getLast().key());
+        assertThat(Stream.concat(us.asked.stream(), eu.asked.stream()).filter(asked -> asked.line().startsWith("POST"))
+                .map(FakeRegion.Asked::key)).hasSize(2).containsOnly(eu.asked.element().key());
     }
 
     @Test
