@@ -27,12 +27,20 @@ public final class Breaker {
     private static final int FAILURE = 4;
     /** Stable has trouble from here on: four failures in a row, or as many among some successes. */
     private static final int TROUBLE = 4 * FAILURE;
+    /** About so many of stable's requests make up its rate of failures. */
+    private static final double REMEMBERED = 200;
+    /** Below this rate of failures, no run of them is chance. */
+    private static final double RARE = 0.01;
+    /** A run that stable's own rate of failures makes likelier than this ejects nobody. */
+    private static final double CHANCE = 1e-10;
 
     private final Settings settings;
     private final LongSupplier nanoClock;
     private int failures;
     private long ejectedUntil;
     private volatile int stableFailures;
+    private volatile double stableRate;
+    private long run;
     private long troubledAt;
 
     Breaker(Settings settings, LongSupplier nanoClock) {
@@ -56,6 +64,7 @@ public final class Breaker {
 
     synchronized void succeeded() {
         failures = 0;
+        run = 0;
     }
 
     /** A request that was allowed tells nothing of the candidate. If it was to try it again, the next one does. */
@@ -77,7 +86,9 @@ public final class Breaker {
             return false;
         }
         boolean wasOut = failures == settings.failuresInARow();
-        failures = Math.min(failures + 1, settings.failuresInARow());
+        run++;
+        boolean chance = !wasOut && stableRate > RARE && Math.pow(stableRate, (double) run) > CHANCE;
+        failures = Math.min(failures + 1, settings.failuresInARow() - (chance ? 1 : 0));
         if (failures < settings.failuresInARow()) {
             return false;
         }
@@ -92,12 +103,13 @@ public final class Breaker {
 
     /** Stable answered a request, or failed. */
     void stable(boolean failed) {
-        if (failed || stableFailures > 0) {
+        if (failed || stableFailures > 0 || stableRate > RARE / 10) {
             note(failed);
         }
     }
 
     private synchronized void note(boolean failed) {
+        stableRate += ((failed ? 1 : 0) - stableRate) / REMEMBERED;
         stableFailures = Math.clamp(stableFailures + (failed ? FAILURE : -1), 0, 2 * TROUBLE);
         if (failed && stableFailures >= TROUBLE) {
             troubledAt = nanoClock.getAsLong();

@@ -3,7 +3,9 @@ package io.althing.serving;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -61,7 +63,7 @@ class BreakerTest {
         failsInARow(10, now.get());
         assertThat(breaker.allows()).as("stable's trouble may not be over").isTrue();
         now.addAndGet(100);
-        failsInARow(3, now.get());
+        failsInARow(10, now.get());
         assertThat(breaker.allows()).as("what came after stable's trouble is the candidate's own").isFalse();
     }
 
@@ -71,7 +73,7 @@ class BreakerTest {
         for (int i = 0; i < 1_000; i++) {
             breaker.stable(i % 10 == 0);
         }
-        failsInARow(3, before);
+        failsInARow(12, before);
         assertThat(breaker.allows()).isFalse();
     }
 
@@ -83,5 +85,23 @@ class BreakerTest {
         breaker.undecided();
         assertThat(breaker.allows()).isTrue();
         assertThat(breaker.allows()).isFalse();
+    }
+
+    @Test
+    void a_candidate_that_fails_as_often_as_stable_is_not_ejected_by_chance_but_a_broken_one_is() {
+        var usual = new Breaker(new Breaker.Settings(5, Duration.ofNanos(100)), now::get);
+        var random = new Random(1);
+        for (int i = 0; i < 1_000_000; i++) {
+            now.addAndGet(1_000);
+            usual.stable(random.nextInt(10) == 0);
+            if (random.nextInt(10) == 0) {
+                assertThat(usual.failed(now.get())).as("request %d", i).isFalse();
+            } else {
+                usual.succeeded();
+            }
+        }
+
+        now.addAndGet(1_000);
+        assertThat(IntStream.range(0, 15).anyMatch(i -> usual.failed(now.get()))).isTrue();
     }
 }
