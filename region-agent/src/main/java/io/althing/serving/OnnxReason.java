@@ -33,6 +33,9 @@ final class OnnxReason {
             new Known(Pattern.compile("Failed to construct locale with name: ?([\\w.@-]+)"),
                     "it needs the locale $1, which the agent's machine does not have; install that (Debian: locale-gen $1)"
                             + " and start the agent again"),
+            new Known(Pattern.compile("Type Error: .*tensor\\(double\\).*"),
+                    "it has fractions of 64 bits where its operators take 32; export it with inputs of float32, as in"
+                            + " to_onnx(model, X[:1].astype('float32')) ($0)"),
             new Known(Pattern.compile("Protobuf parsing failed"),
                     "it is damaged or only a part of a file; export or download it again"));
 
