@@ -56,7 +56,7 @@ final class BinaryTensors {
             throw fault(where + " has " + size + " bytes of binary data, which is no whole number of " + datatype);
         }
         return switch (datatype) {
-            case BYTES -> new Tensor.Texts(name, shape, texts(where, data));
+            case BYTES -> new Tensor.Texts(name, shape, texts(where, name, shape, data));
             case FP64 -> {
                 double[] values = new double[data.remaining() / 8];
                 data.asDoubleBuffer().get(values);
@@ -108,14 +108,19 @@ final class BinaryTensors {
         return signed ? value : value & ((1L << (datatype.width() * 8)) - 1);
     }
 
-    private String[] texts(String where, ByteBuffer data) throws InferenceException {
+    private String[] texts(String where, String name, long[] shape, ByteBuffer data) throws InferenceException {
         List<String> texts = new ArrayList<>();
+        long expected = Shaped.capacity(shape);
+        int count = 0;
         try {
             while (data.hasRemaining()) {
                 ByteBuffer text = data.slice(data.position() + 4, data.getInt());
                 data.position(data.position() + text.remaining());
-                texts.add(text(text));
+                if (count++ < expected) {
+                    texts.add(text(text));
+                }
             }
+            Shaped.requireFilled(name, shape, count);
             return texts.toArray(String[]::new);
         } catch (CharacterCodingException e) {
             throw new InferenceException(InferenceException.Fault.REQUEST,

@@ -12,15 +12,20 @@ final class BodyRoom {
     private final long longestAnswer;
     /** Mirrored copies may have a third of the room, so that a slow candidate turns no caller away. */
     private final AtomicLong leftForCopies;
+    /** What is read from the bodies has a room of its own, a third larger. */
+    private final long forTensors;
+    private final AtomicLong leftForTensors;
 
     BodyRoom(long bytes) {
         left = new AtomicLong(bytes);
         forRequests = bytes / 3;
         longestAnswer = Math.min(LONGEST_ANSWER, bytes - forRequests);
         leftForCopies = new AtomicLong(bytes / 3);
+        forTensors = bytes + bytes / 3;
+        leftForTensors = new AtomicLong(forTensors);
     }
 
-    /** A quarter of what this process may use; a body needs up to three times its length until the request is answered. */
+    /** A quarter of what this process may use for the bodies, and so a third for their tensors. */
     static BodyRoom ofThisProcess() {
         return new BodyRoom(Runtime.getRuntime().maxMemory() / 4);
     }
@@ -40,6 +45,18 @@ final class BodyRoom {
 
     void copyEnded(long bytes) {
         leftForCopies.addAndGet(bytes);
+    }
+
+    long forTensors() {
+        return forTensors;
+    }
+
+    boolean takeForTensors(long bytes) {
+        return take(leftForTensors, bytes, 0);
+    }
+
+    void tensorsEnded(long bytes) {
+        leftForTensors.addAndGet(bytes);
     }
 
     private static boolean take(AtomicLong from, long bytes, long rest) {

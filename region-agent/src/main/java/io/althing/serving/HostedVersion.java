@@ -241,7 +241,7 @@ final class HostedVersion {
 
     private void ask(ModelLine line, Question asked, Consumer<Outcome> deliver) {
         try {
-            OipRequest request = read(asked);
+            OipRequest request = read(asked, TensorRoom.unlimited());
             line.ask(request.question(), asked.patience(), answer -> {
                 asked.caller().waited(answer.waited());
                 deliver.accept(answered(() -> checked(request, answer.outputs(), asked.room())));
@@ -274,8 +274,9 @@ final class HostedVersion {
     }
 
     private Outcome answer(Question asked) {
-        try {
-            OipRequest request = read(asked);
+        // a model's process gets a copy of the values, an upstream the body itself
+        try (var tensors = new TensorRoom(room, loaded instanceof UpstreamRelay ? 1 : 2)) {
+            OipRequest request = read(asked, tensors);
             return answered(() -> loaded instanceof UpstreamRelay relay
                     ? relayed(asked.to(relay), request.question())
                     : checked(request, loaded.infer(request.question(), asked.patience()), asked.room()));
@@ -286,12 +287,12 @@ final class HostedVersion {
                     return answered(() -> relayed(asked.to(relay), sketch.get()));
                 }
             }
-            return new Outcome.Malformed(e.getMessage());
+            return e.fault() == Fault.BUSY ? new Outcome.Busy(e.getMessage()) : new Outcome.Malformed(e.getMessage());
         }
     }
 
-    private static OipRequest read(Question asked) throws InferenceException {
-        OipRequest request = OipReader.request(asked.message());
+    private static OipRequest read(Question asked, TensorRoom tensors) throws InferenceException {
+        OipRequest request = OipReader.request(asked.message(), tensors);
         request.question().id().ifPresent(asked.caller()::named);
         return request;
     }

@@ -25,8 +25,15 @@ final class OipReader {
 
     /** @throws InferenceException with {@link Fault#REQUEST} if the body is not an inference request; the message says where */
     static OipRequest request(OipMessage message) throws InferenceException {
-        try (JsonParser parser = OipTensors.OF_CLIENTS.createParser(message.bytes(), 0, message.jsonLength())) {
-            var read = new Request(parser, new BinaryTensors(message));
+        return request(message, TensorRoom.unlimited());
+    }
+
+    /** The same with a limit of memory, which fails as {@link TensorRoom#take} does. */
+    static OipRequest request(OipMessage message, TensorRoom room) throws InferenceException {
+        var binary = new BinaryTensors(message);
+        try (JsonParser parser = FewFields.of(message);
+                var tensors = new OipTensors(OipTensors.OF_CLIENTS, message, binary, room)) {
+            var read = new Request(parser, binary, tensors);
             object(parser, parser.nextToken(), "the body", read::field);
             requireEnd(parser);
             return read.finish();
@@ -39,13 +46,15 @@ final class OipReader {
     private static final class Request {
         private final JsonParser parser;
         private final BinaryTensors binary;
+        private final OipTensors tensors;
         private final List<String> outputs = new ArrayList<>();
         private final Map<String, Boolean> binaryOf = new HashMap<>();
         private Optional<String> id = Optional.empty();
         private Optional<List<Tensor>> inputs = Optional.empty();
         private boolean binaryOutputs;
 
-        Request(JsonParser parser, BinaryTensors binary) {
+        Request(JsonParser parser, BinaryTensors binary, OipTensors tensors) {
+            this.tensors = tensors;
             this.parser = parser;
             this.binary = binary;
         }
@@ -54,7 +63,7 @@ final class OipReader {
             switch (name) {
                 case "id" -> id = Optional.of(text(parser, "id"));
                 case "parameters" -> binaryOutputs = "true".equals(parameters(parser, name).get("binary_data_output"));
-                case "inputs" -> inputs = Optional.of(OipTensors.read(parser, name, binary));
+                case "inputs" -> inputs = Optional.of(tensors.read(parser, name));
                 case "outputs" -> outputs();
                 default -> parser.skipChildren();
             }
@@ -99,12 +108,13 @@ final class OipReader {
      * @throws InferenceException if the body is not an answer; one with an {@code error} is none
      */
     static List<Tensor> response(OipMessage message) throws InferenceException {
-        try (JsonParser parser = OipTensors.FACTORY.createParser(message.bytes(), 0, message.jsonLength())) {
-            var binary = BinaryTensors.passedOn(message);
+        var binary = BinaryTensors.passedOn(message);
+        try (JsonParser parser = OipTensors.FACTORY.createParser(message.bytes(), 0, message.jsonLength());
+                var tensors = new OipTensors(OipTensors.FACTORY, message, binary, TensorRoom.unlimited())) {
             List<Tensor> outputs = new ArrayList<>();
             object(parser, parser.nextToken(), "the body", name -> {
                 switch (name) {
-                    case "outputs" -> outputs.addAll(OipTensors.read(parser, name, binary));
+                    case "outputs" -> outputs.addAll(tensors.read(parser, name));
                     case "error" -> {
                         if (!parser.getText().isEmpty()) {
                             throw fault("error: " + parser.getText());

@@ -1,7 +1,11 @@
 package io.althing.serving;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,6 +23,8 @@ import java.util.function.Consumer;
  */
 record OipSketch(List<long[]> shapes, boolean classified) {
     private static final ObjectMapper JSON = new ObjectMapper(OipTensors.OF_CLIENTS);
+    /** Of all that a request holds beside its data. */
+    private static final int MOST_TOKENS = 100_000;
 
     /**
      * Empty if the body is no request.
@@ -26,8 +32,8 @@ record OipSketch(List<long[]> shapes, boolean classified) {
      * @param named takes its id, if it has one
      */
     static Optional<OipSketch> of(OipMessage message, Consumer<String> named) {
-        try {
-            JsonNode body = JSON.readTree(message.bytes(), 0, message.jsonLength());
+        try (JsonParser parser = FewFields.of(message)) {
+            JsonNode body = parser.nextToken() == null ? JSON.missingNode() : new Outline(parser).value();
             named.accept(body.path("id").asText());
             JsonNode inputs = body.path("inputs");
             boolean whole = inputs.isArray();
@@ -56,7 +62,7 @@ record OipSketch(List<long[]> shapes, boolean classified) {
         long others = -capacity(shape);
         for (int i = 0; i < shape.length && others > 0; i++) {
             if (shape[i] == -1) {
-                shape[i] = leaves(input.path("data")) / others;
+                shape[i] = leaves(input) / others;
                 break;
             }
         }
@@ -68,14 +74,51 @@ record OipSketch(List<long[]> shapes, boolean classified) {
     }
 
     private static boolean filled(JsonNode input, long[] shape) {
-        return !input.path("data").isArray() || leaves(input.path("data")) == capacity(shape);
+        return !input.path("data").isArray() || leaves(input) == capacity(shape);
     }
 
-    private static long leaves(JsonNode data) {
-        long leaves = 0;
-        for (JsonNode part : data) {
-            leaves += part.isArray() ? leaves(part) : 1;
+    private static long leaves(JsonNode input) {
+        return input.path("data").path(0).asLong();
+    }
+
+    /** Reads JSON as a tree in which each array named {@code data} holds only the number of its values. */
+    private static final class Outline {
+        private final JsonParser parser;
+        private int tokens;
+
+        Outline(JsonParser parser) {
+            this.parser = parser;
         }
-        return leaves;
+
+        JsonNode value() throws IOException {
+            if (++tokens > MOST_TOKENS) {
+                throw new IOException("too much stands beside the data");
+            }
+            if (parser.isExpectedStartObjectToken()) {
+                ObjectNode object = JSON.createObjectNode();
+                for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                    boolean data = parser.nextToken() == JsonToken.START_ARRAY && name.equals("data");
+                    object.set(name, data ? JSON.createArrayNode().add(count()) : value());
+                }
+                return object;
+            }
+            if (parser.isExpectedStartArrayToken()) {
+                ArrayNode array = JSON.createArrayNode();
+                while (parser.nextToken() != JsonToken.END_ARRAY) {
+                    array.add(value());
+                }
+                return array;
+            }
+            return JSON.readTree(parser);
+        }
+
+        private long count() throws IOException {
+            long leaves = 0;
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                leaves += parser.isExpectedStartArrayToken() ? count() : 1;
+                parser.skipChildren();
+            }
+            return leaves;
+        }
     }
 }

@@ -6,11 +6,11 @@ import static io.althing.serving.OipReader.text;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.util.TokenBuffer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,44 +22,80 @@ import org.jspecify.annotations.Nullable;
  * Reads the protocol's tensors: {@code {name, shape, datatype, parameters?, data}}, data flat or nested, row by row, or binary behind the
  * JSON. A fraction may be missing: {@code null} or {@code NaN}, which the model gets as NaN.
  */
-final class OipTensors {
+final class OipTensors implements AutoCloseable {
     static final JsonFactory FACTORY = strict().build();
     /** Clients write missing values as {@code NaN}, Python's for one. */
     static final JsonFactory OF_CLIENTS = strict().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).build();
 
     private static final int MOST_DIMENSIONS = 16;
 
-    private OipTensors() {}
+    private final JsonFactory factory;
+    private final OipMessage message;
+    private final BinaryTensors binary;
+    private final TensorRoom room;
+    /** Follows the caller's parser, and reads data that stand before their datatype or shape, as where keys are sorted. */
+    private @Nullable JsonParser behind;
+
+    /** A reader for the tensors of one message. */
+    OipTensors(JsonFactory factory, OipMessage message, BinaryTensors binary, TensorRoom room) {
+        this.factory = factory;
+        this.message = message;
+        this.binary = binary;
+        this.room = room;
+    }
 
     private static JsonFactoryBuilder strict() {
         return new JsonFactoryBuilder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                 .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER);
     }
 
-    static List<Tensor> read(JsonParser parser, String where, BinaryTensors binary)
-            throws IOException, InferenceException {
+    List<Tensor> read(JsonParser parser, String where) throws IOException, InferenceException {
         requireArray(parser, where);
         List<Tensor> tensors = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
-            tensors.add(new Builder(where + "[" + tensors.size() + "]", binary).read(parser));
+            tensors.add(new Builder(where + "[" + tensors.size() + "]").read(parser));
         }
         return tensors;
     }
 
+    /** Where the present token begins: in bytes of UTF-8, in characters of other encodings. */
+    private static long place(JsonParser parser) {
+        JsonLocation at = parser.currentTokenLocation();
+        return Math.max(at.getByteOffset(), at.getCharOffset());
+    }
+
+    /** A parser that stands on the array which begins at that place. */
+    private JsonParser again(long place) throws IOException {
+        if (behind == null) {
+            behind = factory.createParser(message.bytes(), 0, message.jsonLength());
+        }
+        for (JsonToken token = behind.nextToken(); token != null; token = behind.nextToken()) {
+            if (token == JsonToken.START_ARRAY && place(behind) == place) {
+                return behind;
+            }
+        }
+        throw new IllegalStateException("no array begins at " + place);
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (behind != null) {
+            behind.close();
+        }
+    }
+
     /** The parts of one tensor as they come, in any order. */
-    private static final class Builder {
+    private final class Builder {
         private final String where;
-        private final BinaryTensors binary;
         private Map<String, String> parameters = Map.of();
         private @Nullable String name;
         private @Nullable Datatype datatype;
         private long @Nullable [] shape;
         private @Nullable Values values;
-        private @Nullable TokenBuffer early;
+        private long early = -1;
 
-        Builder(String where, BinaryTensors binary) {
+        Builder(String where) {
             this.where = where;
-            this.binary = binary;
         }
 
         Tensor read(JsonParser parser) throws IOException, InferenceException {
@@ -83,29 +119,36 @@ final class OipTensors {
 
         private void readData(JsonParser parser) throws IOException, InferenceException {
             requireArray(parser, where + ".data");
-            if (datatype == null) {
-                TokenBuffer buffer = new TokenBuffer(parser);
-                buffer.copyCurrentStructure(parser);
-                early = buffer;
+            if (datatype == null || shape == null) {
+                early = place(parser);
+                parser.skipChildren();
             } else {
-                values = Values.of(datatype, where, expected());
-                values.readArray(parser, 0);
+                values = values(parser, datatype, shape);
             }
+        }
+
+        private Values values(JsonParser parser, Datatype datatype, long[] shape)
+                throws IOException, InferenceException {
+            int expected = expected(shape, message.jsonLength() / 2);
+            room.take(datatype, expected);
+            Values read = Values.of(datatype, where, expected);
+            read.readArray(parser, 0);
+            return read;
         }
 
         private Tensor finish() throws IOException, InferenceException {
             if (name == null || datatype == null || shape == null) {
                 throw fault(where + " needs name, datatype and shape");
             }
-            if (values == null && early != null) {
-                try (JsonParser replay = early.asParser()) {
-                    replay.nextToken();
-                    values = Values.of(datatype, where, expected());
-                    values.readArray(replay, 0);
-                }
+            if (early >= 0) {
+                values = values(again(early), datatype, shape);
             }
             try {
-                return values == null ? binary(name, datatype, shape) : values.tensor(name, shape);
+                if (values == null) {
+                    return binary(name, datatype, shape);
+                }
+                Shaped.requireFilled(name, shape, values.count);
+                return values.tensor(name, shape);
             } catch (IllegalArgumentException e) {
                 throw new InferenceException(InferenceException.Fault.REQUEST, where + ": " + e.getMessage(), e);
             }
@@ -120,6 +163,7 @@ final class OipTensors {
                 throw fault(where + ".data is missing");
             }
             try {
+                room.take(datatype, expected(shape, message.bytes().length - message.jsonLength()));
                 return binary.next(where, name, datatype, shape, Long.parseLong(size));
             } catch (NumberFormatException e) {
                 throw new InferenceException(InferenceException.Fault.REQUEST,
@@ -127,13 +171,10 @@ final class OipTensors {
             }
         }
 
-        /** A first guess at the number of values, never large on the caller's word alone. */
-        private int expected() {
-            long product = 1;
-            for (long length : shape == null ? new long[0] : shape) {
-                product = Math.min(4096, product * Math.max(1, Math.min(length, 4096)));
-            }
-            return (int) product;
+        /** The number of values that a shape announces; none if the message is too short for them. */
+        private static int expected(long[] shape, int most) {
+            long announced = Shaped.capacity(shape);
+            return announced < 0 || announced > most ? 0 : (int) announced;
         }
 
         private long[] readShape(JsonParser parser) throws IOException, InferenceException {

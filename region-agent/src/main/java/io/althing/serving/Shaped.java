@@ -14,6 +14,11 @@ abstract class Shaped {
         this.datatype = datatype;
         this.shape = shape;
         this.size = size;
+        requireFilled(name, shape, size);
+    }
+
+    /** @throws IllegalArgumentException if the shape does not hold that many values */
+    static void requireFilled(String name, long[] shape, int size) {
         if (capacity(shape) != size) {
             throw new IllegalArgumentException("tensor '" + name + "' has " + size + " values, but its shape "
                     + Arrays.toString(shape) + " holds " + capacity(shape));
@@ -37,7 +42,7 @@ abstract class Shaped {
     }
 
     /** The number of values a shape holds; -1 if a length is negative or there are more than an array can hold. */
-    private static long capacity(long[] shape) {
+    static long capacity(long[] shape) {
         long capacity = 1;
         for (long length : shape) {
             if (length < 0 || length > Integer.MAX_VALUE) {

@@ -8,16 +8,18 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** A growing list of one kind of values, filled from a JSON array of any depth. */
+/** A known number of values of one kind, filled from a JSON array of any depth. Those beyond that number are only counted. */
 abstract class Values {
     private static final int DEEPEST = 16;
     private static final float LARGEST_HALF = 65_504;
 
     final String where;
     final Datatype datatype;
+    private final int expected;
     int count;
 
-    Values(String where, Datatype datatype) {
+    Values(String where, Datatype datatype, int expected) {
+        this.expected = expected;
         this.where = where;
         this.datatype = datatype;
     }
@@ -34,6 +36,7 @@ abstract class Values {
 
     abstract void add(JsonParser parser, JsonToken token) throws IOException, InferenceException;
 
+    /** To be called once as many values were read as expected. */
     abstract Tensor tensor(String name, long[] shape);
 
     final void readArray(JsonParser parser, int depth) throws IOException, InferenceException {
@@ -43,8 +46,11 @@ abstract class Values {
         for (JsonToken token = parser.nextToken(); token != JsonToken.END_ARRAY; token = parser.nextToken()) {
             if (token == JsonToken.START_ARRAY) {
                 readArray(parser, depth + 1);
-            } else {
+            } else if (count < expected) {
                 add(parser, token);
+                count++;
+            } else {
+                parser.skipChildren();
                 count++;
             }
         }
@@ -65,15 +71,11 @@ abstract class Values {
                         && Double.isNaN(parser.getDoubleValue()));
     }
 
-    final int grown(int length) {
-        return Math.max(16, length * 2);
-    }
-
     private static final class OfFloats extends Values {
-        private float[] values;
+        private final float[] values;
 
         OfFloats(String where, Datatype datatype, int expected) {
-            super(where, datatype);
+            super(where, datatype, expected);
             this.values = new float[expected];
         }
 
@@ -88,24 +90,20 @@ abstract class Values {
             if (Float.isInfinite(value) || (datatype == Datatype.FP16 && Math.abs(value) > LARGEST_HALF)) {
                 throw wrong(parser);
             }
-            if (count == values.length) {
-                values = Arrays.copyOf(values, grown(count));
-            }
             values[count] = value;
         }
 
         @Override
         Tensor tensor(String name, long[] shape) {
-            return new Tensor.Floats(name, datatype, shape,
-                    count == values.length ? values : Arrays.copyOf(values, count));
+            return new Tensor.Floats(name, datatype, shape, values);
         }
     }
 
     private static final class OfDoubles extends Values {
-        private double[] values;
+        private final double[] values;
 
         OfDoubles(String where, int expected) {
-            super(where, Datatype.FP64);
+            super(where, Datatype.FP64, expected);
             this.values = new double[expected];
         }
 
@@ -120,23 +118,20 @@ abstract class Values {
             if (Double.isInfinite(value)) {
                 throw wrong(parser);
             }
-            if (count == values.length) {
-                values = Arrays.copyOf(values, grown(count));
-            }
             values[count] = value;
         }
 
         @Override
         Tensor tensor(String name, long[] shape) {
-            return new Tensor.Doubles(name, shape, Arrays.copyOf(values, count));
+            return new Tensor.Doubles(name, shape, values);
         }
     }
 
     private static final class OfLongs extends Values {
-        private ByteBuffer packed;
+        private final ByteBuffer packed;
 
         OfLongs(String where, Datatype datatype, int expected) {
-            super(where, datatype);
+            super(where, datatype, expected);
             this.packed = ByteBuffer.allocate(expected * datatype.width());
         }
 
@@ -158,24 +153,20 @@ abstract class Values {
             if ((token.isBoolean() && datatype != Datatype.BOOL) || !datatype.holds(value)) {
                 throw wrong(parser);
             }
-            if (!packed.hasRemaining()) {
-                packed = ByteBuffer.allocate(grown(count) * datatype.width()).put(packed.flip());
-            }
             BinaryTensors.put(datatype, packed, value);
         }
 
         @Override
         Tensor tensor(String name, long[] shape) {
-            return new Tensor.Longs(name, datatype, shape,
-                    ByteBuffer.wrap(Arrays.copyOf(packed.array(), packed.position())));
+            return new Tensor.Longs(name, datatype, shape, packed);
         }
     }
 
     private static final class OfTexts extends Values {
-        private String[] values;
+        private final String[] values;
 
         OfTexts(String where, int expected) {
-            super(where, Datatype.BYTES);
+            super(where, Datatype.BYTES, expected);
             this.values = new String[expected];
             Arrays.fill(values, "");
         }
@@ -185,15 +176,12 @@ abstract class Values {
             if (token != JsonToken.VALUE_STRING) {
                 throw wrong(parser);
             }
-            if (count == values.length) {
-                values = Arrays.copyOf(values, grown(count));
-            }
             values[count] = parser.getText();
         }
 
         @Override
         Tensor tensor(String name, long[] shape) {
-            return new Tensor.Texts(name, shape, Arrays.copyOf(values, count));
+            return new Tensor.Texts(name, shape, values);
         }
     }
 }

@@ -7,6 +7,7 @@ import static io.althing.serving.TrafficRouterContract.V2;
 import static io.althing.serving.TrafficRouterContract.stable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -92,6 +94,73 @@ class LongBodiesTest {
 
         assertThat(memory.getCurrentThreadAllocatedBytes() - before).isLessThan(PIXELS);
         assertThat(((Tensor.Longs) picture).at(PIXELS - 1)).isEqualTo(255);
+    }
+
+    private static OipMessage zeros(String tensor, int count) {
+        return OipMessage.json(("{'inputs':[{" + tensor.formatted("0.0,".repeat(count - 1) + "1.0") + "}]}")
+                .replace('\'', '"').getBytes(UTF_8));
+    }
+
+    private static long allocatedBy(Callable<?> reading) throws Exception {
+        reading.call();
+        var memory = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = memory.getCurrentThreadAllocatedBytes();
+        reading.call();
+        return memory.getCurrentThreadAllocatedBytes() - before;
+    }
+
+    @Test
+    void a_request_with_sorted_keys_takes_no_more_memory_than_another() throws Exception {
+        OipMessage usual = zeros("'name':'x','shape':[100000],'datatype':'FP32','data':[%s]", 100_000);
+        OipMessage sorted = zeros("'data':[%s],'datatype':'FP32','name':'x','shape':[100000]", 100_000);
+
+        assertThat(allocatedBy(() -> OipReader.request(sorted)))
+                .isLessThan(allocatedBy(() -> OipReader.request(usual)) + 100_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16"})
+    void sorted_keys_leave_each_tensor_its_own_values(String encoding) throws Exception {
+        String body = "{'id':'é','inputs':[{'data':[[1],[2]],'datatype':'INT64','name':'a','shape':[2,1]},"
+                + "{'name':'b','shape':[1],'datatype':'INT64','data':[3]},"
+                + "{'datatype':'INT64', 'data': [4],'name':'c','shape':[1]}]}";
+
+        assertThat(OipReader.request(OipMessage.json(body.replace('\'', '"').getBytes(encoding))).question().inputs())
+                .map(tensor -> Arrays.toString(((Tensor.Longs) tensor).values()))
+                .containsExactly("[1, 2]", "[3]", "[4]");
+    }
+
+    @Test
+    void a_request_with_an_open_length_is_outlined_without_its_values() throws Exception {
+        OipMessage open = zeros("'name':'x','shape':[2,-1],'datatype':'FP32','data':[%s]", 100_000);
+
+        assertThat(allocatedBy(() -> OipSketch.of(open, id -> {}))).isLessThan(100_000);
+        assertThat(OipSketch.of(open, id -> {}).orElseThrow().shapes()).containsExactly(new long[]{2, 50_000});
+    }
+
+    @Test
+    void a_request_with_very_many_fields_is_refused_also_where_nobody_reads_them() {
+        OipMessage many = zeros("'name':'x','shape':[1],'datatype':'FP32','data':[%s],'own':["
+                + "{'a':0},".repeat(100_000) + "0]", 1);
+
+        assertThatThrownBy(() -> OipReader.request(many)).hasMessageContaining("more than 100000 fields");
+        assertThat(OipSketch.of(many, id -> {})).isEmpty();
+    }
+
+    @Test
+    void values_that_find_no_room_beside_others_are_turned_away_until_those_are_done() throws Exception {
+        OipMessage message = zeros("'name':'x','shape':[100000],'datatype':'FP64','data':[%s]", 100_000);
+        var room = new BodyRoom(750_000);
+        try (var first = new TensorRoom(room, 1); var second = new TensorRoom(room, 1)) {
+            OipReader.request(message, first);
+
+            assertThatThrownBy(() -> OipReader.request(message, second)).isInstanceOfSatisfying(
+                    InferenceException.class, e -> assertThat(e.fault()).isEqualTo(InferenceException.Fault.BUSY));
+            OipReader.request(OipMessage.json(GatewayBed.BODY.getBytes(UTF_8)), new TensorRoom(room, 1));
+        }
+        OipReader.request(message, new TensorRoom(room, 1));
+        assertThatThrownBy(() -> OipReader.request(message, new TensorRoom(room, 2)))
+                .hasMessageContaining("send fewer rows");
     }
 
     @Test
