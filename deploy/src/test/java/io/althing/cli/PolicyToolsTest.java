@@ -177,4 +177,19 @@ class PolicyToolsTest {
         assertThat(ask("policy", "preview", "digits", "v2", eu.toString(), east.toString())).isEqualTo(ExitCode.OK);
         assertThat(out.toString()).contains("1 person with the role admin and 2 people with the role approver must");
     }
+
+    @Test
+    void a_bound_that_no_rate_can_pass_is_warned_of(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("eu-west.yaml"), """
+                apiVersion: althing.io/v1
+                kind: RegionPolicy
+                metadata: {region: eu-west}
+                spec:
+                  analysis:
+                    metrics:
+                      - {name: error_rate, kind: rate, bad: increase, rollbackBeyond: {absolute: 5}}
+                """);
+        assertThat(run("policy", "validate", file.toString())).as(out.toString()).isEqualTo(ExitCode.OK);
+        assertThat(err.toString()).contains("warning: error_rate is a rate", "{absolute: 0.05}");
+    }
 }
