@@ -68,7 +68,7 @@
     <!-- where the native libraries lie unpacked, if ./althing did that: else each process unpacks its own, and one that is killed leaves them -->
     <althing.test.native/>
     <!-- tests are over before the JDK's second compiler would pay; the simulations of module chaos are not -->
-    <althing.test.jvm>-Xmx1g -XX:TieredStopAtLevel=1</althing.test.jvm>
+    <althing.test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</althing.test.jvm>
     <lint.skip>false</lint.skip>
     <!-- soak, idle, long matrices: run by name, not in the test run -->
     <excluded.groups>long</excluded.groups>

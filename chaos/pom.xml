@@ -11,7 +11,7 @@
   <description>Simulation, process drills, faults, histories, checkers, load</description>
 
   <properties>
-    <althing.test.jvm>-Xmx1g</althing.test.jvm>
+    <althing.test.jvm>-Xmx1g -XX:+UseSerialGC</althing.test.jvm>
   </properties>
 
   <dependencies>
