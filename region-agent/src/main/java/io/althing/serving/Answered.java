@@ -28,10 +28,16 @@ public record Answered(String requestId, String unit, TrafficSplit.Cause cause, 
      * restarting, and only the arrival counts
      * @param waited nanoseconds that it waited for the requests of others, or for stable's answer in the candidate's place: neither says how fast the version is
      * @param share by which it was placed; the traffic may be split otherwise by now
+     * @param refused whether it does not count because stable refused it
      */
-    public record Part(boolean counts, long waited, Optional<CanaryShare> share) {
+    public record Part(boolean counts, long waited, Optional<CanaryShare> share, boolean refused) {
         /** Of a request that was asked at once, under the present split. */
         public static final Part NONE = new Part(true, 0, Optional.empty());
+
+        /** Of a request that was not refused. */
+        public Part(boolean counts, long waited, Optional<CanaryShare> share) {
+            this(counts, waited, share, false);
+        }
     }
 
     /** One that counts. */

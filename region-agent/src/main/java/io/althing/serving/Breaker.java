@@ -1,6 +1,8 @@
 package io.althing.serving;
 
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
@@ -40,13 +42,16 @@ public final class Breaker {
     private long ejectedUntil;
     private volatile int stableFailures;
     private volatile double stableRate;
-    private long run;
+    /** The users of the failures in a row. */
+    private final Set<String> run = new HashSet<>();
     private long troubledAt;
+    private volatile long answeredAt;
 
     Breaker(Settings settings, LongSupplier nanoClock) {
         this.settings = settings;
         this.nanoClock = nanoClock;
         this.troubledAt = nanoClock.getAsLong() - Duration.ofDays(1).toNanos();
+        this.answeredAt = troubledAt;
     }
 
     /** Whether the candidate may be asked now. After the cool-down the first caller may; others wait for its result. */
@@ -64,7 +69,7 @@ public final class Breaker {
 
     synchronized void succeeded() {
         failures = 0;
-        run = 0;
+        run.clear();
     }
 
     /** A request that was allowed tells nothing of the candidate. If it was to try it again, the next one does. */
@@ -78,16 +83,19 @@ public final class Breaker {
      * The candidate failed a request that stable answered.
      *
      * @param since when the request came
+     * @param unit whom it was for; the requests of one user fare alike, and are one failure of a run
      * @return whether this failure ejected the candidate; not again until it has succeeded once
      */
-    synchronized boolean failed(long since) {
+    synchronized boolean failed(long since, String unit) {
         if (since - troubledAt <= settings.coolDown().toNanos()) {
             undecided();
             return false;
         }
         boolean wasOut = failures == settings.failuresInARow();
-        run++;
-        boolean chance = !wasOut && stableRate > RARE && Math.pow(stableRate, (double) run) > CHANCE;
+        if (!wasOut && !run.add(unit)) {
+            return false;
+        }
+        boolean chance = !wasOut && stableRate > RARE && Math.pow(stableRate, (double) run.size()) > CHANCE;
         failures = Math.min(failures + 1, settings.failuresInARow() - (chance ? 1 : 0));
         if (failures < settings.failuresInARow()) {
             return false;
@@ -101,8 +109,17 @@ public final class Breaker {
         return troubledAt - since >= 0;
     }
 
+    /** Whether stable has answered and has not failed often, from a cool-down before that moment on. */
+    synchronized boolean stableWell(long since) {
+        long from = since - settings.coolDown().toNanos();
+        return answeredAt - from >= 0 && !stableTroubled(from);
+    }
+
     /** Stable answered a request, or failed. */
     void stable(boolean failed) {
+        if (!failed) {
+            answeredAt = nanoClock.getAsLong();
+        }
         if (failed || stableFailures > 0 || stableRate > RARE / 10) {
             note(failed);
         }

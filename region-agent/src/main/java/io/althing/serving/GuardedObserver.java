@@ -36,7 +36,17 @@ final class GuardedObserver implements TrafficObserver {
     @Override
     public ArmObserver arm(ArmKey key) {
         ArmObserver arm = observer.arm(key);
-        return request -> tell(arm::answered, request);
+        return new ArmObserver() {
+            @Override
+            public void answered(Answered request) {
+                tell(arm::answered, request);
+            }
+
+            @Override
+            public void expected(Expected request) {
+                tell(arm::expected, request);
+            }
+        };
     }
 
     @Override

@@ -187,16 +187,35 @@ final class InferCall {
     private void timedOut(Turn turn) {
         if (!turn.question().candidate()) {
             turn.end();
-            fail(504, "no answer within " + shared.settings.patience().deadline().toMillis()
-                    + " ms, which is the gateway's timeoutSeconds");
+            stableTimedOut(turn);
         } else if (turn.begun() || turn.question().version().slowerThan(candidatesTime())) {
             late = Optional.of(turn);
-            turn.endAfter(left(), () -> lateEnded(turn, Optional.empty()));
+            turn.endAfter(left(), () -> candidateTimedOut(turn));
             askStable(Fallback.TIMEOUT);
         } else {
             turn.end();
             full(true, WAITING);
         }
+    }
+
+    /** In a rollout, time that ran out in a queue says how many requests came. */
+    private void stableTimedOut(Turn turn) {
+        String message = "no answer within " + shared.settings.patience().deadline().toMillis()
+                + " ms, which is the gateway's timeoutSeconds";
+        if (turn.queued(elapsed()) && report.filter(RequestReport::compares).isPresent()) {
+            report.ifPresent(RequestReport::stableFailed);
+            settle(() -> withoutRoom(504, message));
+        } else {
+            fail(504, message);
+        }
+    }
+
+    private void candidateTimedOut(Turn turn) {
+        if (turn.queued(elapsed())) {
+            report.ifPresent(RequestReport::undecided);
+            fallback = Optional.of(Fallback.OVERLOADED);
+        }
+        lateEnded(turn, Optional.empty());
     }
 
     private void stuck(boolean candidate) {
@@ -225,8 +244,15 @@ final class InferCall {
         }
         settle(() -> {
             shared.parts.observer().overloaded(new ModelName(path.model()));
-            turnAway(503, message);
+            withoutRoom(503, message);
         });
+    }
+
+    /** What the candidate failed before still counts, as its answers do. */
+    private void withoutRoom(int status, String message) {
+        boolean failed = !refused && fallback.filter(why -> !why.excused()).isPresent();
+        report.ifPresent(failed ? RequestReport::failedWithoutRoom : RequestReport::turnedAway);
+        error(status, message);
     }
 
     /**
@@ -275,7 +301,7 @@ final class InferCall {
                 askStable(Fallback.FAILED);
             }
             case Outcome.Rejected rejected -> settle(() -> {
-                report.ifPresent(RequestReport::turnedAway);
+                report.ifPresent(RequestReport::refused);
                 Reply.error(request, 400, rejected.message());
             });
             case Outcome.Away away when turn.question().candidate() -> restarting(true);
@@ -305,6 +331,7 @@ final class InferCall {
             report.ifPresent(own -> own.answeredFor(fallback.get(), version));
         } else {
             replied = Optional.of(version);
+            report.ifPresent(RequestReport::answeredMeanwhile);
         }
         fallback.ifPresent(why -> request.response().putHeader(Headers.FALLBACK, why.word()));
         request.response().putHeader(Headers.VERSION, version.value());

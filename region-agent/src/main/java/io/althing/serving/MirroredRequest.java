@@ -29,6 +29,7 @@ final class MirroredRequest {
     private boolean bothLate;
     /** The caller was answered long ago, and the label may have come already: the copy's prediction is left out. */
     private boolean overdue;
+    private boolean refused;
 
     MirroredRequest(GatewayServer.Shared shared, ContextInternal context, RequestFacts facts, ModelRoute route,
             long receivedAt) {
@@ -113,9 +114,18 @@ final class MirroredRequest {
         if (copy == null && (begun || candidate.slowerThan(shared.settings.patience().candidate()))) {
             overdue = true;
             long left = shared.settings.patience().deadline().toNanos() - elapsed();
-            context.owner().setTimer(Math.max(1, TimeUnit.NANOSECONDS.toMillis(left)), fired -> failed());
+            context.owner().setTimer(Math.max(1, TimeUnit.NANOSECONDS.toMillis(left)), fired -> timedOut());
         } else {
             arrived();
+        }
+    }
+
+    /** Time that ran out in the queue says how many requests came. */
+    private void timedOut() {
+        if (!begun || 2 * waited > elapsed()) {
+            arrived();
+        } else {
+            failed();
         }
     }
 
@@ -144,7 +154,7 @@ final class MirroredRequest {
         if (copy == null) {
             copy = new Answered(facts.key(), facts.unit(), TrafficSplit.Cause.BUCKET, failed,
                     elapsed(), Optional.empty(), prediction,
-                    facts.name(), measures, new Answered.Part(counts, waited, route.split().canary()));
+                    facts.name(), measures, new Answered.Part(counts, waited, route.split().canary(), refused));
             compare();
         }
     }
@@ -154,6 +164,10 @@ final class MirroredRequest {
         if (stable == null) {
             stable = prediction;
             allowed = allowed(shared.settings.patience(), elapsed());
+            if (copy == null) {
+                route.side(Arm.CANARY).observer()
+                        .expected(new TrafficObserver.Expected(facts.key(), facts.unit(), facts.name(), true));
+            }
             if (bothLate) {
                 waitUntil(allowed);
             }
@@ -161,8 +175,9 @@ final class MirroredRequest {
         }
     }
 
-    /** Too many requests wait for the stable version: the copy counts for no more than the original. */
-    void turnedAway() {
+    /** The stable version has no room for the request, or refused it: the copy counts for no more than the original. */
+    void turnedAway(boolean asMistake) {
+        refused = asMistake;
         copy = null;
         arrived();
         answered(Optional.empty());

@@ -20,6 +20,7 @@ final class RequestReport {
     private final Placement placement;
     private Optional<MirroredRequest> mirrored = Optional.empty();
     private boolean tried;
+    private boolean refused;
     private long waited;
     private Optional<Long> candidateTook = Optional.empty();
 
@@ -88,7 +89,8 @@ final class RequestReport {
             tell(false, Optional.of(stable), Optional.empty(), Measures.NONE, false);
             return;
         }
-        if (why != Fallback.EJECTED && placement.breaker().filter(own -> own.failed(receivedAt)).isPresent()) {
+        if (why != Fallback.EJECTED
+                && placement.breaker().filter(own -> own.failed(receivedAt, facts.unit())).isPresent()) {
             LOG.warn("circuit breaker open: the canary of model {} keeps failing and gets no requests for {}",
                     placement.model(), shared.settings.breaker().coolDown());
         }
@@ -115,10 +117,33 @@ final class RequestReport {
         tell(counts, Optional.empty(), Optional.empty(), Measures.NONE, counts, nanos);
     }
 
-    /** No version is to blame that it has no answer: it was turned away, or stable refused it. It arrived all the same. */
+    /** The candidate failed, and stable had no room to answer in its place. While stable fails or hangs too, its own users who find no room count for nothing. */
+    void failedWithoutRoom() {
+        if (placement.breaker().filter(own -> own.stableWell(receivedAt)).isEmpty()) {
+            turnedAway();
+            return;
+        }
+        undecided();
+        long nanos = shared.parts.chance().nanoClock().getAsLong() - receivedAt;
+        candidateTook.ifPresent(own -> waited = nanos - own);
+        tell(true, Optional.empty(), Optional.empty(), Measures.NONE, true, nanos);
+    }
+
+    /** The caller gets stable's answer while the candidate is late. */
+    void answeredMeanwhile() {
+        placement.observer().expected(new TrafficObserver.Expected(facts.key(), facts.unit(), facts.name(), false));
+    }
+
+    /** Stable refused it. */
+    void refused() {
+        refused = true;
+        turnedAway();
+    }
+
+    /** No version is to blame that it has no answer. It arrived all the same. */
     void turnedAway() {
         undecided();
-        mirrored.ifPresent(MirroredRequest::turnedAway);
+        mirrored.ifPresent(copy -> copy.turnedAway(refused));
         tell(false, Optional.empty(), Optional.empty(), Measures.NONE, false);
     }
 
@@ -147,6 +172,6 @@ final class RequestReport {
             boolean counts, long nanos) {
         placement.observer().answered(new Answered(facts.key(), facts.unit(), placement.cause(), failed,
                 nanos, servedBy, prediction, facts.name(),
-                measures, new Answered.Part(counts, waited, placement.share())));
+                measures, new Answered.Part(counts, waited, placement.share(), refused)));
     }
 }

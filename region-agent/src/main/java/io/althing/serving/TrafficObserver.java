@@ -3,6 +3,7 @@ package io.althing.serving;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
+import java.util.Optional;
 
 /** Whoever wants to know what the gateway does. Called on the hot path by several threads; must not block or throw. */
 public interface TrafficObserver {
@@ -28,7 +29,17 @@ public interface TrafficObserver {
     interface ArmObserver {
         /** A request was answered, just before its answer is sent; or soon after, where stable answered before a late candidate. */
         void answered(Answered request);
+
+        /** A caller gets stable's answer now; {@link #answered} follows when the candidate is done with the request. */
+        default void expected(Expected request) {}
     }
+
+    /**
+     * A request whose caller may send feedback before it is counted.
+     *
+     * @param predicts whether it will be counted with a prediction, if the candidate answers
+     */
+    record Expected(String requestId, String unit, Optional<String> name, boolean predicts) {}
 
     /** Both, in this order. */
     default TrafficObserver and(TrafficObserver other) {
@@ -38,9 +49,18 @@ public interface TrafficObserver {
             public ArmObserver arm(ArmKey key) {
                 ArmObserver one = first.arm(key);
                 ArmObserver two = other.arm(key);
-                return request -> {
-                    one.answered(request);
-                    two.answered(request);
+                return new ArmObserver() {
+                    @Override
+                    public void answered(Answered request) {
+                        one.answered(request);
+                        two.answered(request);
+                    }
+
+                    @Override
+                    public void expected(Expected request) {
+                        one.expected(request);
+                        two.expected(request);
+                    }
                 };
             }
 

@@ -58,6 +58,11 @@ final class Turn implements HostedVersion.Caller {
         return waited;
     }
 
+    /** Whether it waited for others for most of this time. */
+    boolean queued(long nanos) {
+        return !begun || 2 * waited > nanos;
+    }
+
     @Override
     public boolean begins() {
         begun = true;

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * @param values business metrics, of requests that had any: at once if they came with the request, else when its label window ended
  * @param outcomes business metrics that came until the label window ended, and how many requests might have had one
  * @param returned units who came in an earlier step, too, and prove nothing new in this one; they are in none of the others
- * @param refusedLabels units among the unlabelled who did send labels, for requests that their version had no room for
+ * @param refusedLabels units among the unlabelled who did send labels, for requests to which their version gave no prediction
  */
 public record ArmWindow(long arrivals, long requests, long errors, List<LatencyCount> latencies, LabelCounts labels,
         List<Measured> values, Outcomes outcomes, Returned returned, long refusedLabels) {

@@ -273,7 +273,7 @@ public final class FeedbackJoin {
     public synchronized Fate label(FeedbackSink.Key key, String label, long now) {
         judgeOld(now);
         JoinedRequest request = find(key);
-        if (request != null && request.part == Part.TURNED_AWAY) {
+        if (request != null && request.predicted().isEmpty()) {
             counting(request).forEach(JoinedRequest::labelRefused);
         }
         Fate fate = request == null

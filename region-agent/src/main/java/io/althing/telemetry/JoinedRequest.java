@@ -97,7 +97,7 @@ final class JoinedRequest {
         }
     }
 
-    /** A label came for a request of the unit that its version had no room for. */
+    /** A label came for a request of the unit to which its version gave no prediction. */
     void labelRefused() {
         refused = true;
     }

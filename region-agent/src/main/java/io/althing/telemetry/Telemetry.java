@@ -6,12 +6,10 @@ import io.althing.canary.Arm;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.Answered;
 import io.althing.serving.ArmKey;
 import io.althing.serving.FeedbackSink;
 import io.althing.serving.ActualWeights;
 import io.althing.serving.TrafficObserver;
-import io.althing.serving.TrafficSplit.Cause;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +41,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
     private final Map<ModelName, RequestRate> rates = new ConcurrentHashMap<>();
     private final Map<ModelName, ActualWeights> served = new ConcurrentHashMap<>();
     private final Map<ModelName, RecoveryWatch> watches = new ConcurrentHashMap<>();
+    private final Map<ModelName, EarlyFeedback> early = new ConcurrentHashMap<>();
 
     private record Trial(ModelName model, RolloutId rollout) {}
 
@@ -80,7 +79,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
 
     @Override
     public ArmObserver arm(ArmKey key) {
-        return key.arm().isEmpty() ? request -> {} : arms.computeIfAbsent(key, Counting::new);
+        return key.arm().isEmpty() ? request -> {} : arms.computeIfAbsent(key, own -> new Counting(this, own));
     }
 
     @Override
@@ -119,6 +118,11 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
 
     @Override
     public Fate label(Feedback feedback) {
+        return Optional.ofNullable(early.get(feedback.model())).flatMap(kept -> kept.keep(feedback))
+                .orElseGet(() -> take(feedback));
+    }
+
+    Fate take(Feedback feedback) {
         watchOf(feedback.model()).ifPresent(watch -> watch.counts().label(feedback));
         FeedbackJoin join = joins.get(feedback.model());
         if (join == null) {
@@ -136,7 +140,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
         return rate(model).perSecond(nanoClock.getAsLong());
     }
 
-    private RequestRate rate(ModelName model) {
+    RequestRate rate(ModelName model) {
         return rates.computeIfAbsent(model, name -> new RequestRate(nanoClock.getAsLong()));
     }
 
@@ -207,7 +211,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
         return new Shares(units(model, rollout).share(), join(model).share());
     }
 
-    private StepUnits units(ModelName model, RolloutId rollout) {
+    StepUnits units(ModelName model, RolloutId rollout) {
         return units.computeIfAbsent(new Trial(model, rollout), trial -> new StepUnits());
     }
 
@@ -240,7 +244,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
         watches.values().removeIf(watch -> !rollouts.contains(watch.rollout()));
     }
 
-    private Optional<RecoveryWatch> watchOf(ModelName model) {
+    Optional<RecoveryWatch> watchOf(ModelName model) {
         return Optional.ofNullable(watches.get(model));
     }
 
@@ -273,119 +277,29 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
                 && arm.key.rollout().equals(side.rollout()) && arm.key.arm().equals(Optional.of(side.arm())));
     }
 
-    private FeedbackJoin join(ModelName model) {
+    FeedbackJoin join(ModelName model) {
         return joins.computeIfAbsent(model, name -> new FeedbackJoin(standard));
     }
 
-    /** Counts the requests of one arm. */
-    private final class Counting implements ArmObserver {
-        private final ArmKey key;
-        private final ArmCounters counters = new ArmCounters();
-        private final Visitors visitors = new Visitors();
-        private final RequestRate rate;
+    EarlyFeedback early(ModelName model) {
+        return early.computeIfAbsent(model, name -> new EarlyFeedback());
+    }
 
-        Counting(ArmKey key) {
-            this.key = key;
-            this.rate = rate(key.model());
-        }
+    Set<String> judged(ModelName model) {
+        return judged.getOrDefault(model, Set.of());
+    }
 
-        @Override
-        public void answered(Answered request) {
-            if (request.cause() != Cause.BUCKET) {
-                return;
-            }
-            rate.count();
-            watchOf(key.model()).ifPresent(watch -> watch.answered(key, request));
-            boolean named = key.rollout().isPresent() && !request.unit().equals(request.requestId());
-            boolean belated = belated(request);
-            if (!belated && key.rollout().isPresent()) {
-                visitors.came(request.unit(), request.counts());
-            }
-            boolean thinned = !belated && !named && key.rollout().isPresent()
-                    && !units(key.model(), key.rollout().get()).unnamed.keeps(request, key.arm().orElseThrow());
-            if (thinned || !request.counts()) {
-                if (!belated && (!named || units(key.model(), key.rollout().get()).turnedAway(request.unit(),
-                        key.arm().orElseThrow()))) {
-                    counters.arrived();
-                }
-                if (named) {
-                    join(key.model()).turnedAway(prediction(request), nanoClock.getAsLong());
-                }
-                return;
-            }
-            boolean counts = !belated && (!named || admitted(request));
-            count(request, counts ? meet(request) : StepUnits.Meeting.FURTHER);
-        }
+    /** Whether the model's candidate gets copies only. */
+    boolean mirrors(ModelName model) {
+        ActualWeights actual = served.get(model);
+        return actual != null && actual.canary().filter(CanaryShare::mirrored).isPresent();
+    }
 
-        private boolean admitted(Answered request) {
-            return switch (units(key.model(), key.rollout().orElseThrow()).admit(request.unit(),
-                    key.arm().orElseThrow())) {
-                case AT_ONCE -> true;
-                case AFTER_ALL -> {
-                    counters.answeredAfterAll();
-                    yield true;
-                }
-                case DELAYED -> {
-                    counters.arrived();
-                    yield false;
-                }
-                case STILL_DELAYED -> false;
-            };
-        }
+    Sightings seen(ModelName model, RolloutId rollout) {
+        return sightings.computeIfAbsent(new Trial(model, rollout), trial -> new Sightings());
+    }
 
-        private void count(Answered request, StepUnits.Meeting meeting) {
-            boolean mirrored = mirrored();
-            FeedbackJoin.Part part = switch (meeting) {
-                case NEW -> mirrored ? FeedbackJoin.Part.MIRRORED : FeedbackJoin.Part.EVIDENCE;
-                case LABEL_LOST -> mirrored ? FeedbackJoin.Part.MIRRORED : FeedbackJoin.Part.RESUMED;
-                case RETURNED -> FeedbackJoin.Part.RETURNED;
-                case FURTHER, LEFT_OUT -> FeedbackJoin.Part.FURTHER;
-            };
-            if (meeting == StepUnits.Meeting.NEW) {
-                counters.count(request.failed(), request.worked(), mirrored ? Map.of() : request.measures().values(),
-                        judged.getOrDefault(key.model(), Set.of()));
-                sighted(request);
-            } else if (meeting == StepUnits.Meeting.RETURNED) {
-                counters.countReturned();
-            } else if (part == FeedbackJoin.Part.RESUMED) {
-                join(key.model()).unevenReturns(
-                        units(key.model(), key.rollout().orElseThrow()).returnsUnevenly(key.arm().orElseThrow()));
-            }
-            if (meeting != StepUnits.Meeting.LEFT_OUT) {
-                join(key.model()).predicted(prediction(request), part, nanoClock.getAsLong());
-            }
-        }
-
-        private FeedbackJoin.Prediction prediction(Answered request) {
-            return new FeedbackJoin.Prediction(request.requestId(), request.unit(), key.rollout(),
-                    key.arm().orElseThrow(),
-                    request.counts() && !request.failed() ? request.prediction() : Optional.empty(),
-                    request.name(), request.measures().values());
-        }
-
-        private boolean mirrored() {
-            ActualWeights actual = served.get(key.model());
-            return key.rollout().isPresent() && actual != null
-                    && actual.canary().filter(CanaryShare::mirrored).isPresent();
-        }
-
-        /** Whether it was placed by an earlier split. */
-        private boolean belated(Answered request) {
-            return request.part().share().filter(share -> !units(key.model(), share.rollout()).under(share))
-                    .isPresent();
-        }
-
-        private StepUnits.Meeting meet(Answered request) {
-            return key.rollout().isPresent() && !request.unit().equals(request.requestId())
-                    ? units(key.model(), key.rollout().get()).meet(request.unit())
-                    : StepUnits.Meeting.NEW;
-        }
-
-        private void sighted(Answered request) {
-            if (key.rollout().isPresent() && request.measures().sight().isPresent()) {
-                sightings.computeIfAbsent(new Trial(key.model(), key.rollout().get()), trial -> new Sightings())
-                        .add(new Sighting(request.unit(), key.arm().orElseThrow(), request.measures().sight().get()));
-            }
-        }
+    long now() {
+        return nanoClock.getAsLong();
     }
 }

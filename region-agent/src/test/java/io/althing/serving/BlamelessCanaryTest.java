@@ -15,6 +15,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -265,10 +266,16 @@ class BlamelessCanaryTest {
     }
 
     @Test
-    void who_is_turned_away_by_stable_after_the_candidate_failed_counts_for_neither() throws Exception {
+    void who_is_turned_away_by_a_hanging_stable_after_the_candidate_failed_counts_for_neither() throws Exception {
         bed.models().mood(V2, Mood.FAILS);
+        bed.models().mood(V1, Mood.HANGS);
+        var flood = new CompletableFuture<?>[120];
+        Arrays.setAll(flood, each -> bed.inferAsync());
+        await(() -> !bed.seen().isEmpty());
 
-        assertTurnedAwayForNobody();
+        assertThat(bed.seen()).noneMatch(seen -> seen.request().counts() || seen.request().failed());
+        bed.models().free();
+        CompletableFuture.allOf(flood).get(20, TimeUnit.SECONDS);
     }
 
     private void assertTurnedAwayForNobody() throws Exception {

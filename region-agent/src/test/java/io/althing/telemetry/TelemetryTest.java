@@ -13,6 +13,7 @@ import io.althing.serving.FeedbackSink.Fate;
 import io.althing.serving.FeedbackSink.Feedback;
 import io.althing.serving.FeedbackSink.Key.ByRequest;
 import io.althing.serving.ActualWeights;
+import io.althing.serving.FeedbackSink.Key.ByUnit;
 import io.althing.serving.TrafficObserver;
 import io.althing.serving.Measures;
 import io.althing.serving.TrafficSplit.Cause;
@@ -362,5 +363,19 @@ class TelemetryTest {
                 "althing_traffic_weight{model=\"digits\",version=\"v2\"} 0.05");
         meters.routed(new ActualWeights(DIGITS, 2, Optional.of(V1), Optional.empty(), Optional.empty()));
         assertThat(registry.scrape()).contains("althing_traffic_weight{model=\"digits\",version=\"v2\"} 0.0");
+    }
+
+    @Test
+    void a_label_by_unit_for_a_late_request_is_not_held_against_the_request_before() {
+        telemetry.arm(CANARY).answered(answeredFor("ann", "a", false));
+        telemetry.arm(CANARY).expected(new TrafficObserver.Expected("b", "ann", Optional.empty(), false));
+        assertThat(telemetry.label(new Feedback(DIGITS, new ByUnit("ann"), "3"))).isEqualTo(Fate.UNKNOWN);
+        telemetry.arm(CANARY).answered(new Answered("b", "ann", Cause.BUCKET, false, 1, Optional.of(V2),
+                Optional.empty(), Optional.empty()));
+        now.addAndGet(2_000_000_000L);
+
+        ArmWindow canary = telemetry.drain(DIGITS, ROLLOUT).canary();
+        assertThat(canary.labels()).isEqualTo(new LabelCounts(1, 0, 0));
+        assertThat(canary.refusedLabels()).as("she sends labels").isEqualTo(1);
     }
 }

@@ -9,6 +9,8 @@ import io.althing.registry.Region;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
 import io.althing.serving.CanaryShare;
+import io.althing.serving.FeedbackSink;
+import io.althing.serving.FeedbackSink.Feedback;
 import io.althing.serving.FileFenceStore;
 import io.althing.serving.Gateway;
 import io.althing.serving.GatewayParts;
@@ -24,8 +26,11 @@ import io.althing.serving.Tensor;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.FeedbackJoin;
+import io.althing.telemetry.LabelCounts;
+import io.althing.telemetry.Outcomes;
 import io.althing.telemetry.Telemetry;
 import io.althing.telemetry.TrafficMeters;
+import io.althing.telemetry.Visits;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.MultiMap;
@@ -35,9 +40,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.DoubleUnaryOperator;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -68,10 +75,12 @@ class IdenticalVersionsTest {
     private int perSecond = 100;
     private boolean mirrored;
     private int ids;
+    private final Telemetry telemetry = new Telemetry(new FeedbackJoin.Settings(Duration.ofSeconds(1), 1_000),
+            time::nanos);
+    private Consumer<Call.Answer> then = answer -> {};
 
-    /** @param millis of an answer that begins in a second; below 0 if it then fails */
+    /** @param millis of an answer that begins in a second; below 0 if it then fails, 0 if the request is refused */
     private ArmWindows counted(int seconds, DoubleUnaryOperator millis) throws IOException, ModelLoadException {
-        var telemetry = new Telemetry(new FeedbackJoin.Settings(Duration.ofSeconds(1), 1_000), time::nanos);
         var standard = GatewaySettings.standard(new Region("eu"), new GatewaySettings.Address("simulated", 1));
         var gateway = new Gateway(standard, new GatewayParts(loop.vertx(), new Timed(millis),
                 FileFenceStore.open(directory.resolve("fences")), telemetry.and(new TrafficMeters(meters)), telemetry,
@@ -96,7 +105,7 @@ class IdenticalVersionsTest {
     private void ask() {
         Call.Asked asked = Call.post("/v2/models/shop/infer",
                 MultiMap.caseInsensitiveMultiMap().add("content-length", "" + BODY.length()), BODY,
-                answer -> answer.fallback().ifPresent(fallbacks::add));
+                then.andThen(answer -> answer.fallback().ifPresent(fallbacks::add)));
         loop.receive(asked);
         asked.send();
     }
@@ -159,6 +168,52 @@ class IdenticalVersionsTest {
         assertThat(errors("canary") / requests("canary")).isLessThan(errors("stable") / requests("stable") + 0.2);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void time_that_runs_out_in_a_queue_is_no_failure_of_either_version(boolean copies) throws Exception {
+        mirrored = copies;
+        weight = 5_000;
+        perSecond = 20;
+        ArmWindows seen = counted(40, second -> 1_497.3);
+        assertThat(List.of(seen.canary().errors(), seen.stable().errors())).containsOnly(0L);
+    }
+
+    @Test
+    void a_failure_of_the_canary_counts_although_stable_has_no_room_to_answer_in_its_place() throws Exception {
+        weight = 1_000;
+        perSecond = 200;
+        counted(15, second -> random.nextDouble() < 0.05 ? -97.3 : 97.3);
+        assertThat(errors("canary")).isGreaterThan(fallbacks.stream().filter("failed"::equals).count() + 3.0);
+    }
+
+    @Test
+    void a_purchase_counts_although_the_canary_still_works_on_the_request() throws Exception {
+        then = answer -> telemetry
+                .label(new Feedback(MODEL, new FeedbackSink.Key.ByRequest(answer.requestId().orElseThrow()),
+                        Optional.empty(), Map.of("bought", 1.0)));
+        Outcomes bought = counted(8, second -> random.nextDouble() < 0.03 ? 1_500 : 20).canary().outcomes();
+        assertThat(fallbacks).contains("timeout");
+        assertThat(bought.values().getFirst().n()).isEqualTo(bought.entered());
+    }
+
+    @Test
+    void a_label_counts_although_the_canary_still_works_on_the_copy() throws Exception {
+        mirrored = true;
+        then = answer -> telemetry
+                .label(new Feedback(MODEL, new FeedbackSink.Key.ByRequest(answer.requestId().orElseThrow()), "1"));
+        LabelCounts labels = counted(3, second -> random.nextDouble(10, 30)).canary().labels();
+        assertThat(labels.labelled()).isPositive().isEqualTo(labels.entered());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_refused_request_found_no_version_busy(boolean copies) throws Exception {
+        mirrored = copies;
+        counted(1, second -> 0);
+        Visits visits = telemetry.visits(MODEL, ROLLOUT);
+        assertThat(List.of(visits.stable().unanswered(), visits.canary().unanswered())).containsOnly(0L);
+    }
+
     private double errors(String arm) {
         return meters.get("althing.gateway.errors").tag("arm", arm).counter().count();
     }
@@ -188,6 +243,9 @@ class IdenticalVersionsTest {
         public List<Tensor> infer(InferRequest request, Duration patience) throws InferenceException {
             double drawn = millis.applyAsDouble(time.nanos() / 1e9);
             time.takes(Math.min(patience.toNanos(), (long) (Math.abs(drawn) * 1e6)));
+            if (drawn == 0) {
+                throw new InferenceException(InferenceException.Fault.REQUEST, "no such id");
+            }
             if (drawn < 0) {
                 throw new InferenceException(InferenceException.Fault.MODEL, "no answer");
             }

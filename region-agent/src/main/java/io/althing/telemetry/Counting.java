@@ -1,0 +1,131 @@
+package io.althing.telemetry;
+
+import io.althing.serving.Answered;
+import io.althing.serving.ArmKey;
+import io.althing.serving.TrafficObserver;
+import io.althing.serving.TrafficSplit.Cause;
+import java.util.Map;
+import java.util.Optional;
+
+/** Counts the requests of one arm. */
+final class Counting implements TrafficObserver.ArmObserver {
+    final ArmKey key;
+    final ArmCounters counters = new ArmCounters();
+    final Visitors visitors = new Visitors();
+    private final RequestRate rate;
+    private final Telemetry telemetry;
+
+    Counting(Telemetry telemetry, ArmKey key) {
+        this.telemetry = telemetry;
+        this.key = key;
+        this.rate = telemetry.rate(key.model());
+    }
+
+    @Override
+    public void expected(TrafficObserver.Expected request) {
+        telemetry.early(key.model()).expect(request);
+    }
+
+    @Override
+    public void answered(Answered request) {
+        if (request.cause() == Cause.BUCKET) {
+            placed(request);
+        }
+        if (request.cause() != Cause.MIRRORED) {
+            telemetry.early(key.model()).counted(request).forEach(telemetry::take);
+        }
+    }
+
+    private void placed(Answered request) {
+        rate.count();
+        telemetry.watchOf(key.model()).ifPresent(watch -> watch.answered(key, request));
+        boolean named = key.rollout().isPresent() && !request.unit().equals(request.requestId());
+        boolean belated = belated(request);
+        if (!belated && key.rollout().isPresent() && !request.part().refused()) {
+            visitors.came(request.unit(), request.counts());
+        }
+        boolean thinned = !belated && !named && key.rollout().isPresent()
+                && !telemetry.units(key.model(), key.rollout().get()).unnamed.keeps(request, key.arm().orElseThrow());
+        if (thinned || !request.counts()) {
+            if (!belated && (!named || telemetry.units(key.model(), key.rollout().get()).turnedAway(request.unit(),
+                    key.arm().orElseThrow()))) {
+                counters.arrived();
+            }
+            if (named) {
+                telemetry.join(key.model()).turnedAway(prediction(request), telemetry.now());
+            }
+            return;
+        }
+        boolean counts = !belated && (!named || admitted(request));
+        count(request, counts ? meet(request) : StepUnits.Meeting.FURTHER);
+    }
+
+    private boolean admitted(Answered request) {
+        return switch (telemetry.units(key.model(), key.rollout().orElseThrow()).admit(request.unit(),
+                key.arm().orElseThrow())) {
+            case AT_ONCE -> true;
+            case AFTER_ALL -> {
+                counters.answeredAfterAll();
+                yield true;
+            }
+            case DELAYED -> {
+                counters.arrived();
+                yield false;
+            }
+            case STILL_DELAYED -> false;
+        };
+    }
+
+    private void count(Answered request, StepUnits.Meeting meeting) {
+        boolean mirrored = mirrored();
+        FeedbackJoin.Part part = switch (meeting) {
+            case NEW -> mirrored ? FeedbackJoin.Part.MIRRORED : FeedbackJoin.Part.EVIDENCE;
+            case LABEL_LOST -> mirrored ? FeedbackJoin.Part.MIRRORED : FeedbackJoin.Part.RESUMED;
+            case RETURNED -> FeedbackJoin.Part.RETURNED;
+            case FURTHER, LEFT_OUT -> FeedbackJoin.Part.FURTHER;
+        };
+        if (meeting == StepUnits.Meeting.NEW) {
+            counters.count(request.failed(), request.worked(), mirrored ? Map.of() : request.measures().values(),
+                    telemetry.judged(key.model()));
+            sighted(request);
+        } else if (meeting == StepUnits.Meeting.RETURNED) {
+            counters.countReturned();
+        } else if (part == FeedbackJoin.Part.RESUMED) {
+            telemetry.join(key.model()).unevenReturns(
+                    telemetry.units(key.model(), key.rollout().orElseThrow()).returnsUnevenly(key.arm().orElseThrow()));
+        }
+        if (meeting != StepUnits.Meeting.LEFT_OUT) {
+            telemetry.join(key.model()).predicted(prediction(request), part, telemetry.now());
+        }
+    }
+
+    private FeedbackJoin.Prediction prediction(Answered request) {
+        return new FeedbackJoin.Prediction(request.requestId(), request.unit(), key.rollout(),
+                key.arm().orElseThrow(),
+                request.counts() && !request.failed() ? request.prediction() : Optional.empty(),
+                request.name(), request.measures().values());
+    }
+
+    private boolean mirrored() {
+        return key.rollout().isPresent() && telemetry.mirrors(key.model());
+    }
+
+    /** Whether it was placed by an earlier split. */
+    private boolean belated(Answered request) {
+        return request.part().share().filter(share -> !telemetry.units(key.model(), share.rollout()).under(share))
+                .isPresent();
+    }
+
+    private StepUnits.Meeting meet(Answered request) {
+        return key.rollout().isPresent() && !request.unit().equals(request.requestId())
+                ? telemetry.units(key.model(), key.rollout().get()).meet(request.unit())
+                : StepUnits.Meeting.NEW;
+    }
+
+    private void sighted(Answered request) {
+        if (key.rollout().isPresent() && request.measures().sight().isPresent()) {
+            telemetry.seen(key.model(), key.rollout().get())
+                    .add(new Sighting(request.unit(), key.arm().orElseThrow(), request.measures().sight().get()));
+        }
+    }
+}
