@@ -8,6 +8,7 @@ final class AnswerRoom implements AutoCloseable {
     static final int SHORT = 1 << 16;
 
     private final BodyRoom room;
+    private final TensorRoom values;
     private long length;
     private long taken;
     private boolean closed;
@@ -23,6 +24,7 @@ final class AnswerRoom implements AutoCloseable {
 
     AnswerRoom(BodyRoom room) {
         this.room = room;
+        this.values = new TensorRoom(room, 1);
     }
 
     /** For an answer that nobody waits for beside others. */
@@ -54,6 +56,11 @@ final class AnswerRoom implements AutoCloseable {
         taken += more;
     }
 
+    /** For the values that are read from the whole answer, before this is closed. */
+    TensorRoom values() {
+        return values;
+    }
+
     synchronized boolean empty() {
         return taken == 0;
     }
@@ -64,5 +71,6 @@ final class AnswerRoom implements AutoCloseable {
         closed = true;
         room.giveBack(taken);
         taken = 0;
+        values.close();
     }
 }

@@ -105,12 +105,12 @@ final class OipReader {
     /**
      * The tensors of another server's answer.
      *
-     * @throws InferenceException if the body is not an answer; one with an {@code error} is none
+     * @throws InferenceException if the body is not an answer; one with an {@code error} is none. Also as {@link TensorRoom#take} does
      */
-    static List<Tensor> response(OipMessage message) throws InferenceException {
+    static List<Tensor> response(OipMessage message, TensorRoom room) throws InferenceException {
         var binary = BinaryTensors.passedOn(message);
         try (JsonParser parser = OipTensors.FACTORY.createParser(message.bytes(), 0, message.jsonLength());
-                var tensors = new OipTensors(OipTensors.FACTORY, message, binary, TensorRoom.unlimited())) {
+                var tensors = new OipTensors(OipTensors.FACTORY, message, binary, room)) {
             List<Tensor> outputs = new ArrayList<>();
             object(parser, parser.nextToken(), "the body", name -> {
                 switch (name) {

@@ -3,7 +3,7 @@ package io.althing.serving;
 import io.althing.serving.InferenceException.Fault;
 
 /**
- * The memory of the tensors that are read from one request, until it is closed. They may take many times the length of the body: two bytes of
+ * The memory of the tensors that are read from one request or answer, until it is closed. They may take many times the length of the body: two bytes of
  * JSON hold a number of eight. One thread.
  */
 final class TensorRoom implements AutoCloseable {
@@ -41,7 +41,7 @@ final class TensorRoom implements AutoCloseable {
         };
         needed += (long) count * width * copies;
         if (needed > room.forTensors()) {
-            throw new InferenceException(Fault.REQUEST, "the request's values need more than " + room.forTensors()
+            throw new InferenceException(Fault.REQUEST, "the values need more than " + room.forTensors()
                     + " bytes of memory, a third of the agent's heap; send fewer rows at once");
         }
         long more = Math.max(0, needed - SHORT - taken);

@@ -97,8 +97,11 @@ final class UpstreamModel implements UpstreamRelay {
         }
         try {
             OipMessage message = OipMessage.of(answer.body(), EndToEnd.answered(answer.headers().map()), "");
-            return new Answer(message, OipReader.response(message));
+            return new Answer(message, OipReader.response(message, room.values()));
         } catch (InferenceException e) {
+            if (e.fault() == Fault.BUSY) {
+                throw e;
+            }
             throw new InferenceException(Fault.UPSTREAM,
                     "the model's server gave an answer that cannot be used: " + e.getMessage(), e);
         }

@@ -116,7 +116,7 @@ class ModelProcessesTest extends ModelRuntimeContract {
             var rows = new ArrayList<Long>();
             for (HostedVersion.Outcome outcome : outcomes) {
                 OipMessage answer = ((HostedVersion.Outcome.Answer) outcome).message();
-                rows.add(OipReader.response(answer).getFirst().shape()[0]);
+                rows.add(OipReader.response(answer, TensorRoom.unlimited()).getFirst().shape()[0]);
             }
             assertThat(rows).containsExactlyInAnyOrderElementsOf(LongStream.rangeClosed(1, 20).boxed().toList());
             assertThat(running()).isEmpty();

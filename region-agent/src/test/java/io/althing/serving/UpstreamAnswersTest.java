@@ -117,6 +117,24 @@ class UpstreamAnswersTest {
     }
 
     @Test
+    void the_values_of_masks_get_no_more_memory_than_there_is_for_values() throws Exception {
+        answer = "{'outputs':[{'name':'y','datatype':'INT64','shape':[100000],'data':[" + "0,".repeat(99_999) + "0]}]}";
+        UpstreamModel model = runtime.load(DIGITS, V1, FILE, ModelSchema.UNKNOWN);
+        OipMessage request = OipMessage.json(ROW.getBytes(UTF_8));
+        Duration patience = Duration.ofSeconds(5);
+        var room = new BodyRoom(750_000);
+        try (var first = new AnswerRoom(room); var second = new AnswerRoom(room)) {
+            model.relay(request, patience, first);
+
+            assertThatThrownBy(() -> model.relay(request, patience, second)).isInstanceOfSatisfying(
+                    InferenceException.class, e -> assertThat(e.fault()).isEqualTo(InferenceException.Fault.BUSY));
+        }
+        model.relay(request, patience, new AnswerRoom(room));
+        assertThatThrownBy(() -> model.relay(request, patience, new AnswerRoom(new BodyRoom(450_000))))
+                .hasMessageContaining("a third of the agent's heap");
+    }
+
+    @Test
     void a_picture_in_an_answer_is_passed_on_and_is_no_prediction() throws Exception {
         answer = "{'outputs':[{'name':'y','datatype':'BYTES','shape':[1],'parameters':{'binary_data_size':8}}]}";
         binary = "\4\0\0\0\211PNG";
