@@ -39,6 +39,7 @@ final class InputCheck {
             missing.removeAll(seen);
             throw fault("inputs are missing: " + missing);
         }
+        requireRowsInAllOrNone(request);
         for (String output : request.outputs()) {
             if (!outputs.containsKey(output)) {
                 throw fault("output '" + output + "' is not one of this model's: " + outputs.keySet());
@@ -46,23 +47,41 @@ final class InputCheck {
         }
     }
 
+    /** ONNX Runtime joins an empty tensor to others without an error, and its place in the result holds what was in memory. */
+    private void requireRowsInAllOrNone(InferRequest request) throws InferenceException {
+        for (Tensor input : request.inputs()) {
+            if (input.size() == 0 && rowsOpen(input) && !hasNoRows(request)) {
+                throw fault("input '" + input.name() + "' has no rows, and other inputs have some; send a row for it"
+                        + " too, and pad an empty list");
+            }
+        }
+    }
+
+    private boolean rowsOpen(Tensor input) {
+        return Plausible.rowsOpen(Objects.requireNonNull(inputs.get(input.name())));
+    }
+
     /** A likely cause where the model fails; some models take such requests. */
     Optional<String> unequalRows(InferRequest request) {
-        List<Tensor> open = request.inputs().stream().filter(tensor -> tensor.shape().length > 0
-                && Objects.requireNonNull(inputs.get(tensor.name())).shape().getFirst() == -1).toList();
+        List<Tensor> open = request.inputs().stream().filter(this::rowsOpen).toList();
         return open.stream().mapToLong(Rows::of).distinct().count() > 1
                 ? Optional.of("the inputs have different numbers of rows: "
                         + open.stream().map(tensor -> tensor.name() + " " + Rows.of(tensor)).toList())
                 : Optional.empty();
     }
 
-    static boolean hasNoRows(InferRequest request) {
+    /** Inputs of a fixed size, such as a threshold, have no rows to count. */
+    boolean hasNoRows(InferRequest request) {
+        boolean empty = false;
         for (Tensor input : request.inputs()) {
-            if (input.shape().length == 0 || input.shape()[0] > 0) {
-                return false;
+            if (rowsOpen(input)) {
+                if (Rows.of(input) > 0) {
+                    return false;
+                }
+                empty = true;
             }
         }
-        return !request.inputs().isEmpty();
+        return empty;
     }
 
     /**

@@ -70,7 +70,7 @@ final class OnnxModel implements LoadedModel {
             throw new IllegalStateException("the model is closed");
         }
         check.require(request);
-        if (InputCheck.hasNoRows(request)) {
+        if (check.hasNoRows(request)) {
             return check.nothing(request);
         }
         Set<String> wanted = request.outputs().isEmpty() ? allOutputs : new LinkedHashSet<>(request.outputs());
@@ -79,7 +79,8 @@ final class OnnxModel implements LoadedModel {
             for (Tensor tensor : request.inputs()) {
                 inputs.put(tensor.name(), OnnxTensors.toOnnx(shared.environment(), tensor));
             }
-            return run(inputs, wanted, patience);
+            return run(inputs, wanted, wanted.equals(allOutputs) ? Optional.empty() : MissingValues.of(request),
+                    patience);
         } catch (OrtException e) {
             throw OnnxReason.ofRequest(e)
                     .or(() -> check.unequalRows(request).map(rows -> rows + "; the model says: " + OnnxReason.of(e)))
@@ -90,10 +91,17 @@ final class OnnxModel implements LoadedModel {
         }
     }
 
-    private List<Tensor> run(Map<String, OnnxTensor> inputs, Set<String> wanted, Duration patience)
-            throws OrtException, InferenceException {
+    /** @param missing if present, the outputs that are not wanted are computed too: they show whether the model reads missing values */
+    private List<Tensor> run(Map<String, OnnxTensor> inputs, Set<String> wanted, Optional<MissingValues> missing,
+            Duration patience) throws OrtException, InferenceException {
+        Set<String> computed = missing.isPresent() ? allOutputs : wanted;
         try (OnnxRun run = new OnnxRun(shared.limits(), patience)) {
-            try (OrtSession.Result result = session.run(inputs, wanted, run.options())) {
+            try (OrtSession.Result result = session.run(inputs, computed, run.options())) {
+                for (String name : computed) {
+                    if (missing.isPresent() && !wanted.contains(name)) {
+                        missing.get().requireRead(OnnxTensors.fromOnnx(name, result.get(name).orElseThrow()));
+                    }
+                }
                 List<Tensor> outputs = new ArrayList<>(wanted.size());
                 for (String name : wanted) {
                     outputs.add(OnnxTensors.fromOnnx(name, result.get(name).orElseThrow()));

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,28 @@ class OnnxRuntimeModelsTest extends ModelRuntimeContract {
             assertThatThrownBy(() -> runtime.load(DIGITS, V1, damaged)).isInstanceOf(ModelLoadException.class)
                     .hasMessageContaining("ONNX Runtime does not load its file 'damaged.onnx': ");
         }
+    }
+
+    /** The classes of two rows, of which the second lacks a value. */
+    private static List<Tensor> classAlone(String name) throws Exception {
+        try (OnnxRuntimeModels runtime = new OnnxRuntimeModels();
+                LoadedModel model = runtime.load(DIGITS, V1, outside(name))) {
+            var rows = (Tensor.Floats) Rows.pick(model.answered().orElseThrow().inputs().getFirst(), 0, 0);
+            rows.values()[rows.size() - 1] = Float.NaN;
+            return model.infer(new InferRequest(Optional.empty(), List.of(rows),
+                    List.of(model.schema().outputs().getFirst().name())));
+        }
+    }
+
+    @Test
+    void who_asks_for_the_class_alone_gets_none_from_a_model_that_does_not_read_missing_values() throws Exception {
+        for (String name : List.of("sklearn-default", "sklearn-clusters")) {
+            assertThatThrownBy(() -> classAlone(name))
+                    .isInstanceOfSatisfying(InferenceException.class,
+                            e -> assertThat(e.fault()).isEqualTo(InferenceException.Fault.REQUEST))
+                    .hasMessageContaining("does not read missing values");
+        }
+        assertThat(classAlone("lightgbm-classifier")).singleElement().extracting(Tensor::size).isEqualTo(2);
     }
 
     @Test

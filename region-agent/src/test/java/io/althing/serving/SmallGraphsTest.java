@@ -68,6 +68,22 @@ class SmallGraphsTest {
     }
 
     @Test
+    void a_column_without_rows_beside_one_with_rows_is_the_callers_fault() throws Exception {
+        assertRefused("input 'x' has no rows", "columns", rows("x", 1), rows("z", 1, 1));
+        assertThat(answer("columns", rows("x", 1), rows("z", 1)).size()).isZero();
+    }
+
+    @Test
+    void a_request_has_no_rows_though_an_input_of_fixed_size_has_values() throws Exception {
+        var check = new InputCheck(new ModelSchema(List.of(new TensorSpec("x", "FP32", List.of(-1L, 1L)),
+                new TensorSpec("threshold", "FP32", List.of(1L, 1L))), List.of()));
+        InferRequest request = InferRequest.of(rows("x", 1), rows("threshold", 1, 0.5f));
+
+        check.require(request);
+        assertThat(check.hasNoRows(request)).isTrue();
+    }
+
+    @Test
     void half_an_emoji_and_a_zero_reach_the_model_as_valid_text() throws Exception {
         assertThat(echo("good \ud83d")).isEqualTo("good ?");
         assertThat(echo("a\0b")).isEqualTo("a\uFFFDb");
