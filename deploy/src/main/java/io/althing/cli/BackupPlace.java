@@ -39,7 +39,7 @@ final class BackupPlace {
         try (Storage storage = open()) {
             return work.on(new Backups(storage, progress));
         } catch (FileSystemException e) {
-            throw new UserError(ExitCode.REFUSED, Trouble.with(Path.of(String.valueOf(e.getFile())), e), e);
+            throw new UserError(ExitCode.REFUSED, Trouble.withDirectory(Path.of(String.valueOf(e.getFile())), e), e);
         } catch (IOException | KeyValueFault e) {
             throw new UserError(ExitCode.REFUSED, String.valueOf(e.getMessage()), e);
         } catch (ConfigException e) {

@@ -3,7 +3,6 @@ package io.althing.client;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -17,18 +16,25 @@ public final class Trouble {
 
     /** The file, what is wrong, and what to do. */
     public static String with(Path file, IOException failure) {
-        return file + " " + of(file, failure);
+        return file + " " + (Files.isDirectory(file) ? "is a directory; name a file in it" : of(failure));
     }
 
-    private static String of(Path file, IOException failure) {
-        if (Files.isDirectory(file)) {
-            return "is a directory; name a file in it";
-        }
+    /** The same for a path that is meant to be a directory. */
+    public static String withDirectory(Path directory, IOException failure) {
+        return directory + " " + of(failure);
+    }
+
+    /** Whether the disk has no room. */
+    public static boolean isFull(IOException failure) {
+        return String.valueOf(failure.getMessage()).endsWith(FULL);
+    }
+
+    private static String of(IOException failure) {
         return switch (failure) {
             case NoSuchFileException missing -> "does not exist; check the path";
             case AccessDeniedException denied -> "may not be used by this user; change its permissions";
             case CharacterCodingException binary -> "is not UTF-8 text; save it in UTF-8";
-            case FileSystemException system when FULL.equals(system.getReason()) ->
+            case IOException full when isFull(full) ->
                 "cannot be written: the disk is full; make room";
             default -> "cannot be read or written: " + Optional.ofNullable(failure.getMessage())
                     .orElseGet(failure::toString);

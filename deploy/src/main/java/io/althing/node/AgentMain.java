@@ -236,7 +236,7 @@ public final class AgentMain implements AutoCloseable {
 
     private static ProcessExit exitFor(Exception failure) {
         return switch (failure) {
-            case ConfigException config -> ProcessExit.BAD_CONFIG;
+            case ConfigException config -> config.exit();
             case JournalDamagedException journal -> ProcessExit.STATE_DAMAGED;
             case OtherBuildException data -> ProcessExit.BUILD_TOO_OLD;
             case PortException port -> ProcessExit.PORT_IN_USE;

@@ -1,5 +1,8 @@
 package io.althing.node;
 
+import io.althing.client.Trouble;
+import java.io.IOException;
+
 /** A configuration no process can start with; the message names file, field and remedy. */
 public final class ConfigException extends Exception {
     private static final long serialVersionUID = 1L;
@@ -12,5 +15,12 @@ public final class ConfigException extends Exception {
     /** The same with what led to it. */
     public ConfigException(String message, Throwable cause) {
         super(message, cause);
+    }
+
+    /** A full disk is no fault of the configuration: the same start succeeds once there is room. */
+    ProcessExit exit() {
+        return getCause() instanceof IOException failure && Trouble.isFull(failure)
+                ? ProcessExit.CRASHED
+                : ProcessExit.BAD_CONFIG;
     }
 }

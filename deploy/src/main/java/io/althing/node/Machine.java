@@ -54,7 +54,7 @@ public final class Machine {
                 }
             }
         } catch (IOException e) {
-            throw new ConfigException("temporary files cannot be removed: " + Trouble.with(temporary, e), e);
+            throw new ConfigException("temporary files cannot be removed: " + Trouble.withDirectory(temporary, e), e);
         }
     }
 
@@ -79,7 +79,7 @@ public final class Machine {
             }
         } catch (IOException e) {
             throw new ConfigException("native libraries are unpacked into the temporary directory, but "
-                    + Trouble.with(temporary, e) + remedy, e);
+                    + Trouble.withDirectory(temporary, e) + remedy, e);
         }
     }
 
@@ -103,7 +103,7 @@ public final class Machine {
                 Files.delete(probe);
             }
         } catch (IOException e) {
-            throw new ConfigException("the data directory cannot be used: " + Trouble.with(data, e), e);
+            throw new ConfigException("the data directory cannot be used: " + Trouble.withDirectory(data, e), e);
         }
     }
 

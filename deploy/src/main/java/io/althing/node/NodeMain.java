@@ -287,7 +287,7 @@ public final class NodeMain implements AutoCloseable {
             case TokenFileException tokens -> ProcessExit.BAD_CONFIG;
             case DivergedException diverged -> ProcessExit.DIVERGED;
             case WrongKeyException key -> ProcessExit.WRONG_KEY;
-            case ConfigException config -> ProcessExit.BAD_CONFIG;
+            case ConfigException config -> config.exit();
             case PortException port -> ProcessExit.PORT_IN_USE;
             case IllegalStateException api when api.getCause() instanceof IOException -> ProcessExit.PORT_IN_USE;
             default -> ProcessExit.CRASHED;

@@ -4,7 +4,7 @@ package io.althing.node;
 public enum ProcessExit {
     /** Stopped as asked. */
     STOPPED(0),
-    /** Something unforeseen; a restart may help. */
+    /** A full disk, or something unforeseen; a restart may help. */
     CRASHED(1),
     /** The configuration is wrong. */
     BAD_CONFIG(2),

@@ -97,7 +97,7 @@ final class ServerProcess {
     }
 
     private static void report(String what, Throwable e, ProcessExit exit) {
-        if (exit == ProcessExit.CRASHED) {
+        if (exit == ProcessExit.CRASHED && !(e instanceof ConfigException)) {
             LOG.error("{} did not start (exit code {})", what, exit.code(), e);
         } else {
             LOG.error("{} did not start (exit code {}): {}", what, exit.code(), e.getMessage());

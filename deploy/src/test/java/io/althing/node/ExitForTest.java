@@ -2,11 +2,16 @@ package io.althing.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.client.Trouble;
+import java.io.IOException;
 import java.net.BindException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Path;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ExitForTest {
@@ -20,5 +25,19 @@ class ExitForTest {
     void an_api_that_did_not_start_in_time_is_worth_a_restart() {
         assertThat(NodeMain.exitFor(new IllegalStateException("not within PT30S", new TimeoutException())))
                 .isEqualTo(ProcessExit.CRASHED);
+    }
+
+    @Test
+    void a_start_on_a_full_disk_says_so_and_is_worth_a_restart(@TempDir Path data) {
+        var full = new IOException("No space left on device");
+        assertThat(Trouble.withDirectory(data, full)).endsWith("the disk is full; make room");
+        assertThat(NodeMain.exitFor(new ConfigException("", full))).isEqualTo(ProcessExit.CRASHED);
+    }
+
+    @Test
+    void a_data_directory_of_another_user_needs_a_person(@TempDir Path data) {
+        var denied = new AccessDeniedException(data.toString());
+        assertThat(Trouble.withDirectory(data, denied)).endsWith("change its permissions");
+        assertThat(NodeMain.exitFor(new ConfigException("", denied))).isEqualTo(ProcessExit.BAD_CONFIG);
     }
 }
