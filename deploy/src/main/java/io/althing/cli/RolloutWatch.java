@@ -14,6 +14,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -56,6 +57,7 @@ final class RolloutWatch {
             try (EventStream events = events(client)) {
                 ApiResponse now = read(client);
                 Optional<Integer> ended = ended(now.json());
+                List<String> unconfirmed = ended.isEmpty() ? unconfirmed(now.json()) : List.of();
                 votes.addAll(now.json().path("rollout").findValuesAsText("rollbackVote"));
                 now.json().path("parts").forEach(part -> shares.put(part.path("region").asText(),
                         part.path("weightBasisPoints").asInt()));
@@ -71,9 +73,10 @@ final class RolloutWatch {
                     boolean past = ended.get() == ExitCode.OK && lastSeen.isEmpty();
                     return past ? stillServed(client, now.json()) : ended.get();
                 }
+                unconfirmed.forEach(region -> requirePresent(client, region));
                 Thread guard = Thread.ofVirtual().start(() -> closeIfCutOff(client.first(events.region()), events));
                 try {
-                    follow(events);
+                    follow(events, !unconfirmed.isEmpty());
                 } finally {
                     guard.interrupt();
                 }
@@ -85,6 +88,14 @@ final class RolloutWatch {
 
     private ApiResponse read(ApiClient client) {
         return client.need(ApiRequest.get("/v1/rollouts/" + rollout));
+    }
+
+    /** An absent region may never confirm. */
+    private void requirePresent(ApiClient client, String region) {
+        if (client.need(ApiRequest.get("/v1/regions/" + region)).json().path("absent").asBoolean()) {
+            throw new UserError(ExitCode.REFUSED, region + " is absent and has not confirmed rollout " + rollout
+                    + "; `althing region list` shows what it may serve");
+        }
     }
 
     /** A region without a quorum keeps its stream open, but has no events. It shows when another region answers a read in its place. */
@@ -144,8 +155,12 @@ final class RolloutWatch {
         return BAD.contains(state) || state.equals("rolling-back") || state.equals("rolled-back");
     }
 
-    /** Prints events until the rollout moves to another state. */
-    private void follow(EventStream events) throws IOException {
+    /**
+     * Prints events until the rollout moves to another state.
+     *
+     * @param confirming whether any event of a region ends this, too: a confirmation names no rollout
+     */
+    private void follow(EventStream events, boolean confirming) throws IOException {
         for (Optional<EventStream.Occurred> next = events.next(); next.isPresent(); next = events.next()) {
             EventStream.Occurred event = next.get();
             lastSeen = Optional.of(event.id());
@@ -155,6 +170,9 @@ final class RolloutWatch {
                 if (event.data().has("state")) {
                     return;
                 }
+            }
+            if (confirming && event.data().has("region")) {
+                return;
             }
         }
     }
@@ -201,6 +219,15 @@ final class RolloutWatch {
         }).collect(Collectors.joining("   "));
     }
 
+    /** The monitoring begins without the confirmation of regions that do not monitor. */
+    private static List<String> unconfirmed(JsonNode whole) {
+        return Views.text(whole.path("rollout"), "state").equals("monitoring")
+                ? whole.path("waits").properties().stream()
+                        .filter(wait -> Views.text(wait.getValue(), "rule").equals("unconfirmed"))
+                        .map(Map.Entry::getKey).toList()
+                : List.of();
+    }
+
     /** A rollout that was rolled back has ended once no region watches any more whether its users recover. */
     static Optional<Integer> ended(JsonNode whole) {
         String state = whole.path("rollout").path("state").asText();
@@ -209,7 +236,9 @@ final class RolloutWatch {
         if (state.equals("succeeded") || state.equals("monitoring")) {
             boolean everywhere = StreamSupport.stream(whole.path("parts").spliterator(), false)
                     .noneMatch(part -> part.path("phase").asText().equals("rolled-back"));
-            return Optional.of(everywhere ? ExitCode.OK : ExitCode.REFUSED);
+            return everywhere
+                    ? Optional.of(ExitCode.OK).filter(done -> unconfirmed(whole).isEmpty())
+                    : Optional.of(ExitCode.REFUSED);
         }
         return BAD.contains(state) || (state.equals("rolled-back") && !watching)
                 ? Optional.of(ExitCode.REFUSED)

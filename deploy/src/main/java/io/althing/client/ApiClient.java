@@ -41,8 +41,8 @@ public final class ApiClient {
     /** Enough for an election. */
     private static final Duration CHOOSING = Duration.ofSeconds(5);
     private static final int HTTP_OK = 200;
-    /** A proxy without its node, no quorum, or no answer from it in time: another region may do better. */
-    private static final Set<Integer> UNAVAILABLE = Set.of(502, 503, 504);
+    /** A proxy without its node, no quorum, no answer from it in time, or a full disk: another region may do better. */
+    private static final Set<Integer> UNAVAILABLE = Set.of(502, 503, 504, 507);
 
     private final HttpClient http;
     private final List<Place> places;
@@ -120,12 +120,13 @@ public final class ApiClient {
             return this;
         }
         var found = new CompletableFuture<ApiClient>();
-        CompletableFuture.allOf(IntStream.range(0, places.size()).mapToObj(turn -> CompletableFuture.runAsync(() -> {
-            if (!found.isDone() && hasQuorum(places.get(turn))) {
-                found.complete(first(places.get(turn).region()));
-            }
-        }, CompletableFuture.delayedExecutor(turn * HEAD_START.toMillis(), TimeUnit.MILLISECONDS,
-                Thread::startVirtualThread))).toArray(CompletableFuture<?>[]::new))
+        var unused = CompletableFuture
+                .allOf(IntStream.range(0, places.size()).mapToObj(turn -> CompletableFuture.runAsync(() -> {
+                    if (!found.isDone() && hasQuorum(places.get(turn))) {
+                        found.complete(first(places.get(turn).region()));
+                    }
+                }, CompletableFuture.delayedExecutor(turn * HEAD_START.toMillis(), TimeUnit.MILLISECONDS,
+                        Thread::startVirtualThread))).toArray(CompletableFuture<?>[]::new))
                 .whenComplete((all, failure) -> found.complete(this));
         return found.completeOnTimeout(this, CHOOSING.toMillis(), TimeUnit.MILLISECONDS).join();
     }

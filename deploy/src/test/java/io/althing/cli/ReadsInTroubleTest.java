@@ -123,4 +123,34 @@ class ReadsInTroubleTest {
         assertThat(run("alias", "delete", "digits", "best")).isEqualTo(ExitCode.UNREACHABLE);
         assertThat(run("artifact", "get", "digits", "v1", dir.toString())).isEqualTo(ExitCode.UNREACHABLE);
     }
+
+    @Test
+    void a_first_region_whose_disk_is_full_holds_up_no_change() {
+        us.answer("POST /v1/models", 507, "{\"title\": \"Disk full\"}");
+        eu.answer("POST /v1/models", 201, "{}");
+        assertThat(run("model", "create", "digits")).isZero();
+
+        eu.close();
+        assertThat(run("model", "create", "digits")).isEqualTo(ExitCode.REFUSED);
+        assertThat(said.toString()).contains("Disk full");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0", "true, 1"})
+    void a_monitored_rollout_is_watched_until_a_region_that_does_not_monitor_confirms_or_is_absent(boolean absent,
+            int exit) {
+        String id = "01JAAAAAAAAAAAAAAAAAAAA001";
+        String whole = """
+                {"rollout": {"state": "monitoring"}, "waits": {"ap-south": {"rule": "%s"}}}""";
+        us.answerOnce("GET /v1/rollouts/" + id, 200, whole.formatted("unconfirmed"))
+                .answer("GET /v1/rollouts/" + id, 200, whole.formatted("finished-here"))
+                .answer("GET /v1/regions/ap-south", 200, "{\"absent\": " + absent + "}")
+                .answer("GET /v1/events?tags=false", 200, """
+                        data: {"id": "7.0", "type": "actual-reported", "data": {"region": "ap-south"}}
+
+                        """);
+
+        assertThat(run("rollout", "watch", id)).isEqualTo(exit);
+        assertThat(us.asked).filteredOn(asked -> asked.line().endsWith(id)).hasSize(absent ? 1 : 2);
+    }
 }
