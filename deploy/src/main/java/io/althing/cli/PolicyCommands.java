@@ -213,7 +213,7 @@ final class PolicyCommands {
     }
 
     /** The digests of the policies that are active now. */
-    private static Set<String> active(JsonNode sets) {
+    static Set<String> active(JsonNode sets) {
         return sets.path("items").valueStream().filter(set -> Views.text(set, "state").equals("active"))
                 .flatMap(set -> Stream.concat(Stream.of(Views.text(set, "global")),
                         set.path("files").valueStream().map(JsonNode::asText)))

@@ -6,6 +6,7 @@ import io.althing.client.ApiProblemException;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
+import io.althing.client.Listing;
 import io.althing.client.Trouble;
 import io.althing.client.UserError;
 import io.althing.files.AtRest;
@@ -40,6 +41,7 @@ final class PolicyWatch {
             "no-policy", "open-rollback-vote", "on-hold", "version-skew");
     /** Who asks, a version that is not registered yet, or how much at once: 401, 403, 404, 408, 429. */
     private static final Set<Integer> NOT_THE_FILES = Set.of(401, 403, 404, 408, 429);
+    private static final int MISSING = 404;
     private static final int LOOKS_BETWEEN_TRIES = 30;
 
     private final Path directory;
@@ -99,6 +101,15 @@ final class PolicyWatch {
         }
     }
 
+    /** A rollout would begin by the global policy that a file of the directory replaces. */
+    private static final class NotAgreed extends UserError {
+        private static final long serialVersionUID = 1L;
+
+        private NotAgreed(Path global) {
+            super(ExitCode.REFUSED, "waits until the regions have agreed on " + global);
+        }
+    }
+
     /** A file at rest that is new or waits. */
     private record Open(Path file, Watched its, Blob content) {}
 
@@ -123,9 +134,9 @@ final class PolicyWatch {
             begun = true;
         } catch (IOException e) {
             if (!begun) {
-                throw new UserError(ExitCode.USAGE, Trouble.with(directory, e), e);
+                throw new UserError(ExitCode.USAGE, Trouble.withDirectory(directory, e), e);
             }
-            failed.add(Trouble.with(directory, e));
+            failed.add(Trouble.withDirectory(directory, e));
         }
         failed.stream().filter(line -> !unread.contains(line)).forEach(line -> say.accept(line + "; trying again"));
         unread = failed;
@@ -149,6 +160,7 @@ final class PolicyWatch {
             its.left = false;
             its.first = its.first && its.tried.isEmpty();
             its.tried = whole;
+            its.waits = true;
             its.pause = 0;
             if (!(PolicyFile.read(file.toString(), bytes) instanceof PolicyFile.Result.ForRollout now
                     && its.wish.filter(before -> before.asked.equals(now.rollout())).isPresent())) {
@@ -192,7 +204,8 @@ final class PolicyWatch {
 
     /** Whether the same file may be taken later: what went wrong lies with the cluster, the token or the time. */
     private static boolean passes(UserError failure) {
-        return failure.exitCode() == ExitCode.UNREACHABLE || failure.exitCode() == ExitCode.OUTCOME_UNKNOWN
+        return failure instanceof NotAgreed || failure.exitCode() == ExitCode.UNREACHABLE
+                || failure.exitCode() == ExitCode.OUTCOME_UNKNOWN
                 || (failure instanceof ApiProblemException refused && (PASSING.contains(refused.problem().rule())
                         || NOT_THE_FILES.contains(refused.problem().status()) || refused.problem().status() >= 500));
     }
@@ -247,8 +260,7 @@ final class PolicyWatch {
     }
 
     private String propose(Path path, PolicyFile.Result.ForAll global) {
-        ApiResponse present = client.send(ApiRequest.get("/v1/policies/global"));
-        if (present.ok() && Views.text(present.json(), "file").equals(global.file().digest().value())) {
+        if (proposed(global).isPresent()) {
             return "is the global policy that was proposed last";
         }
         GlobalPolicyProposal.propose(client, path, global);
@@ -269,6 +281,34 @@ final class PolicyWatch {
                         .filter(why -> !Optional.of(why).equals(overruled.get(Reason.of(file.asked())))
                                 || file.reasonIsUsed(client))
                         .map(file::heldBy))
-                .orElseGet(() -> "started rollout " + Views.text(next.start(client), "id"));
+                .orElseGet(() -> {
+                    listed.stream().filter(this::awaitsAgreement).findFirst().ifPresent(global -> {
+                        throw new NotAgreed(global);
+                    });
+                    return "started rollout " + Views.text(next.start(client), "id");
+                });
+    }
+
+    /** Whether the file holds a global policy that is yet to be proposed, or is proposed and neither active nor refused. */
+    private boolean awaitsAgreement(Path path) {
+        if (!(PolicyFile.read(path) instanceof PolicyFile.Result.ForAll global) || rival(path, global).isPresent()) {
+            return false;
+        }
+        Optional<JsonNode> proposed = proposed(global);
+        if (proposed.isEmpty()) {
+            return Optional.ofNullable(files.get(path))
+                    .filter(its -> !its.waits && !its.left && its.tried.equals(Optional.of(global.file()))).isEmpty();
+        }
+        return !proposed.get().has("leftOut") && !PolicyCommands.active(Listing.all(client, "/v1/policy-sets"))
+                .contains(Views.text(proposed.get(), "digest"));
+    }
+
+    /** What the registry has of the file, if it is the global policy that was proposed last. */
+    private Optional<JsonNode> proposed(PolicyFile.Result.ForAll global) {
+        ApiResponse present = client.send(ApiRequest.get("/v1/policies/global"));
+        return present.status() == MISSING
+                ? Optional.empty()
+                : Optional.of(present.orThrow().json())
+                        .filter(last -> Views.text(last, "file").equals(global.file().digest().value()));
     }
 }

@@ -1,0 +1,106 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.client.ApiClient;
+import io.althing.client.ArtifactFile;
+import io.althing.client.Endpoints;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code policy watch}, when one commit changes the global policy and asks for a rollout. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class OneCommitTest {
+    private static final String START = "POST /v1/rollouts";
+    private static final String PROPOSE = "PUT /v1/policies/global";
+
+    private final Path dir;
+    private final List<String> said = new ArrayList<>();
+    private final FakeRegion us = new FakeRegion("us-east").answer(PROPOSE, 200, "{}").answer(START, 201, "{}")
+            .answer("GET /v1/rollouts?consistency=linearizable&model=digits", 200, "{}");
+    private final PolicyWatch watch;
+
+    OneCommitTest(@TempDir Path dir) throws IOException {
+        this.dir = dir;
+        var endpoints = new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty());
+        watch = new PolicyWatch(dir, ApiClient.of(endpoints, Optional.of("secret")), said::add);
+        Files.copy(Path.of("policies", "global.yaml"), dir.resolve("global.yaml"));
+        active("old");
+    }
+
+    @AfterEach
+    void end() {
+        us.close();
+    }
+
+    private void ask(String file) throws IOException {
+        Files.writeString(dir.resolve(file), """
+                apiVersion: althing.io/v1
+                kind: Rollout
+                metadata: {name: digits}
+                spec: {model: digits, version: v2, reason: better}
+                """);
+    }
+
+    private void active(String digest) {
+        us.answer("GET /v1/policy-sets", 200, """
+                {"items": [{"state": "active", "global": "%s"}]}""".formatted(digest));
+    }
+
+    private void proposed(String more) {
+        us.answer("GET /v1/policies/global", 200, """
+                {"digest": "new", "file": "%s"%s}""".formatted(ArtifactFile.of(dir.resolve("global.yaml")).digest(),
+                more));
+    }
+
+    private long startedAfter(int looks) {
+        for (int i = 0; i < looks; i++) {
+            watch.look();
+        }
+        return us.asked.stream().filter(asked -> asked.line().equals(START)).count();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"before.yaml", "later.yaml"})
+    void the_rollout_waits_until_the_regions_have_agreed_on_the_new_waves(String file) throws IOException {
+        ask(file);
+        proposed("");
+        assertThat(startedAfter(40)).isZero();
+        assertThat(said).anyMatch(line -> line.contains("waits until the regions have agreed on"));
+        active("new");
+        assertThat(startedAfter(30)).isEqualTo(1);
+    }
+
+    @Test
+    void it_waits_while_the_policy_cannot_be_proposed() throws IOException {
+        ask("before.yaml");
+        us.answer(PROPOSE, 503, "{}");
+        assertThat(startedAfter(40)).isZero();
+    }
+
+    @Test
+    void a_policy_that_is_active_holds_up_nothing() throws IOException {
+        ask("before.yaml");
+        proposed("");
+        active("new");
+        assertThat(startedAfter(2)).isEqualTo(1);
+    }
+
+    @Test
+    void nor_does_one_that_the_regions_refused() throws IOException {
+        ask("before.yaml");
+        proposed(", \"leftOut\": {}");
+        assertThat(startedAfter(2)).isEqualTo(1);
+    }
+}
