@@ -82,9 +82,12 @@ public final class Fenced {
         return result;
     }
 
+    /** A stable version that leaves in steps becomes the canary, and loses users by that. */
     private static boolean widens(ActualWeights current, RouteTarget target) {
-        return target.canary().filter(share -> share.weightBasisPoints() > current.canary()
-                .filter(share::sameCandidateAs).map(CanaryShare::weightBasisPoints).orElse(0)).isPresent();
+        return target.canary().filter(share -> !current.stable().equals(Optional.of(share.version())))
+                .filter(share -> share.weightBasisPoints() > current.canary().filter(share::sameCandidateAs)
+                        .map(CanaryShare::weightBasisPoints).orElse(0))
+                .isPresent();
     }
 
     private void rememberAfter(ActualWeights result) {
