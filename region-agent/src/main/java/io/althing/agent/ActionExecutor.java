@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -359,6 +360,14 @@ final class ActionExecutor {
     /** Versions that cannot be served here, and why. */
     Map<LocalState.Hosted, String> unservable() {
         return installations.unservable();
+    }
+
+    Set<LocalState.Hosted> failing() {
+        return installations.failing();
+    }
+
+    Stream<String> unserved() {
+        return installations.unserved();
     }
 
     Map<Sha256, Blob> blobs() {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -121,9 +122,15 @@ final class Installations {
         }
     }
 
+    /** A server that has just come back may still load the model's other versions, so they get all of their time again. */
     void loaded(LocalState.Hosted version) {
         troubles.remove(version);
-        hosted.add(version);
+        if (hosted.add(version)) {
+            long now = parts.clock().now().nanos();
+            troubles.replaceAll((other, trouble) -> other.model().equals(version.model())
+                    ? new Trouble(trouble.why(), trouble.certain(), new Attempts(now, trouble.attempts().last()))
+                    : trouble);
+        }
     }
 
     /**
@@ -148,11 +155,25 @@ final class Installations {
     /** Versions of which it is sure, or has been so for long, that they cannot be served here, and why; only those that are wanted. */
     Map<LocalState.Hosted, String> unservable() {
         AgentTime now = parts.clock().now();
-        return troubles.entrySet().stream()
-                .filter(e -> busy(e.getKey()) || !e.getValue().attempts().outdated(now))
-                .filter(e -> e.getValue().certain() || e.getValue().attempts().lasting(now))
+        return present().filter(e -> e.getValue().certain() || e.getValue().attempts().lasting(now))
                 .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().why()
                         .substring(0, Math.min(MOST_WORDS, e.getValue().why().length()))));
+    }
+
+    /** Versions that are wanted and failed for a reason that may pass. */
+    Set<LocalState.Hosted> failing() {
+        return present().filter(e -> !e.getValue().certain()).map(Map.Entry::getKey).collect(Collectors.toSet());
+    }
+
+    /** What is wanted and not served, a sentence each. */
+    Stream<String> unserved() {
+        return present().map(e -> e.getKey().model() + " " + e.getKey().version() + " cannot be served here: "
+                + e.getValue().why()).sorted();
+    }
+
+    private Stream<Map.Entry<LocalState.Hosted, Trouble>> present() {
+        AgentTime now = parts.clock().now();
+        return troubles.entrySet().stream().filter(e -> busy(e.getKey()) || !e.getValue().attempts().outdated(now));
     }
 
     Set<LocalState.Hosted> hosted() {

@@ -222,7 +222,7 @@ public final class RegionAgent implements AutoCloseable {
 
     private LocalState localState() {
         return new LocalState(settings.region(), policy.good(), contacts.contact(), doing.placed(), doing.hosted(),
-                doing.unservable(),
+                doing.unservable(), doing.failing(),
                 analyses.states(), doing.outbox(), recovering, doing.blobs(), doing.asked(), doing.rehearsals(),
                 doing.testers(), lease.rollCall());
     }
@@ -252,7 +252,8 @@ public final class RegionAgent implements AutoCloseable {
                 local.placed().keySet().stream()
                         .collect(Collectors.toMap(model -> model, parts.observations()::requestsPerSecond)),
                 shown, policy.faults(),
-                Stream.concat(troubles.all().stream(), lease.trouble(policy.good()).stream()).toList(),
+                Stream.of(troubles.all().stream(), doing.unserved(), lease.trouble(policy.good()).stream())
+                        .flatMap(sentences -> sentences).toList(),
                 lease.shown(now), parts.signer().publicKey());
     }
 

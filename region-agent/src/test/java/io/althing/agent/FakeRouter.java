@@ -19,6 +19,7 @@ final class FakeRouter implements TrafficRouter {
     private final Map<ModelName, ActualWeights> routes = new HashMap<>();
     private final List<ActualWeights> history = new ArrayList<>();
     private boolean broken;
+    private boolean stuck;
     private Consumer<ActualWeights> observer = actual -> {};
 
     /** Begins without routes, as a gateway does, and tells of each new one. */
@@ -29,6 +30,11 @@ final class FakeRouter implements TrafficRouter {
 
     void breaks(boolean now) {
         broken = now;
+    }
+
+    /** Changes nothing, and answers with what it serves. */
+    void sticks(boolean now) {
+        stuck = now;
     }
 
     /** Everything that was ever active, in order. */
@@ -43,6 +49,9 @@ final class FakeRouter implements TrafficRouter {
         }
         ActualWeights now = actual(target.model());
         long highest = Math.max(now.index(), target.index());
+        if (stuck) {
+            return new ActualWeights(target.model(), highest, now.stable(), now.canary(), Optional.of("it is stuck"));
+        }
         boolean safer = target.stable().equals(now.stable()) && target.canary().map(share -> now.canary()
                 .filter(running -> running.rollout().equals(share.rollout())
                         && running.weightBasisPoints() >= share.weightBasisPoints())

@@ -26,6 +26,7 @@ import java.util.Set;
  * @param placed what the router serves, per model
  * @param hosted the versions that are loaded and warm
  * @param unservable versions that cannot be served here, and why
+ * @param failing versions whose last try failed for a reason that may pass
  * @param analyses analyses by rollout, finished ones of running rollouts included
  * @param recovering regions' users being watched after going back
  * @param blobs what was fetched from the registry
@@ -33,7 +34,7 @@ import java.util.Set;
  * @param testers callers who choose their version, as the router has them
  */
 public record LocalState(Region region, Optional<PolicyFile.Result.ForRegion> policy, Contact contact,
-        Map<ModelName, Placed> placed, Set<Hosted> hosted, Map<Hosted, String> unservable,
+        Map<ModelName, Placed> placed, Set<Hosted> hosted, Map<Hosted, String> unservable, Set<Hosted> failing,
         Map<RolloutId, AnalysisState> analyses, Outbox outbox,
         Map<RolloutId, Recovery> recovering, Map<Sha256, Blob> blobs, Asked asked,
         Map<RolloutId, Rehearsed> rehearsed, Map<ModelName, List<RegionPolicy.Tester>> testers, RollCall rollCall) {
@@ -42,8 +43,8 @@ public record LocalState(Region region, Optional<PolicyFile.Result.ForRegion> po
             Map<ModelName, Placed> placed, Set<Hosted> hosted, Map<Hosted, String> unservable,
             Map<RolloutId, AnalysisState> analyses, Outbox outbox, Map<RolloutId, Recovery> recovering,
             Map<Sha256, Blob> blobs, Asked asked) {
-        this(region, policy, contact, placed, hosted, unservable, analyses, outbox, recovering, blobs, asked, Map.of(),
-                Map.of(), new RollCall(Optional.empty(), "", Duration.ZERO));
+        this(region, policy, contact, placed, hosted, unservable, Set.of(), analyses, outbox, recovering, blobs, asked,
+                Map.of(), Map.of(), new RollCall(Optional.empty(), "", Duration.ZERO));
     }
 
     /** Copies the collections. */
@@ -51,6 +52,7 @@ public record LocalState(Region region, Optional<PolicyFile.Result.ForRegion> po
         placed = Map.copyOf(placed);
         hosted = Set.copyOf(hosted);
         unservable = Map.copyOf(unservable);
+        failing = Set.copyOf(failing);
         analyses = Map.copyOf(analyses);
         recovering = Map.copyOf(recovering);
         blobs = Map.copyOf(blobs);

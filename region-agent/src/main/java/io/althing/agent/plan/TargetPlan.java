@@ -35,6 +35,9 @@ public final class TargetPlan {
             actions.addAll(report(now, target, wanted, actual));
             if (!same(wanted, actual) || actual.index() < target.index()) {
                 actions.addAll(unservable(now, target, wanted));
+                furtherBack(now, target).filter(v -> !servedBefore(target) && !hosted(now, wanted, v))
+                        .filter(v -> !now.local().asked().lanes().contains(installLane(wanted, v)))
+                        .ifPresent(v -> actions.add(new AgentAction.Install(wanted.model(), v)));
             } else {
                 actions.addAll(release(now, target));
             }
@@ -252,8 +255,24 @@ public final class TargetPlan {
                 .<AgentAction>map(h -> new AgentAction.Release(h.model(), h.version())).toList();
     }
 
+    /** Where the registry would send the region if it were told that the stable version fails, for a reason that may pass. */
+    private static Optional<VersionId> furtherBack(AgentPlan.Situation now, ServingTarget target) {
+        return target.stable().filter(v -> now.local().failing().contains(new LocalState.Hosted(target.model(), v)))
+                .filter(v -> !target.lingering().isEmpty()).map(v -> now.view().back().get(target.model()));
+    }
+
+    /** Whether only a canary leaves, and the stable version stays. */
+    private static boolean servedBefore(ServingTarget target) {
+        return target.actual().flatMap(ServingTarget.Actual::stable).equals(target.stable());
+    }
+
+    /** An outage costs the region no version: it goes further back only from one that it was sent to, and only to one that does load. */
     private static List<AgentAction> unservable(AgentPlan.Situation now, ServingTarget target, RouteTarget wanted) {
-        return Stream.concat(wanted.canary().map(CanaryShare::version).stream(), wanted.stable().stream())
+        boolean waits = furtherBack(now, target).filter(v -> servedBefore(target) || !hosted(now, wanted, v))
+                .isPresent();
+        return Stream
+                .concat(wanted.canary().map(CanaryShare::version).stream(),
+                        wanted.stable().filter(v -> !waits).stream())
                 .filter(v -> target.fault().filter(f -> f.version().equals(v)).isEmpty())
                 .flatMap(v -> Optional
                         .ofNullable(now.local().unservable().get(new LocalState.Hosted(target.model(), v)))

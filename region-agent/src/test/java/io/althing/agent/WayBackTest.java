@@ -1,0 +1,122 @@
+package io.althing.agent;
+
+import static io.althing.agent.World.AP;
+import static io.althing.agent.World.DIGITS;
+import static io.althing.agent.World.V1;
+import static io.althing.agent.World.V2;
+import static io.althing.agent.World.V3;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.Command;
+import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
+import io.althing.registry.VersionId;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A region has served v1 and v2, and v3 leaves it while its model server or router is in trouble. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class WayBackTest {
+    private final World world;
+    private final World.Station station;
+
+    WayBackTest(@TempDir Path directory) {
+        world = new World(directory);
+        world.under("strategy: {canary: {steps: [{setWeight: 25}, {pause: {duration: 1s}}, {setWeight: 100}]}}")
+                .serving();
+        station = world.station(AP);
+        station.accuracy.put(V3, 0.97);
+        live(V2);
+    }
+
+    @AfterEach
+    void close() {
+        world.close();
+    }
+
+    private void live(VersionId version) {
+        RolloutId id = world.rollout(version, AP);
+        world.until(version + " is live", () -> world.state(id) == Rollout.State.SUCCEEDED);
+    }
+
+    private RolloutId canary() {
+        RolloutId id = world.rollout(V3, AP);
+        world.until("the canary runs", () -> world.weight(AP) > 0);
+        world.pause(id);
+        world.passes(300);
+        return id;
+    }
+
+    private void reboot() {
+        station.router.restart(actual -> {});
+        station.restart();
+        world.passes(1_000);
+    }
+
+    private void rollBack() {
+        assertThat(world.asks(World.ADMIN, Optional.empty(),
+                new Command.RollbackModel(DIGITS, Optional.of(V3), Optional.empty(), List.of(), "harm"))).isTrue();
+    }
+
+    private void seconds(int seconds) {
+        for (int passed = 0; passed < seconds; passed += 2) {
+            world.sleeps(Duration.ofMillis(1_800));
+            world.passes(200);
+        }
+    }
+
+    @Test
+    void a_model_server_that_starts_slowly_during_a_canary_costs_the_region_no_stable_version() {
+        canary();
+        world.away.addAll(List.of(V1, V2, V3));
+        reboot();
+        seconds(150);
+        world.away.clear();
+        seconds(10);
+        assertThat(world.serves(AP, V2)).isTrue();
+    }
+
+    @Test
+    void a_router_that_is_stuck_during_an_abort_costs_the_region_no_stable_version() {
+        RolloutId id = canary();
+        station.router.sticks(true);
+        world.abort(id);
+        seconds(150);
+        assertThat(station.status().troubles()).anyMatch(trouble -> trouble.contains("it is stuck"));
+        station.router.sticks(false);
+        seconds(2);
+        assertThat(world.serves(AP, V2)).isTrue();
+    }
+
+    @Test
+    void a_rollback_during_an_outage_ends_at_the_newest_good_version_even_if_an_older_one_loads_first() {
+        live(V3);
+        reboot();
+        world.away.addAll(List.of(V1, V2));
+        rollBack();
+        seconds(150);
+        assertThat(station.status().troubles()).contains("digits v2 cannot be served here: its server does not answer");
+        world.away.remove(V1);
+        seconds(30);
+        world.away.clear();
+        seconds(10);
+        assertThat(world.serves(AP, V2)).isTrue();
+    }
+
+    @Test
+    void a_region_whose_server_lacks_only_the_way_back_returns_to_the_version_before_after_two_minutes() {
+        live(V3);
+        reboot();
+        world.away.add(V2);
+        rollBack();
+        seconds(130);
+        assertThat(world.serves(AP, V1)).isTrue();
+    }
+}
