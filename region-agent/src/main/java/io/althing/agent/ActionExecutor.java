@@ -133,6 +133,9 @@ final class ActionExecutor {
 
     private void apply(RouteTarget target, AgentTime now) {
         ActualWeights before = LocalState.actual(placed, target.model());
+        if (!installations.mayTakeOver(target, before, now)) {
+            return;
+        }
         desk.analyses().lookBefore(target.model(), before, now);
         before.canary().filter(share -> gains(share, target)).flatMap(share -> harm(share.rollout(), before))
                 .ifPresentOrElse(back -> goBack(back, now), () -> route(target, now));

@@ -5,14 +5,19 @@ import io.althing.agent.plan.AgentAction;
 import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.LocalState;
 import io.althing.registry.ModelVersion;
+import io.althing.registry.VersionId;
+import io.althing.serving.ActualWeights;
 import io.althing.serving.ModelLoadException;
+import io.althing.serving.RouteTarget;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -22,12 +27,18 @@ import org.slf4j.LoggerFactory;
 final class Installations {
     private static final Logger LOG = LoggerFactory.getLogger(Installations.class);
     private static final int MOST_WORDS = 1000;
+    /** A harmful version may keep its server too busy to answer, so a rollback waits no longer for that. */
+    private static final Duration PROBE_PATIENCE = Duration.ofSeconds(1);
 
     private final AgentParts parts;
     private final Inbox inbox;
     private final Set<String> lanes;
     private final Set<LocalState.Hosted> hosted = new HashSet<>();
     private final Map<LocalState.Hosted, Trouble> troubles = new HashMap<>();
+    /** When the server of a version was asked whether it still has it, as long as the answer is due. */
+    private final Map<LocalState.Hosted, Long> probing = new HashMap<>();
+    /** When it last did not say no. */
+    private final Map<LocalState.Hosted, Long> probed = new HashMap<>();
 
     /**
      * Why a version is not served here.
@@ -71,18 +82,66 @@ final class Installations {
         });
     }
 
+    /**
+     * Whether the target's stable version may get the users. One that has none now may have been unloaded from its server since it was installed,
+     * so that server is asked first. If it lacks the present version as well, there is nothing to lose.
+     */
+    boolean mayTakeOver(RouteTarget target, ActualWeights before, AgentTime now) {
+        Optional<VersionId> idle = target.stable().filter(v -> !before.stable().equals(Optional.of(v))
+                && before.canary().filter(share -> share.version().equals(v)).isEmpty());
+        Optional<Supplier<Optional<String>>> next = idle.flatMap(v -> parts.host().probe(target.model(), v));
+        Optional<Supplier<Optional<String>>> present = before.stable()
+                .flatMap(v -> parts.host().probe(target.model(), v));
+        if (next.isEmpty() || present.isEmpty()) {
+            return true;
+        }
+        var version = new LocalState.Hosted(target.model(), idle.orElseThrow());
+        Long answered = probed.get(version);
+        if (answered != null && now.since(answered).compareTo(Attempts.AGAIN) < 0) {
+            return true;
+        }
+        Trouble trouble = troubles.get(version);
+        Long asked = probing.get(version);
+        if (asked != null) {
+            return trouble == null && now.since(asked).compareTo(PROBE_PATIENCE) >= 0;
+        }
+        if (trouble == null || !trouble.attempts().justFailed(now)) {
+            if (trouble != null && trouble.attempts().outdated(now)) {
+                troubles.remove(version);
+            }
+            probe(version, () -> next.get().get().filter(why -> present.get().get().isEmpty()), now);
+        }
+        return false;
+    }
+
+    private void probe(LocalState.Hosted version, Supplier<Optional<String>> question, AgentTime now) {
+        probing.put(version, now.nanos());
+        CompletableFuture<?> unused = CompletableFuture.supplyAsync(question, parts.background())
+                .exceptionally(e -> Optional.empty()).thenAccept(missing -> inbox.post(() -> probed(version, missing)));
+    }
+
+    private void probed(LocalState.Hosted version, Optional<String> missing) {
+        probing.remove(version);
+        AgentTime now = parts.clock().now();
+        missing.ifPresentOrElse(why -> failed(version, why, false, now), () -> {
+            troubles.remove(version);
+            probed.put(version, now.nanos());
+        });
+    }
+
     private static String lane(LocalState.Hosted version) {
         return "install/" + version.model() + "/" + version.version();
     }
 
     /** Whether the version is being loaded or let go. */
     boolean busy(LocalState.Hosted version) {
-        return lanes.contains(lane(version));
+        return lanes.contains(lane(version)) || probing.containsKey(version);
     }
 
     void release(AgentAction.Release release) {
         var version = new LocalState.Hosted(release.model(), release.version());
         hosted.remove(version);
+        probed.remove(version);
         String lane = lane(version);
         lanes.add(lane);
         parts.background().execute(() -> {

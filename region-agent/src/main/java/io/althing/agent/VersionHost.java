@@ -11,6 +11,7 @@ import io.althing.serving.Gateway;
 import io.althing.serving.ModelLoadException;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Where versions are made ready to serve. Any thread; calls may take minutes. Repeating an installation changes nothing. */
 @FunctionalInterface
@@ -43,6 +44,15 @@ public interface VersionHost {
         throw new UnsupportedOperationException(
                 "versions run in a service of the region's own, which this agent cannot ask; remove"
                         + " validation from the policy");
+    }
+
+    /**
+     * Where somebody else's server runs an installed version, and may have unloaded it; at once.
+     *
+     * @return a question that blocks, and answers why the server does not have the version now
+     */
+    default Optional<Supplier<Optional<String>>> probe(ModelName model, VersionId version) {
+        return Optional.empty();
     }
 
     /** What training showed of an installed version, if that came with it; any thread, at once. */

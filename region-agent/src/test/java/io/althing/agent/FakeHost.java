@@ -10,11 +10,15 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Loads everything but what is broken or away; versions answer recorded requests as they answer users. */
 final class FakeHost implements VersionHost {
     final Set<VersionId> loaded = new HashSet<>();
+    /** Whether somebody else's server runs the versions. */
+    boolean upstream;
     private final Set<VersionId> broken;
     private final Set<VersionId> away;
     private final Map<VersionId, Double> accuracy;
@@ -39,6 +43,13 @@ final class FakeHost implements VersionHost {
     @Override
     public void release(ModelName model, VersionId version) {
         loaded.remove(version);
+    }
+
+    @Override
+    public Optional<Supplier<Optional<String>>> probe(ModelName model, VersionId version) {
+        return upstream
+                ? Optional.of(() -> Optional.of("its server lacks it").filter(why -> away.contains(version)))
+                : Optional.empty();
     }
 
     @Override

@@ -111,6 +111,31 @@ class WayBackTest {
     }
 
     @Test
+    void no_user_is_sent_to_a_version_that_the_model_server_has_unloaded_since_its_rollout() {
+        station.host.upstream = true;
+        live(V3);
+        seconds(10);
+        world.away.add(V2);
+        rollBack();
+        seconds(12);
+        assertThat(world.serves(AP, V3)).isTrue();
+        assertThat(station.status().troubles()).contains("digits v2 cannot be served here: its server lacks it");
+        seconds(120);
+        assertThat(world.serves(AP, V1)).isTrue();
+    }
+
+    @Test
+    void a_rollback_waits_for_no_model_server_that_is_away_with_all_its_versions() {
+        station.host.upstream = true;
+        live(V3);
+        seconds(10);
+        world.away.addAll(List.of(V1, V2, V3));
+        rollBack();
+        world.passes(300);
+        assertThat(world.serves(AP, V2)).isTrue();
+    }
+
+    @Test
     void a_region_whose_server_lacks_only_the_way_back_returns_to_the_version_before_after_two_minutes() {
         live(V3);
         reboot();
