@@ -27,6 +27,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -159,6 +160,11 @@ final class GatewayHost implements VersionHost {
         } finally {
             turn.unlock();
         }
+    }
+
+    @Override
+    public Optional<Supplier<Optional<String>>> probe(ModelName model, VersionId version) {
+        return gateway.probe(model, version);
     }
 
     @Override

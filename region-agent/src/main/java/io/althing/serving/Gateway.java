@@ -143,6 +143,12 @@ public final class Gateway implements TrafficRouter {
         return true;
     }
 
+    /** A question to the upstream that runs an installed version: why it does not have that now. Empty without such a server. */
+    public Optional<Supplier<Optional<String>>> probe(ModelName model, VersionId version) {
+        return hosting.find(model.value(), version.value()).flatMap(HostedVersion::upstream)
+                .map(upstream -> upstream::missing);
+    }
+
     /** The loaded versions of a model, sorted by name. */
     public List<VersionId> installed(ModelName model) {
         return hosting.versions(model.value()).stream().map(HostedVersion::version).toList();

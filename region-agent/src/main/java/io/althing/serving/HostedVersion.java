@@ -145,6 +145,11 @@ final class HostedVersion {
         return version;
     }
 
+    /** The version, if a server runs it that the agent did not start. */
+    Optional<UpstreamModel> upstream() {
+        return loaded instanceof UpstreamModel other ? Optional.of(other) : Optional.empty();
+    }
+
     ModelSchema schema() {
         return loaded.schema();
     }

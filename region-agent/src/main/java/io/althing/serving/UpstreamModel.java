@@ -134,6 +134,21 @@ final class UpstreamModel implements UpstreamRelay {
         }
     }
 
+    /** Why its server does not have it now; empty if it does, or is too busy to tell. */
+    Optional<String> missing() {
+        try {
+            int status = runtime.ready(at);
+            return status == 200 || status == 429
+                    ? Optional.empty()
+                    : Optional.of("its server answers " + status + " to GET " + at.getPath()
+                            + "/ready; load the version there again");
+        } catch (ConnectException e) {
+            return Optional.of("its server does not answer (" + e.getMessage() + "); check that it runs");
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
     void requireReady() throws InferenceException {
         try {
             int status = runtime.ready(at);
