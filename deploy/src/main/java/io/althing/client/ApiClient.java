@@ -17,6 +17,7 @@ import java.net.http.HttpTimeoutException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -160,7 +161,9 @@ public final class ApiClient {
         Optional<ApiResponse> refused = Optional.empty();
         Optional<IOException> unanswered = Optional.empty();
         StringBuilder tried = new StringBuilder();
-        for (Place place : places) {
+        List<Place> turns = new ArrayList<>(places);
+        for (int turn = 0; turn < turns.size(); turn++) {
+            Place place = turns.get(turn);
             try {
                 ApiResponse answer = exchange(place, call);
                 if (!call.repeatable() || !UNAVAILABLE.contains(answer.status())) {
@@ -168,6 +171,11 @@ public final class ApiClient {
                 }
                 refused = refused.filter(earlier -> earlier.problem().outcomeUnknown()).or(() -> Optional.of(answer));
             } catch (IOException e) {
+                // on a busy machine, a process that has just started needs longer for its first TLS handshake
+                if (turn == 0 && e instanceof HttpConnectTimeoutException) {
+                    turns.add(place);
+                    continue;
+                }
                 tried.append(why(place, e));
                 if (call.changes() && !neverSent(e)) {
                     unanswered = Optional.of(e);

@@ -1,0 +1,39 @@
+package io.althing.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.althing.web.Http;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class SlowHandshakeTest {
+    @Test
+    void a_first_handshake_that_takes_too_long_is_tried_once_more() throws Exception {
+        try (var silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+                HttpClient http = Http.client(Duration.ofSeconds(1))) {
+            URI api = URI.create("https://127.0.0.1:" + silent.getLocalPort());
+            var region = new Endpoints.RegionEndpoint("eu-west", api, api, Optional.empty(), 0, 0);
+            ApiClient client = ApiClient.of(new Endpoints("test", List.of(region), Optional.empty(), Optional.empty()),
+                    http, Optional.empty());
+
+            assertThatThrownBy(() -> client.send(ApiRequest.get("/v1/models")))
+                    .hasMessageEndingWith("running?\n  eu-west at " + api + ": no answer in time");
+
+            silent.setSoTimeout(1_000);
+            try (Socket first = silent.accept(); Socket second = silent.accept()) {
+                assertThat(second.getPort()).isNotEqualTo(first.getPort());
+            }
+        }
+    }
+}
