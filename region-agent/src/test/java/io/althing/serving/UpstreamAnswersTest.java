@@ -253,4 +253,16 @@ class UpstreamAnswersTest {
         assertThat(ask("", "ann", ROW.replace("]}]}", "]}],'note':'" + "x".repeat(80_000) + "'}")))
                 .startsWith("HTTP/1.1 200");
     }
+
+    @Test
+    void before_a_rollback_a_server_tells_whether_it_still_has_the_version() throws Exception {
+        gateway.install(DIGITS, V1, FILE);
+        var missing = gateway.probe(DIGITS, V1).orElseThrow();
+        assertThat(missing.get()).isEmpty();
+
+        ready = 429;
+        assertThat(missing.get()).as("a busy server").isEmpty();
+        ready = 404;
+        assertThat(missing.get().orElseThrow()).contains("404", "load the version there again");
+    }
 }
