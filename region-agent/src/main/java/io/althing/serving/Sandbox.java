@@ -6,22 +6,28 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts Java so that it sees no more than it needs: the system's libraries, its own classes and the files of one model, read only; no
+ * Starts Java so that it sees no more than it needs: the system's libraries, its own settings and classes and the files of one model, read only; no
  * network, no other process, an empty environment, and no more memory than allowed. That is done by bubblewrap, if it is installed and may make
  * namespaces; without it the bound of memory and the empty environment remain.
  */
 final class Sandbox {
     private static final Logger LOG = LoggerFactory.getLogger(Sandbox.class);
+    /** Red Hat's JDK reads the crypto policies, and ONNX Runtime on ARM the list of processors. */
     private static final List<String> SYSTEM = List.of("/usr", "/lib", "/lib64", "/lib32", "/bin", "/etc/ld.so.cache",
-            "/etc/alternatives");
+            "/etc/alternatives", "/etc/crypto-policies", "/sys/devices/system/cpu");
+    /** What Java reads at its start, below its home. */
+    private static final List<String> JAVA_SETTINGS = List.of("lib/jvm.cfg", "conf/logging.properties",
+            "conf/net.properties", "conf/security");
     private static final List<String> CLOSED = List.of("--unshare-all", "--new-session", "--die-with-parent",
             "--proc", "/proc", "--dev", "/dev", "--tmpfs", "/tmp");
     private static final String LIBRARY = System.mapLibraryName("onnxruntime4j_jni");
@@ -100,6 +106,9 @@ final class Sandbox {
         }
         var readable = new ArrayList<Path>(files);
         readable.add(home);
+        if (closed()) {
+            readable.addAll(linkedSettings(home));
+        }
         paths(classes).forEach(readable::add);
         paths(System.getProperty("java.library.path")).filter(place -> Files.exists(place.resolve(LIBRARY)))
                 .findFirst().ifPresent(unpacked -> {
@@ -116,6 +125,45 @@ final class Sandbox {
         Process process = builder.start();
         temporary.ifPresent(own -> process.onExit().thenRun(() -> delete(own)));
         return process;
+    }
+
+    /**
+     * Where links lead from a JDK's settings to places that the sandbox would hide. Linux distributions keep these settings in {@code /etc},
+     * and Java does not start without them.
+     */
+    static List<Path> linkedSettings(Path home) throws IOException {
+        var visible = new ArrayList<>(system(List.of(home)));
+        int before = visible.size();
+        var seen = new HashSet<Path>();
+        for (String setting : JAVA_SETTINGS) {
+            follow(home.resolve(setting), visible, seen);
+        }
+        return List.copyOf(visible.subList(before, visible.size()));
+    }
+
+    private static void follow(Path path, List<Path> visible, Set<Path> seen) throws IOException {
+        if (!Files.exists(path) || !seen.add(path)) {
+            return;
+        }
+        for (int names = 1; names <= path.getNameCount(); names++) {
+            Path part = path.getRoot().resolve(path.subpath(0, names));
+            // a place that is shown by its own name is no link inside the sandbox
+            if (Files.isSymbolicLink(part) && !visible.contains(part) && visible.stream().anyMatch(part::startsWith)) {
+                Path target = part.resolveSibling(Files.readSymbolicLink(part)).resolve(part.relativize(path));
+                follow(target.normalize(), visible, seen);
+                return;
+            }
+        }
+        if (visible.stream().noneMatch(path::startsWith)) {
+            visible.add(path);
+        }
+        if (Files.isDirectory(path) && Files.isReadable(path)) {
+            try (Stream<Path> inside = Files.list(path)) {
+                for (Path each : inside.sorted().toList()) {
+                    follow(each, visible, seen);
+                }
+            }
+        }
     }
 
     private static void delete(Path temporary) {
