@@ -43,6 +43,8 @@ final class RegionRemoveCommand extends GuidedCommand {
         Path key = home.key(region.value());
         var members = new Members(cluster, "admin");
         members.avoid(region);
+        var waves = new Waves(cluster, members);
+        waves.requireDispensable(region);
         Optional<JsonNode> known = members.find("/v1/regions/" + region);
         if (known.isPresent()) {
             leave(members, known.get());
@@ -51,7 +53,7 @@ final class RegionRemoveCommand extends GuidedCommand {
                     "there is no region " + region + "; `althing region list` shows them");
         }
         home.unlist(region);
-        new Waves(cluster, members).change(text -> Waves.without(text, region));
+        waves.change(text -> Waves.without(text, region));
         if (home.trust().cosigner(region).isPresent()) {
             new TrustChange(home.path()).write(new TrustChange.Step.Remove(region));
         }

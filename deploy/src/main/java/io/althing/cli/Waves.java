@@ -1,13 +1,16 @@
 package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.files.EditedText;
 import io.althing.local.GlobalPolicyProposal;
+import io.althing.policy.PolicyFile;
 import io.althing.policy.YamlText;
 import io.althing.registry.Region;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,6 +41,22 @@ record Waves(ClusterOptions cluster, Members members) {
             throw UserError.usage(waves == 0
                     ? "the global policy lists no waves; leave --wave out"
                     : "--wave must be 1 to " + (waves + 1));
+        }
+    }
+
+    /** @throws UserError if the global policy needs the region for more than its waves, as for a veto or a quorum */
+    void requireDispensable(Region region) {
+        members.find(PATH).map(this::text).ifPresent(text -> requireDispensable(text, region));
+    }
+
+    static void requireDispensable(String text, Region region) {
+        String rest = without(text, region);
+        if (!rest.equals(text) && PolicyFile.read("global",
+                rest.getBytes(StandardCharsets.UTF_8)) instanceof PolicyFile.Result.Faulty faulty) {
+            throw new UserError(ExitCode.REFUSED, "without " + region + " the global policy would be at fault:\n"
+                    + faulty.text().indent(2)
+                    + "Correct that in the text that `althing policy show global` prints, propose"
+                    + " it with `althing policy propose FILE`, and repeat this command");
         }
     }
 

@@ -1,11 +1,14 @@
 package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.registry.Region;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class WavesTest {
@@ -23,6 +26,20 @@ class WavesTest {
     void a_region_joins_the_waves_of_json_that_is_indented_with_tabs() {
         assertThat(Waves.with("{\n\t\"spec\": {\n\t\t\"waves\": [[\"a\"]]\n\t}\n}", NEW, 2))
                 .isEqualTo("{\n\t\"spec\": {\n\t\t\"waves\": [[a], [c]]\n\t}\n}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"veto: [c]", "votes: {c: 2}", "quorum: {votes: 3}", "untrustedRegions: 1"})
+    void a_region_is_not_removed_while_the_rules_of_votes_need_it(String rule) {
+        String text = """
+                apiVersion: althing.io/v1
+                kind: GlobalPolicy
+                metadata: {}
+                spec: {waves: [[a, b, c]], rollbackVote: {%s}}
+                """;
+        Waves.requireDispensable(text.formatted("veto: [a]"), NEW);
+        assertThatThrownBy(() -> Waves.requireDispensable(text.formatted(rule), NEW))
+                .hasMessageContainingAll("spec.rollbackVote", "althing policy propose");
     }
 
     @Test
