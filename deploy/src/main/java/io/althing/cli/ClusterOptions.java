@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -147,6 +148,11 @@ public final class ClusterOptions {
         ApiClient nobody = ApiClient.of(endpoints(), Optional.empty());
         ApiClient all = secret.map(nobody::as).orElse(nobody);
         return via.map(all::only).orElse(all);
+    }
+
+    /** For a command that stays: the client at the addresses that this cluster's endpoints.json has each time. */
+    public Supplier<ApiClient> following(ApiClient client) {
+        return new FollowedEndpoints(cluster().target(), via, client);
     }
 
     /** What the command line names, else the environment, else the context; empty to take a token of tokens.json. */

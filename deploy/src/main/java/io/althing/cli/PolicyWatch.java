@@ -10,6 +10,7 @@ import io.althing.client.Listing;
 import io.althing.client.Trouble;
 import io.althing.client.UserError;
 import io.althing.files.AtRest;
+import io.althing.files.EditedText;
 import io.althing.local.GlobalPolicyProposal;
 import io.althing.policy.PolicyFile;
 import io.althing.policy.RequestedRollout;
@@ -29,6 +30,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -41,17 +44,22 @@ final class PolicyWatch {
             "no-policy", "open-rollback-vote", "on-hold", "version-skew");
     /** Who asks, a version that is not registered yet, or how much at once: 401, 403, 404, 408, 429. */
     private static final Set<Integer> NOT_THE_FILES = Set.of(401, 403, 404, 408, 429);
+    /** Fields of good files that are refused while a region has yet to be added or removed, or to serve the version before others. */
+    private static final Pattern OF_REGIONS = Pattern.compile("regions|spec\\.(waves|rollbackVote\\..+)");
+    /** Tells the kind of a file that may not even be YAML. */
+    private static final Pattern GLOBAL = Pattern.compile("(?im)^[^#\\r\\n]*\\bkind\\W+GlobalPolicy");
     private static final int MISSING = 404;
     private static final int LOOKS_BETWEEN_TRIES = 30;
 
     private final Path directory;
-    private final ApiClient client;
+    private final Supplier<ApiClient> cluster;
     private final Consumer<String> say;
     private final Map<Path, Watched> files = new TreeMap<>();
     /** The newest of each, whichever file asked: a file that is renamed or copied asks for nothing new. */
     private final Map<RequestedRollout, Wish> wishes = new HashMap<>();
     /** The quarantine that the version had when a file first gave the reason: the only one that the reason can be meant for. */
     private final Map<Reason, Optional<String>> overruled = new HashMap<>();
+    private ApiClient client;
     private List<Path> listed = List.of();
     private Set<String> unread = Set.of();
     private boolean begun;
@@ -113,15 +121,20 @@ final class PolicyWatch {
     /** A file at rest that is new or waits. */
     private record Open(Path file, Watched its, Blob content) {}
 
-    /** @param say told what is done, and what goes wrong, a line each */
-    PolicyWatch(Path directory, ApiClient client, Consumer<String> say) {
+    /**
+     * @param cluster asked for a client at each look
+     * @param say told what is done, and what goes wrong, a line each
+     */
+    PolicyWatch(Path directory, Supplier<ApiClient> cluster, Consumer<String> say) {
         this.directory = directory;
-        this.client = client;
+        this.cluster = cluster;
+        this.client = cluster.get();
         this.say = say;
     }
 
     /** Looks at the files; to be called once a second. */
     void look() {
+        client = cluster.get();
         var failed = new TreeSet<String>();
         // the checkout may arrive after the start
         boolean first = files.isEmpty();
@@ -207,6 +220,7 @@ final class PolicyWatch {
         return failure instanceof NotAgreed || failure.exitCode() == ExitCode.UNREACHABLE
                 || failure.exitCode() == ExitCode.OUTCOME_UNKNOWN
                 || (failure instanceof ApiProblemException refused && (PASSING.contains(refused.problem().rule())
+                        || OF_REGIONS.matcher(refused.problem().field()).matches()
                         || NOT_THE_FILES.contains(refused.problem().status()) || refused.problem().status() >= 500));
     }
 
@@ -289,15 +303,29 @@ final class PolicyWatch {
                 });
     }
 
-    /** Whether the file holds a global policy that is yet to be proposed, or is proposed and neither active nor refused. */
+    /** Whether the file holds a global policy that is yet to be proposed or cannot be, or is proposed and neither active nor refused. */
     private boolean awaitsAgreement(Path path) {
-        if (!(PolicyFile.read(path) instanceof PolicyFile.Result.ForAll global) || rival(path, global).isPresent()) {
+        return switch (PolicyFile.read(path)) {
+            case PolicyFile.Result.ForAll global -> rival(path, global).isPresent() || awaitsAgreement(path, global);
+            case PolicyFile.Result.Faulty faulty -> isMeantAsGlobal(path);
+            case PolicyFile.Result.ForRegion own -> false;
+            case PolicyFile.Result.ForRollout rollout -> false;
+        };
+    }
+
+    private static boolean isMeantAsGlobal(Path path) {
+        try {
+            return GLOBAL.matcher(EditedText.lenient(Files.readAllBytes(path))).find();
+        } catch (IOException unreadable) {
             return false;
         }
+    }
+
+    private boolean awaitsAgreement(Path path, PolicyFile.Result.ForAll global) {
         Optional<JsonNode> proposed = proposed(global);
         if (proposed.isEmpty()) {
-            return Optional.ofNullable(files.get(path))
-                    .filter(its -> !its.waits && !its.left && its.tried.equals(Optional.of(global.file()))).isEmpty();
+            return Optional.ofNullable(files.get(path)).filter(its -> !its.waits && !its.left
+                    && its.tried.equals(Optional.of(global.file()))).isEmpty();
         }
         return !proposed.get().has("leftOut") && !PolicyCommands.active(Listing.all(client, "/v1/policy-sets"))
                 .contains(Views.text(proposed.get(), "digest"));

@@ -34,7 +34,9 @@ class OneCommitTest {
     OneCommitTest(@TempDir Path dir) throws IOException {
         this.dir = dir;
         var endpoints = new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty());
-        watch = new PolicyWatch(dir, ApiClient.of(endpoints, Optional.of("secret")), said::add);
+        endpoints.write(dir.resolve("endpoints.json"));
+        watch = new PolicyWatch(dir, new FollowedEndpoints(dir.resolve("endpoints.json"), Optional.empty(),
+                ApiClient.of(endpoints, Optional.of("secret"))), said::add);
         Files.copy(Path.of("policies", "global.yaml"), dir.resolve("global.yaml"));
         active("old");
     }
@@ -87,6 +89,70 @@ class OneCommitTest {
         ask("before.yaml");
         us.answer(PROPOSE, 503, "{}");
         assertThat(startedAfter(40)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bakeTime: 2 days", "bakeTime: [1s"})
+    void it_waits_until_a_mistake_in_the_policy_is_corrected(String mistake) throws IOException {
+        ask("before.yaml");
+        Path global = dir.resolve("global.yaml");
+        String right = Files.readString(global);
+        Files.writeString(global, right.replace("bakeTime: 1s", mistake));
+        assertThat(startedAfter(40)).isZero();
+        Files.writeString(global, right);
+        proposed("");
+        active("new");
+        assertThat(startedAfter(30)).isEqualTo(1);
+    }
+
+    @Test
+    void it_waits_while_the_policy_names_a_region_that_the_cluster_lacks() throws IOException {
+        ask("before.yaml");
+        us.answer(PROPOSE, 422, "{\"field\": \"spec.waves\"}");
+        assertThat(startedAfter(40)).isZero();
+        assertThat(us.asked).filteredOn(asked -> asked.line().equals(PROPOSE)).hasSize(2);
+    }
+
+    @Test
+    void it_waits_while_two_files_are_different_global_policies() throws IOException {
+        ask("before.yaml");
+        Files.writeString(dir.resolve("peak.yaml"),
+                Files.readString(dir.resolve("global.yaml")).replace("bakeTime: 1s", "bakeTime: 48h"));
+        assertThat(startedAfter(40)).isZero();
+    }
+
+    @Test
+    void a_mistake_in_another_file_holds_up_nothing() throws IOException {
+        ask("before.yaml");
+        Files.writeString(dir.resolve("eu-west.yaml"), "# not of kind GlobalPolicy\nkind: RegionPolicy\n");
+        proposed("");
+        active("new");
+        assertThat(startedAfter(2)).isEqualTo(1);
+    }
+
+    @Test
+    void a_rollout_is_tried_again_while_a_region_that_a_policy_requires_is_on_hold() throws IOException {
+        ask("before.yaml");
+        Files.delete(dir.resolve("global.yaml"));
+        us.answer(START, 422, "{\"field\": \"regions\"}");
+        assertThat(startedAfter(40)).isEqualTo(2);
+    }
+
+    @Test
+    void a_rollout_starts_at_the_machine_that_endpoints_json_names_by_then() throws IOException {
+        Files.delete(dir.resolve("global.yaml"));
+        try (var fresh = new FakeRegion("us-east").answer(START, 201, "{}")
+                .answer("GET /v1/rollouts?consistency=linearizable&model=digits", 200, "{}")) {
+            Path file = dir.resolve("endpoints.json");
+            new Endpoints("test", List.of(fresh.endpoint()), Optional.empty(), Optional.empty()).write(file);
+            watch.look();
+            Files.writeString(file, "{\"cluster\": ");
+            ask("before.yaml");
+            watch.look();
+            Files.writeString(file, "");
+            assertThat(startedAfter(2)).isZero();
+            assertThat(fresh.asked).anyMatch(asked -> asked.line().equals(START));
+        }
     }
 
     @Test

@@ -58,7 +58,8 @@ class PolicyWatchTest {
 
     private PolicyWatch watch(Path directory) {
         var endpoints = new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty());
-        return new PolicyWatch(directory, ApiClient.of(endpoints, Optional.of("secret")), said::add);
+        ApiClient client = ApiClient.of(endpoints, Optional.of("secret"));
+        return new PolicyWatch(directory, () -> client, said::add);
     }
 
     private static void look(PolicyWatch watch, int times) {

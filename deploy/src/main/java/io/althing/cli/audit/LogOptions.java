@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
@@ -57,8 +58,21 @@ final class LogOptions {
         if (url.isPresent()) {
             return List.of(remote(url.get(), address(url.get()), active(cluster)));
         }
-        ApiClient client = cluster.reader();
+        return regions(cluster.reader(), active(cluster));
+    }
+
+    /** The same for a command that stays while regions come, go and move. */
+    Supplier<List<Log>> followed(ClusterOptions cluster) {
+        if (elsewhere()) {
+            List<Log> named = logs(cluster);
+            return () -> named;
+        }
+        Supplier<ApiClient> client = cluster.following(cluster.reader());
         Optional<TrustPolicy> trusted = active(cluster);
+        return () -> regions(client.get(), trusted);
+    }
+
+    private static List<Log> regions(ApiClient client, Optional<TrustPolicy> trusted) {
         return client.places().stream().map(place -> region(client, place, trusted)).toList();
     }
 

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -57,14 +58,14 @@ final class WatchCommand implements Callable<Integer> {
         if (every < 1) {
             throw UserError.usage("--every must be at least 1 second");
         }
-        List<Log> watched = logs.logs(cluster);
-        var monitor = new AuditMonitor(logs.watching(watched.getFirst(), cluster), new Memory(state));
+        Supplier<List<Log>> watched = logs.followed(cluster);
+        var monitor = new AuditMonitor(logs.watching(watched.get().getFirst(), cluster), new Memory(state));
         long waited = 0;
         var never = new CountDownLatch(1);
         do {
             boolean answered = false;
             var unproven = new ArrayList<Log>();
-            for (Log log : watched) {
+            for (Log log : watched.get()) {
                 Optional<Check> check = check(monitor, log, false);
                 answered |= check.isPresent();
                 if (check.isPresent() && check.get() instanceof Check.Alarm alarm) {
