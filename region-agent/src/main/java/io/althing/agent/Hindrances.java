@@ -17,11 +17,16 @@ import java.util.Set;
 
 /** What keeps a canary from going forward although no harm is proven: numbers that are missing, no room, labels that say nothing. Not thread-safe. */
 final class Hindrances {
+    /** Of so many users of the canary, one may get stable's answer without making a business metric look much like stable's. */
+    private static final int USERS_PER_LATE = 10;
+    private static final int FEW = 10;
+
     private final RolloutAnalysis.Matter matter;
     /** The versions whose latest requests had no latencies; a check without requests changes nothing. */
     private final Set<Arm> untimed = EnumSet.noneOf(Arm.class);
     private LabelTrust labels;
     private Room room = Room.UNKNOWN;
+    private Visits.Count canaryInStep = Visits.Count.NONE;
     private Optional<String> missing = Optional.empty();
     private Optional<String> unequal = Optional.empty();
     private Optional<Duration> lastBucket = Optional.empty();
@@ -39,10 +44,25 @@ final class Hindrances {
      */
     void check(ArmWindows windows, Optional<Visits> visits, Optional<String> lacking) {
         room = visits.map(room::plus).orElse(Room.UNKNOWN);
+        visits.ifPresent(known -> canaryInStep = canaryInStep.plus(known.canary()));
         noteLatencies(Arm.STABLE, windows.stable());
         noteLatencies(Arm.CANARY, windows.canary());
-        missing = lacking.or(this::withoutLatencies).or(room::lacking);
+        missing = lacking.or(this::withoutLatencies).or(room::lacking).or(this::late);
         labels = labels.plus(windows);
+    }
+
+    void newStep() {
+        canaryInStep = Visits.Count.NONE;
+    }
+
+    private Optional<String> late() {
+        long late = canaryInStep.late();
+        return late >= FEW && late * USERS_PER_LATE > canaryInStep.arrivals()
+                && Gating.needs(matter.policy(), MetricNames.Source.BUSINESS)
+                        ? Optional.of("the canary is too slow to be judged by business metrics: " + late + " of its "
+                                + canaryInStep.arrivals() + " users got the stable version's answer first;"
+                                + " make it faster, or give these metrics dryRun")
+                        : Optional.empty();
     }
 
     private void noteLatencies(Arm arm, ArmWindow window) {

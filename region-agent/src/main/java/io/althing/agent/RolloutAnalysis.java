@@ -172,6 +172,7 @@ final class RolloutAnalysis {
         current = false;
         boolean goesOn = interruptedIn(newStep, newWeight);
         interrupted = Optional.empty();
+        hindrances.newStep();
         step = newStep;
         judgeAsIn(step);
         weight = newWeight;

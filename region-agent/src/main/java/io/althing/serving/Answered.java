@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param cause how it was placed
  * @param failed whether the version it was meant for failed, even if stable answered in its place
  * @param nanos from the whole request received to the answer ready, in nanoseconds
- * @param servedBy the version that answered; empty if none did
+ * @param servedBy the version whose answer the caller got; empty if there is none
  * @param prediction what was predicted, where one row was asked for: the place of the largest number of the first output, or
  * the output itself if it is a single whole number or text
  * @param name the {@code id} in its body, by which labels may refer to it, too

@@ -35,7 +35,10 @@ final class GuardedObserver implements TrafficObserver {
 
     @Override
     public ArmObserver arm(ArmKey key) {
-        ArmObserver arm = observer.arm(key);
+        return guarded(observer.arm(key));
+    }
+
+    private ArmObserver guarded(ArmObserver arm) {
         return new ArmObserver() {
             @Override
             public void answered(Answered request) {
@@ -45,6 +48,18 @@ final class GuardedObserver implements TrafficObserver {
             @Override
             public void expected(Expected request) {
                 tell(arm::expected, request);
+            }
+
+            @Override
+            public ArmObserver begins(String unit) {
+                ArmObserver[] own = {arm};
+                tell(name -> own[0] = arm.begins(name), unit);
+                return guarded(own[0]);
+            }
+
+            @Override
+            public void dropped() {
+                tell(ArmObserver::dropped, arm);
             }
         };
     }

@@ -173,6 +173,9 @@ final class InferCall {
 
     /** The version was removed between the look at the route and the question: the route is another by now, unless the gateway stops. */
     private void movedAway() {
+        if (shared.hosting.closed() || fallback.isEmpty()) {
+            report.ifPresent(RequestReport::dropped);
+        }
         if (shared.hosting.closed()) {
             error(503, "the gateway stops; ask another");
         } else if (path.version().isPresent()) {
@@ -293,7 +296,7 @@ final class InferCall {
         switch (outcome) {
             case Outcome.Answer answer -> answered(turn, answer);
             case Outcome.Malformed malformed -> {
-                report.ifPresent(RequestReport::undecided);
+                report.ifPresent(RequestReport::dropped);
                 Reply.unreadable(request, malformed.message());
             }
             case Outcome.Rejected rejected when turn.question().candidate() -> {
@@ -316,6 +319,7 @@ final class InferCall {
         fallback = Optional.of(why);
         ModelRoute now = shared.routes.get(path.model());
         if (now == null) {
+            report.ifPresent(RequestReport::dropped);
             Reply.error(request, 404, ModelPages.notServed(path));
         } else {
             ask(now.stable().hosted(), false);
@@ -344,7 +348,7 @@ final class InferCall {
         if (replied.isPresent()) {
             report.ifPresent(own -> own.waited(turn.waited()));
             report.ifPresent(own -> answer.ifPresentOrElse(
-                    given -> own.answeredLate(turn.version(), given),
+                    given -> own.answeredLate(replied.get(), given),
                     () -> own.answeredFor(fallback.orElse(Fallback.TIMEOUT), replied.get())));
         } else if (answer.isPresent()) {
             asked.ifPresent(Turn::end);

@@ -20,6 +20,7 @@ final class MirroredRequest {
     private final RequestFacts facts;
     private final ModelRoute route;
     private final long receivedAt;
+    private final TrafficObserver.ArmObserver observer;
     private volatile boolean begun;
     private volatile long waited;
     private @Nullable Answered copy;
@@ -27,8 +28,7 @@ final class MirroredRequest {
     private long allowed;
     /** The candidate's usual time is over, and stable has not answered either. */
     private boolean bothLate;
-    /** The caller was answered long ago, and the label may have come already: the copy's prediction is left out. */
-    private boolean overdue;
+    private boolean stableQueued;
     private boolean refused;
 
     MirroredRequest(GatewayServer.Shared shared, ContextInternal context, RequestFacts facts, ModelRoute route,
@@ -38,6 +38,7 @@ final class MirroredRequest {
         this.facts = facts;
         this.route = route;
         this.receivedAt = receivedAt;
+        this.observer = facts.begins(route.side(Arm.CANARY).observer());
     }
 
     void send(OipMessage message, BodyLease lease) {
@@ -112,7 +113,6 @@ final class MirroredRequest {
 
     private void late(HostedVersion candidate) {
         if (copy == null && (begun || candidate.slowerThan(shared.settings.patience().candidate()))) {
-            overdue = true;
             long left = shared.settings.patience().deadline().toNanos() - elapsed();
             context.owner().setTimer(Math.max(1, TimeUnit.NANOSECONDS.toMillis(left)), fired -> timedOut());
         } else {
@@ -132,7 +132,7 @@ final class MirroredRequest {
     private void outcome(Outcome outcome) {
         switch (outcome) {
             case Outcome.Answer answer ->
-                done(false, answer.prediction().filter(made -> !overdue), new Measures(Map.of(), answer.sight()), true);
+                done(false, answer.prediction(), new Measures(Map.of(), answer.sight()), true);
             case Outcome.Away away -> arrived();
             case Outcome.Busy busy -> arrived();
             case Outcome.Malformed malformed -> failed();
@@ -159,14 +159,18 @@ final class MirroredRequest {
         }
     }
 
-    /** The caller made no mistake, and got this prediction, if any. */
-    void answered(Optional<String> prediction) {
+    /**
+     * The caller made no mistake, and got this prediction, if any.
+     *
+     * @param queued whether the original waited for others for most of its time
+     */
+    void answered(Optional<String> prediction, boolean queued) {
         if (stable == null) {
+            stableQueued = queued;
             stable = prediction;
             allowed = allowed(shared.settings.patience(), elapsed());
             if (copy == null) {
-                route.side(Arm.CANARY).observer()
-                        .expected(new TrafficObserver.Expected(facts.key(), facts.unit(), facts.name(), true));
+                observer.expected(new TrafficObserver.Expected(facts.key(), facts.unit(), facts.name(), true));
             }
             if (bothLate) {
                 waitUntil(allowed);
@@ -180,12 +184,28 @@ final class MirroredRequest {
         refused = asMistake;
         copy = null;
         arrived();
-        answered(Optional.empty());
+        answered(Optional.empty(), false);
+    }
+
+    /** The original does not count, so neither does the copy. */
+    void dropped() {
+        observer.dropped();
+    }
+
+    /** Whether stable failed others meanwhile, and its queue kept the original from the outage that the copy met. */
+    private boolean waitedOutAnOutage() {
+        return stableQueued
+                && route.side(Arm.CANARY).breaker().filter(own -> own.stableTroubled(receivedAt)).isPresent();
     }
 
     private void compare() {
         if (copy != null && stable != null) {
-            route.side(Arm.CANARY).observer().answered(copy);
+            if (copy.failed() && waitedOutAnOutage()) {
+                copy = null;
+                arrived();
+                return;
+            }
+            observer.answered(copy);
             if (stable.isPresent() && copy.prediction().isPresent()) {
                 shared.parts.observer().mirrored(route.actual().model(),
                         route.split().canary().orElseThrow().rollout(),

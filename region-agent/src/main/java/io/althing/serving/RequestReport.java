@@ -18,10 +18,13 @@ final class RequestReport {
     private final RequestFacts facts;
     private final long receivedAt;
     private final Placement placement;
+    private final TrafficObserver.ArmObserver observer;
     private Optional<MirroredRequest> mirrored = Optional.empty();
     private boolean tried;
     private boolean refused;
     private long waited;
+    /** Whether stable's answer in a late candidate's place came only after a queue. */
+    private boolean replacedAfterQueue;
     private Optional<Long> candidateTook = Optional.empty();
 
     /**
@@ -38,6 +41,9 @@ final class RequestReport {
         this.facts = facts;
         this.receivedAt = receivedAt;
         this.placement = placement;
+        this.observer = placement.cause() == TrafficSplit.Cause.BUCKET && placement.share().isPresent()
+                ? facts.begins(placement.observer())
+                : placement.observer();
     }
 
     /** The candidate gets a copy of the request. */
@@ -64,7 +70,7 @@ final class RequestReport {
     /** The version it was meant for answered. */
     void answered(boolean candidate, VersionId version, Outcome.Answer answer) {
         placement.breaker().ifPresent(candidate ? Breaker::succeeded : own -> own.stable(false));
-        mirrored.ifPresent(copy -> copy.answered(answer.prediction()));
+        mirrored.ifPresent(copy -> copy.answered(answer.prediction(), queued()));
         tell(false, Optional.of(version), answer.prediction(), new Measures(Map.of(), answer.sight()), true);
     }
 
@@ -73,15 +79,15 @@ final class RequestReport {
         candidateTook = Optional.of(nanos);
     }
 
-    /** The candidate answered after the caller had stable's answer. Its prediction is left out, since the label may have come already. */
-    void answeredLate(VersionId version, Outcome.Answer answer) {
-        answered(true, version, new Outcome.Answer(answer.message(), Optional.empty(), answer.sight()));
+    /** The candidate answered after the caller had stable's answer. */
+    void answeredLate(VersionId stable, Outcome.Answer answer) {
+        answered(true, stable, answer);
     }
 
     /** Stable answered in the candidate's place. */
     void answeredFor(Fallback why, VersionId stable) {
         placement.breaker().ifPresent(own -> own.stable(false));
-        boolean outage = why == Fallback.FAILED && waitedOutAnOutage();
+        boolean outage = (why == Fallback.FAILED || why == Fallback.TIMEOUT) && waitedOutAnOutage();
         if (outage) {
             undecided();
         }
@@ -101,8 +107,13 @@ final class RequestReport {
 
     /** Stable failed too when the candidate did, and answered only after a queue; so did it for its own users of that moment. */
     private boolean waitedOutAnOutage() {
-        return 2 * waited > shared.parts.chance().nanoClock().getAsLong() - receivedAt
+        return (replacedAfterQueue || queued())
                 && placement.breaker().filter(own -> own.stableTroubled(receivedAt)).isPresent();
+    }
+
+    /** Whether it has waited for others for most of its time. */
+    private boolean queued() {
+        return 2 * waited > shared.parts.chance().nanoClock().getAsLong() - receivedAt;
     }
 
     /**
@@ -112,7 +123,7 @@ final class RequestReport {
      */
     void failed(Optional<Fallback> fallback, long nanos) {
         undecided();
-        mirrored.ifPresent(copy -> copy.answered(Optional.empty()));
+        mirrored.ifPresent(copy -> copy.answered(Optional.empty(), false));
         boolean counts = fallback.filter(Fallback::excused).isEmpty();
         tell(counts, Optional.empty(), Optional.empty(), Measures.NONE, counts, nanos);
     }
@@ -131,7 +142,8 @@ final class RequestReport {
 
     /** The caller gets stable's answer while the candidate is late. */
     void answeredMeanwhile() {
-        placement.observer().expected(new TrafficObserver.Expected(facts.key(), facts.unit(), facts.name(), false));
+        replacedAfterQueue = queued();
+        observer.expected(new TrafficObserver.Expected(facts.key(), facts.unit(), facts.name(), true));
     }
 
     /** Stable refused it. */
@@ -145,6 +157,13 @@ final class RequestReport {
         undecided();
         mirrored.ifPresent(copy -> copy.turnedAway(refused));
         tell(false, Optional.empty(), Optional.empty(), Measures.NONE, false);
+    }
+
+    /** It is no request, or its version is gone: not even its arrival counts. */
+    void dropped() {
+        undecided();
+        mirrored.ifPresent(MirroredRequest::dropped);
+        observer.dropped();
     }
 
     /** Stable failed by itself. */
@@ -170,7 +189,7 @@ final class RequestReport {
 
     private void tell(boolean failed, Optional<VersionId> servedBy, Optional<String> prediction, Measures measures,
             boolean counts, long nanos) {
-        placement.observer().answered(new Answered(facts.key(), facts.unit(), placement.cause(), failed,
+        observer.answered(new Answered(facts.key(), facts.unit(), placement.cause(), failed,
                 nanos, servedBy, prediction, facts.name(),
                 measures, new Answered.Part(counts, waited, placement.share(), refused)));
     }

@@ -32,6 +32,43 @@ public interface TrafficObserver {
 
         /** A caller gets stable's answer now; {@link #answered} follows when the candidate is done with the request. */
         default void expected(Expected request) {}
+
+        /** A request of a named unit came; gives the listener for this request alone, which must be told {@link #answered} or {@link #dropped}. */
+        default ArmObserver begins(String unit) {
+            return this;
+        }
+
+        /** The request that began will not be counted. */
+        default void dropped() {}
+
+        /** Both, in this order. */
+        default ArmObserver and(ArmObserver other) {
+            ArmObserver first = this;
+            return new ArmObserver() {
+                @Override
+                public void answered(Answered request) {
+                    first.answered(request);
+                    other.answered(request);
+                }
+
+                @Override
+                public void expected(Expected request) {
+                    first.expected(request);
+                    other.expected(request);
+                }
+
+                @Override
+                public ArmObserver begins(String unit) {
+                    return first.begins(unit).and(other.begins(unit));
+                }
+
+                @Override
+                public void dropped() {
+                    first.dropped();
+                    other.dropped();
+                }
+            };
+        }
     }
 
     /**
@@ -47,21 +84,7 @@ public interface TrafficObserver {
         return new TrafficObserver() {
             @Override
             public ArmObserver arm(ArmKey key) {
-                ArmObserver one = first.arm(key);
-                ArmObserver two = other.arm(key);
-                return new ArmObserver() {
-                    @Override
-                    public void answered(Answered request) {
-                        one.answered(request);
-                        two.answered(request);
-                    }
-
-                    @Override
-                    public void expected(Expected request) {
-                        one.expected(request);
-                        two.expected(request);
-                    }
-                };
+                return first.arm(key).and(other.arm(key));
             }
 
             @Override

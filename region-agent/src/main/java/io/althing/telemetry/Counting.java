@@ -14,11 +14,18 @@ final class Counting implements TrafficObserver.ArmObserver {
     final Visitors visitors = new Visitors();
     private final RequestRate rate;
     private final Telemetry telemetry;
+    private final ArrivalOrder order;
 
     Counting(Telemetry telemetry, ArmKey key) {
         this.telemetry = telemetry;
         this.key = key;
         this.rate = telemetry.rate(key.model());
+        this.order = new ArrivalOrder(this, telemetry::now);
+    }
+
+    @Override
+    public TrafficObserver.ArmObserver begins(String unit) {
+        return order.begins(unit);
     }
 
     @Override
@@ -42,7 +49,8 @@ final class Counting implements TrafficObserver.ArmObserver {
         boolean named = key.rollout().isPresent() && !request.unit().equals(request.requestId());
         boolean belated = belated(request);
         if (!belated && key.rollout().isPresent() && !request.part().refused()) {
-            visitors.came(request.unit(), request.counts());
+            visitors.came(request.unit(), request.counts(), request.counts() && !request.failed()
+                    && request.servedBy().filter(version -> !version.equals(key.version())).isPresent());
         }
         boolean thinned = !belated && !named && key.rollout().isPresent()
                 && !telemetry.units(key.model(), key.rollout().get()).unnamed.keeps(request, key.arm().orElseThrow());

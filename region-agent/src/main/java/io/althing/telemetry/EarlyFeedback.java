@@ -12,18 +12,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Keeps the feedback for one model's requests whose callers have their answers while the candidate still works, until these requests are counted.
- * There are no more of them than the candidate takes at a time. Safe for use by several threads.
+ * Keeps the feedback for one model's requests whose callers have their answers while the candidate still works or an earlier request of their unit is open,
+ * until these requests are counted. There are no more of them than the candidate and {@link ArrivalOrder} take at a time. Safe for use by several threads.
  */
 final class EarlyFeedback {
     /** Of one request. */
     private static final int MOST = 64;
 
-    private final Map<Identity, Open> open = new HashMap<>();
+    private final Map<Identity, List<Open>> open = new HashMap<>();
     private final Map<FeedbackSink.Key, Open> latest = new HashMap<>();
     private volatile boolean any;
 
-    /** Callers may give the same id to the requests of several users. */
+    /** Callers may give the same id to the requests of several users, and to several of one user; those are counted in order. */
     private record Identity(String requestId, String unit) {}
 
     private static final class Open {
@@ -41,7 +41,8 @@ final class EarlyFeedback {
     }
 
     synchronized void expect(Expected request) {
-        Open own = open.computeIfAbsent(new Identity(request.requestId(), request.unit()), id -> new Open(request));
+        var own = new Open(request);
+        open.computeIfAbsent(new Identity(request.requestId(), request.unit()), id -> new ArrayList<>()).add(own);
         keys(own.request.requestId(), own.request.unit(), own.request.name()).forEach(key -> latest.put(key, own));
         any = true;
     }
@@ -69,10 +70,15 @@ final class EarlyFeedback {
     }
 
     private synchronized List<Feedback> close(Answered request) {
-        Open own = open.remove(new Identity(request.requestId(), request.unit()));
-        if (own == null) {
+        var identity = new Identity(request.requestId(), request.unit());
+        List<Open> same = open.get(identity);
+        if (same == null) {
             keys(request.requestId(), request.unit(), request.name()).forEach(latest::remove);
             return List.of();
+        }
+        Open own = same.removeFirst();
+        if (same.isEmpty()) {
+            open.remove(identity);
         }
         keys(own.request.requestId(), own.request.unit(), own.request.name()).forEach(key -> latest.remove(key, own));
         any = !open.isEmpty();

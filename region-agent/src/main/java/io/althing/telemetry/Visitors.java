@@ -9,8 +9,9 @@ final class Visitors {
     private final LongSet seen = new LongSet();
     private long arrivals;
     private long unanswered;
+    private long late;
 
-    synchronized void came(String unit, boolean answered) {
+    synchronized void came(String unit, boolean answered, boolean replaced) {
         long id = LongSet.hash(unit) | 1;
         if (seen.contains(id)) {
             return;
@@ -20,13 +21,15 @@ final class Visitors {
         }
         arrivals++;
         unanswered += answered ? 0 : 1;
+        late += replaced ? 1 : 0;
     }
 
     synchronized Visits.Count drain() {
-        var count = new Visits.Count(arrivals, unanswered);
+        var count = new Visits.Count(arrivals, unanswered, late);
         seen.clear();
         arrivals = 0;
         unanswered = 0;
+        late = 0;
         return count;
     }
 }

@@ -2,14 +2,24 @@ package io.althing.telemetry;
 
 /** Who came to each version between two checks, by the first request in that time: regular users count in every check. No evidence. */
 public record Visits(Count stable, Count canary) {
-    /** Who came, and how many of them their version did not answer though nobody blames it. */
-    public record Count(long arrivals, long unanswered) {
+    /**
+     * Who came.
+     *
+     * @param unanswered how many of them their version did not answer though nobody blames it
+     * @param late how many had the other version's answer before their own version answered
+     */
+    public record Count(long arrivals, long unanswered, long late) {
         /** Nobody. */
         public static final Count NONE = new Count(0, 0);
 
+        /** One in which no answer was late. */
+        public Count(long arrivals, long unanswered) {
+            this(arrivals, unanswered, 0);
+        }
+
         /** Both together. */
         public Count plus(Count other) {
-            return new Count(arrivals + other.arrivals, Math.max(0, unanswered + other.unanswered));
+            return new Count(arrivals + other.arrivals, Math.max(0, unanswered + other.unanswered), late + other.late);
         }
     }
 

@@ -73,6 +73,10 @@ class IdenticalVersionsTest {
     private final List<String> fallbacks = new ArrayList<>();
     private int weight = 2_500;
     private int perSecond = 100;
+    private int threads = 8;
+    /** Requests in a row that name the same user; 0 if none is named. */
+    private int ofEachUser;
+    private int asked;
     private boolean mirrored;
     private int ids;
     private final Telemetry telemetry = new Telemetry(new FeedbackJoin.Settings(Duration.ofSeconds(1), 1_000),
@@ -81,11 +85,12 @@ class IdenticalVersionsTest {
 
     /** @param millis of an answer that begins in a second; below 0 if it then fails, 0 if the request is refused */
     private ArmWindows counted(int seconds, DoubleUnaryOperator millis) throws IOException, ModelLoadException {
-        var standard = GatewaySettings.standard(new Region("eu"), new GatewaySettings.Address("simulated", 1));
+        var standard = GatewaySettings.standard(new Region("eu"), new GatewaySettings.Address("simulated", 1))
+                .with(new GatewaySettings.Namers.Everybody());
         var gateway = new Gateway(standard, new GatewayParts(loop.vertx(), new Timed(millis),
                 FileFenceStore.open(directory.resolve("fences")), telemetry.and(new TrafficMeters(meters)), telemetry,
                 new GatewayParts.Chance(() -> "r" + ids++, time::nanos,
-                        (name, most, queue) -> new Workers(time, 8, queue)),
+                        (name, most, queue) -> new Workers(time, threads, queue)),
                 Optional.empty()));
         gateway.start();
         for (VersionId version : List.of(STABLE, CANARY)) {
@@ -103,11 +108,14 @@ class IdenticalVersionsTest {
     }
 
     private void ask() {
-        Call.Asked asked = Call.post("/v2/models/shop/infer",
-                MultiMap.caseInsensitiveMultiMap().add("content-length", "" + BODY.length()), BODY,
+        MultiMap headers = MultiMap.caseInsensitiveMultiMap().add("content-length", "" + BODY.length());
+        if (ofEachUser > 0) {
+            headers.add("x-althing-unit", "user" + asked++ / ofEachUser);
+        }
+        Call.Asked call = Call.post("/v2/models/shop/infer", headers, BODY,
                 then.andThen(answer -> answer.fallback().ifPresent(fallbacks::add)));
-        loop.receive(asked);
-        asked.send();
+        loop.receive(call);
+        call.send();
     }
 
     private static double slowerThan(long millis, ArmWindow arm) {
@@ -212,6 +220,58 @@ class IdenticalVersionsTest {
         counted(1, second -> 0);
         Visits visits = telemetry.visits(MODEL, ROLLOUT);
         assertThat(List.of(visits.stable().unanswered(), visits.canary().unanswered())).containsOnly(0L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_user_counts_by_the_first_request_although_the_second_is_answered_sooner(boolean copies) throws Exception {
+        mirrored = copies;
+        ofEachUser = 2;
+        perSecond = 10;
+        ArmWindows seen = counted(4, second -> Math.round(second * perSecond) % 2 == 0 ? -150 : 2);
+        assertThat(seen.canary().errors()).isPositive().isEqualTo(seen.canary().requests());
+        assertThat(seen.stable().errors()).isPositive().isEqualTo(seen.stable().requests());
+    }
+
+    @Test
+    void a_purchase_counts_although_an_earlier_request_of_its_user_is_still_open() throws Exception {
+        ofEachUser = 2;
+        perSecond = 10;
+        then = answer -> answer.requestId().filter(id -> answer.good() && answer.fallback().isEmpty())
+                .ifPresent(id -> telemetry.label(new Feedback(MODEL, new FeedbackSink.Key.ByRequest(id),
+                        Optional.empty(), Map.of("bought", 1.0))));
+        Outcomes bought = counted(6, second -> Math.round(second * perSecond) % 2 == 0 ? -150 : 2).stable().outcomes();
+        assertThat(bought.values().getFirst().n()).isEqualTo(bought.entered());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_hang_of_both_that_fills_only_stables_threads_weighs_no_more_in_the_canary(boolean copies) throws Exception {
+        mirrored = copies;
+        threads = 64;
+        perSecond = 30;
+        ArmWindows seen = counted(20, second -> second > 1 && second < 7 ? 60_000 : 20);
+        assertThat(seen.canary().errors() / (double) seen.canary().requests())
+                .isLessThan(seen.stable().errors() / (double) seen.stable().requests() + 0.05);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_prediction_that_comes_after_the_callers_answer_is_compared_with_its_label(boolean copies) throws Exception {
+        mirrored = copies;
+        then = answer -> telemetry
+                .label(new Feedback(MODEL, new FeedbackSink.Key.ByRequest(answer.requestId().orElseThrow()), "1"));
+        agenda.after(Duration.ofSeconds(20), "the label window is over", () -> {});
+        ArmWindow canary = counted(8, second -> random.nextDouble() < 0.03 ? 1_500 : 20).canary();
+        assertThat(slowerThan(1_400, canary)).isPositive();
+        assertThat(canary.labels().labelled()).isEqualTo(canary.requests());
+    }
+
+    @Test
+    void users_who_got_stables_answer_before_the_canarys_are_known() throws Exception {
+        counted(8, second -> random.nextDouble() < 0.03 ? 1_500 : 20);
+        assertThat(telemetry.visits(MODEL, ROLLOUT).canary().late()).isPositive()
+                .isEqualTo(fallbacks.stream().filter("timeout"::equals).count());
     }
 
     private double errors(String arm) {

@@ -1,0 +1,106 @@
+package io.althing.telemetry;
+
+import io.althing.serving.Answered;
+import io.althing.serving.TrafficObserver.ArmObserver;
+import io.althing.serving.TrafficObserver.Expected;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes each unit's requests on in the order in which they came. A failure or a slow answer is known later than a good one, so the request that ends
+ * first would hide them. Safe for use by several threads; beyond {@value #MOST} requests, further ones are passed on when they end.
+ */
+final class ArrivalOrder {
+    private static final int MOST = 10_000;
+    /** More than a request may take; one of which nothing was told by then holds up no other. */
+    private static final long LONGEST = Duration.ofMinutes(2).toNanos();
+
+    private final ArmObserver next;
+    private final LongSupplier nanoClock;
+    private final Map<String, Deque<Place>> lines = new ConcurrentHashMap<>();
+    private final AtomicInteger places = new AtomicInteger();
+
+    ArrivalOrder(ArmObserver next, LongSupplier nanoClock) {
+        this.next = next;
+        this.nanoClock = nanoClock;
+    }
+
+    /** The listener for a request that came now. */
+    ArmObserver begins(String unit) {
+        if (places.get() >= MOST) {
+            return next;
+        }
+        places.incrementAndGet();
+        var place = new Place(unit, nanoClock.getAsLong());
+        lines.compute(unit, (name, line) -> {
+            Deque<Place> own = line == null ? new ArrayDeque<>(2) : line;
+            own.addLast(place);
+            return own;
+        });
+        return place;
+    }
+
+    /** Passes on the requests before which none is open; gives what remains. */
+    private @Nullable Deque<Place> advance(Deque<Place> line) {
+        while (!line.isEmpty() && (line.getFirst().ended || nanoClock.getAsLong() - line.getFirst().came > LONGEST)) {
+            Place first = line.removeFirst();
+            first.left = true;
+            places.decrementAndGet();
+            if (first.request != null) {
+                next.answered(first.request);
+            }
+        }
+        return line.isEmpty() ? null : line;
+    }
+
+    /** One request in its unit's line. Other requests touch it only under the lock of the line's map entry. */
+    private final class Place implements ArmObserver {
+        private final String unit;
+        private final long came;
+        private @Nullable Answered request;
+        private boolean ended;
+        private boolean left;
+        private boolean expected;
+
+        Place(String unit, long came) {
+            this.unit = unit;
+            this.came = came;
+        }
+
+        @Override
+        public void expected(Expected open) {
+            expected = true;
+            next.expected(open);
+        }
+
+        @Override
+        public void answered(Answered told) {
+            lines.compute(unit, (name, line) -> {
+                if (line == null || left) {
+                    next.answered(told);
+                    return line;
+                }
+                request = told;
+                ended = true;
+                if (!expected && !equals(line.getFirst())) {
+                    next.expected(new Expected(told.requestId(), unit, told.name(), told.prediction().isPresent()));
+                }
+                return advance(line);
+            });
+        }
+
+        @Override
+        public void dropped() {
+            lines.computeIfPresent(unit, (name, line) -> {
+                ended = true;
+                return advance(line);
+            });
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.althing.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.agent.plan.AgentTime;
+import io.althing.telemetry.ArmWindow;
+import io.althing.telemetry.ArmWindows;
+import io.althing.telemetry.Visits;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class LateCanaryTest {
+    private static final String BOUGHT = "{name: bought, kind: rate, bad: decrease, labelWindow: 3s}";
+
+    private static Optional<String> hindrance(String metric, long lateOf200) {
+        var analysis = new RolloutAnalysis(JudgedUsers.matter("{abTest: {}}", metric, "500ms"), 0);
+        var now = new AgentTime(0, Instant.EPOCH);
+        analysis.enter(0, 5_000, now);
+        analysis.check(new ArmWindows(ArmWindow.EMPTY, ArmWindow.EMPTY),
+                new Visits(new Visits.Count(200, 0), new Visits.Count(200, 0, lateOf200)), Optional.empty(), now);
+        return analysis.lacking();
+    }
+
+    @Test
+    void no_step_passes_by_the_purchases_of_users_who_got_stables_answers() {
+        assertThat(hindrance(BOUGHT, 21))
+                .hasValueSatisfying(why -> assertThat(why).contains("too slow", "21 of its 200"));
+    }
+
+    @Test
+    void one_late_answer_in_ten_holds_nothing_up() {
+        assertThat(hindrance(BOUGHT, 20)).isEmpty();
+    }
+
+    @Test
+    void late_answers_hold_nothing_up_without_a_business_metric() {
+        assertThat(hindrance("{name: error_rate, kind: rate, bad: increase}", 200)).isEmpty();
+    }
+}

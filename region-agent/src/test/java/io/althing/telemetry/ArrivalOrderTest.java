@@ -1,0 +1,62 @@
+package io.althing.telemetry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.serving.Answered;
+import io.althing.serving.TrafficObserver.ArmObserver;
+import io.althing.serving.TrafficSplit.Cause;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class ArrivalOrderTest {
+    private final List<String> counted = new ArrayList<>();
+    private long now;
+    private final ArrivalOrder order = new ArrivalOrder(request -> counted.add(request.requestId()), () -> now);
+
+    private static Answered answer(String id, String unit) {
+        return new Answered(id, unit, Cause.BUCKET, false, 1, Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    @Test
+    void a_request_waits_for_the_earlier_ones_of_its_own_user_only() {
+        ArmObserver first = order.begins("ann");
+        order.begins("ann").answered(answer("second", "ann"));
+        order.begins("bob").answered(answer("other", "bob"));
+        first.answered(answer("first", "ann"));
+        assertThat(counted).containsExactly("other", "first", "second");
+    }
+
+    @Test
+    void a_request_that_is_not_counted_holds_up_no_other() {
+        ArmObserver first = order.begins("ann");
+        order.begins("ann").answered(answer("second", "ann"));
+        first.dropped();
+        assertThat(counted).containsExactly("second");
+    }
+
+    @Test
+    void a_request_that_outlasts_every_time_limit_holds_up_no_other_and_still_counts() {
+        ArmObserver first = order.begins("ann");
+        now += Duration.ofMinutes(3).toNanos();
+        order.begins("ann").answered(answer("second", "ann"));
+        first.answered(answer("first", "ann"));
+        assertThat(counted).containsExactly("second", "first");
+    }
+
+    @Test
+    void only_a_bounded_number_of_requests_waits_and_none_is_lost() {
+        ArmObserver first = order.begins("ann");
+        for (int each = 0; each < 11_000; each++) {
+            order.begins("ann").answered(answer("later", "ann"));
+        }
+        assertThat(counted).hasSizeGreaterThan(1_000);
+        first.answered(answer("first", "ann"));
+        assertThat(counted).hasSize(11_001);
+    }
+}
