@@ -36,6 +36,9 @@ public final class Breaker {
     /** A run that stable's own rate of failures makes likelier than this ejects nobody. */
     private static final double CHANCE = 1e-10;
 
+    /** For so long after a request hung, stable is taken to let others hang. */
+    private static final Duration HANGS = Duration.ofMinutes(1);
+
     private final Settings settings;
     private final LongSupplier nanoClock;
     private int failures;
@@ -46,12 +49,14 @@ public final class Breaker {
     private final Set<String> run = new HashSet<>();
     private long troubledAt;
     private volatile long answeredAt;
+    private volatile long hungAt;
 
     Breaker(Settings settings, LongSupplier nanoClock) {
         this.settings = settings;
         this.nanoClock = nanoClock;
         this.troubledAt = nanoClock.getAsLong() - Duration.ofDays(1).toNanos();
         this.answeredAt = troubledAt;
+        this.hungAt = troubledAt;
     }
 
     /** Whether the candidate may be asked now. After the cool-down the first caller may; others wait for its result. */
@@ -113,6 +118,15 @@ public final class Breaker {
     synchronized boolean stableWell(long since) {
         long from = since - settings.coolDown().toNanos();
         return answeredAt - from >= 0 && !stableTroubled(from);
+    }
+
+    /** Stable had most of a request's time, and gave no answer. */
+    void stableHung() {
+        hungAt = nanoClock.getAsLong();
+    }
+
+    boolean stableHangs() {
+        return nanoClock.getAsLong() - hungAt < HANGS.toNanos();
     }
 
     /** Stable answered a request, or failed. */

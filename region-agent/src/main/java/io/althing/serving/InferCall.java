@@ -209,6 +209,7 @@ final class InferCall {
             report.ifPresent(RequestReport::stableFailed);
             settle(() -> withoutRoom(504, message));
         } else {
+            report.ifPresent(RequestReport::stableHung);
             fail(504, message);
         }
     }

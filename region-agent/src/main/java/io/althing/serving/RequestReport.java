@@ -71,7 +71,14 @@ final class RequestReport {
     void answered(boolean candidate, VersionId version, Outcome.Answer answer) {
         placement.breaker().ifPresent(candidate ? Breaker::succeeded : own -> own.stable(false));
         mirrored.ifPresent(copy -> copy.answered(answer.prediction(), queued()));
-        tell(false, Optional.of(version), answer.prediction(), new Measures(Map.of(), answer.sight()), true);
+        tell(false, Optional.of(version), answer.prediction(), new Measures(Map.of(), answer.sight()),
+                candidate || !couldNotHaveHung());
+    }
+
+    /** After such a wait a request that hangs does not count. While some do, neither does one that is answered: stable would look better than it is. */
+    private boolean couldNotHaveHung() {
+        return 2 * waited > shared.settings.patience().deadline().toNanos()
+                && placement.breaker().filter(Breaker::stableHangs).isPresent();
     }
 
     /** The candidate's own time until its outcome, in nanoseconds. */
@@ -164,6 +171,11 @@ final class RequestReport {
         undecided();
         mirrored.ifPresent(MirroredRequest::dropped);
         observer.dropped();
+    }
+
+    /** Stable had most of the time, and gave no answer. */
+    void stableHung() {
+        placement.breaker().ifPresent(Breaker::stableHung);
     }
 
     /** Stable failed by itself. */

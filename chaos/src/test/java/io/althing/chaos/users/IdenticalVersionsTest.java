@@ -268,6 +268,14 @@ class IdenticalVersionsTest {
     }
 
     @Test
+    void stable_looks_no_better_when_some_requests_of_both_hang_and_only_it_has_a_queue() throws Exception {
+        weight = 1_000;
+        perSecond = 30;
+        ArmWindow stable = counted(60, second -> random.nextDouble() < 0.1 ? 60_000 : 20).stable();
+        assertThat(stable.errors() / (double) stable.requests()).isGreaterThan(0.06);
+    }
+
+    @Test
     void users_who_got_stables_answer_before_the_canarys_are_known() throws Exception {
         counted(8, second -> random.nextDouble() < 0.03 ? 1_500 : 20);
         assertThat(telemetry.visits(MODEL, ROLLOUT).canary().late()).isPositive()
