@@ -39,7 +39,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -356,21 +355,8 @@ final class ActionExecutor {
         return placed;
     }
 
-    Set<LocalState.Hosted> hosted() {
-        return installations.hosted();
-    }
-
-    /** Versions that cannot be served here, and why. */
-    Map<LocalState.Hosted, String> unservable() {
-        return installations.unservable();
-    }
-
-    Set<LocalState.Hosted> failing() {
-        return installations.failing();
-    }
-
-    Stream<String> unserved() {
-        return installations.unserved();
+    Installations installations() {
+        return installations;
     }
 
     Map<Sha256, Blob> blobs() {

@@ -7,6 +7,7 @@ import io.althing.agent.plan.LocalState;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.VersionId;
 import io.althing.serving.ActualWeights;
+import io.althing.serving.CanaryShare;
 import io.althing.serving.ModelLoadException;
 import io.althing.serving.RouteTarget;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,6 +29,7 @@ import org.slf4j.LoggerFactory;
 final class Installations {
     private static final Logger LOG = LoggerFactory.getLogger(Installations.class);
     private static final int MOST_WORDS = 1000;
+    private static final int FULL = 10_000;
     /** A harmful version may keep its server too busy to answer, so a rollback waits no longer for that. */
     private static final Duration PROBE_PATIENCE = Duration.ofSeconds(1);
 
@@ -37,8 +40,9 @@ final class Installations {
     private final Map<LocalState.Hosted, Trouble> troubles = new HashMap<>();
     /** When the server of a version was asked whether it still has it, as long as the answer is due. */
     private final Map<LocalState.Hosted, Long> probing = new HashMap<>();
-    /** When it last did not say no. */
-    private final Map<LocalState.Hosted, Long> probed = new HashMap<>();
+    private final Map<LocalState.Hosted, Probed> probed = new HashMap<>();
+    /** Stable versions that got the users before their server said that it has them. */
+    private final Set<LocalState.Hosted> unproven = new HashSet<>();
 
     /**
      * Why a version is not served here.
@@ -48,6 +52,12 @@ final class Installations {
     private record Trouble(String why, boolean certain, Attempts attempts) {}
 
     private record Failure(String why, boolean certain) {}
+
+    private enum Found {
+        THERE, MISSING, MISSING_WITH_PRESENT
+    }
+
+    private record Probed(Found found, long at) {}
 
     /** @param lanes takes the names of what is on the way */
     Installations(AgentParts parts, Inbox inbox, Set<String> lanes) {
@@ -83,50 +93,80 @@ final class Installations {
     }
 
     /**
-     * Whether the target's stable version may get the users. One that has none now may have been unloaded from its server since it was installed,
-     * so that server is asked first. If it lacks the present version as well, there is nothing to lose.
+     * Whether the target is to be sent to the router now. A stable version without users may have been unloaded from its server since it was
+     * installed, so that server is asked first. If it is slow to say so, or lacks the present version as well, the users move all the same, and the
+     * version is {@linkplain #unproven unproven}.
      */
     boolean mayTakeOver(RouteTarget target, ActualWeights before, AgentTime now) {
-        Optional<VersionId> idle = target.stable().filter(v -> !before.stable().equals(Optional.of(v))
-                && before.canary().filter(share -> share.version().equals(v)).isEmpty());
-        Optional<Supplier<Optional<String>>> next = idle.flatMap(v -> parts.host().probe(target.model(), v));
-        Optional<Supplier<Optional<String>>> present = before.stable()
-                .flatMap(v -> parts.host().probe(target.model(), v));
-        if (next.isEmpty() || present.isEmpty()) {
+        unproven.removeIf(other -> other.model().equals(target.model())
+                && !target.stable().equals(Optional.of(other.version())));
+        if (target.stable().isEmpty() || before.stable().isEmpty()) {
             return true;
         }
-        var version = new LocalState.Hosted(target.model(), idle.orElseThrow());
-        Long answered = probed.get(version);
-        if (answered != null && now.since(answered).compareTo(Attempts.AGAIN) < 0) {
+        var version = new LocalState.Hosted(target.model(), target.stable().get());
+        VersionId present = whole(before.canary()).orElse(before.stable().get());
+        boolean idle = !present.equals(version.version()) && whole(target.canary()).isEmpty()
+                && before.canary().filter(share -> share.version().equals(version.version())).isEmpty();
+        Optional<Supplier<Optional<String>>> question = idle || unproven.contains(version)
+                ? parts.host().probe(version.model(), version.version())
+                : Optional.empty();
+        if (question.isEmpty() || found(version, Found.THERE, now)) {
+            unproven.remove(version);
             return true;
         }
+        boolean goes = found(version, Found.MISSING_WITH_PRESENT, now) || (!troubles.containsKey(version)
+                && now.since(probing.getOrDefault(version, now.nanos())).compareTo(PROBE_PATIENCE) >= 0);
+        probeIfDue(version, question.get(), parts.host().probe(version.model(), present).filter(other -> idle), now);
+        if (!idle) {
+            return before.index() < target.index() || !before.canary().equals(target.canary());
+        }
+        if (goes) {
+            unproven.add(version);
+        }
+        return goes;
+    }
+
+    /** The canary's version, if it has all users. */
+    private static Optional<VersionId> whole(Optional<CanaryShare> canary) {
+        return canary.filter(share -> share.live() == FULL).map(CanaryShare::version);
+    }
+
+    private boolean found(LocalState.Hosted version, Found found, AgentTime now) {
+        Probed last = probed.get(version);
+        return last != null && last.found() == found && now.since(last.at()).compareTo(Attempts.AGAIN) < 0;
+    }
+
+    /** A missing version counts as such before the present one is asked, which may be slow. */
+    private void probeIfDue(LocalState.Hosted version, Supplier<Optional<String>> question,
+            Optional<Supplier<Optional<String>>> present, AgentTime now) {
         Trouble trouble = troubles.get(version);
-        Long asked = probing.get(version);
-        if (asked != null) {
-            return trouble == null && now.since(asked).compareTo(PROBE_PATIENCE) >= 0;
+        if (probing.containsKey(version) || (trouble != null && trouble.attempts().justFailed(now))) {
+            return;
         }
-        if (trouble == null || !trouble.attempts().justFailed(now)) {
-            if (trouble != null && trouble.attempts().outdated(now)) {
-                troubles.remove(version);
-            }
-            probe(version, () -> next.get().get().filter(why -> present.get().get().isEmpty()), now);
-        }
-        return false;
-    }
-
-    private void probe(LocalState.Hosted version, Supplier<Optional<String>> question, AgentTime now) {
-        probing.put(version, now.nanos());
-        CompletableFuture<?> unused = CompletableFuture.supplyAsync(question, parts.background())
-                .exceptionally(e -> Optional.empty()).thenAccept(missing -> inbox.post(() -> probed(version, missing)));
-    }
-
-    private void probed(LocalState.Hosted version, Optional<String> missing) {
-        probing.remove(version);
-        AgentTime now = parts.clock().now();
-        missing.ifPresentOrElse(why -> failed(version, why, false, now), () -> {
+        if (trouble != null && trouble.attempts().outdated(now)) {
             troubles.remove(version);
-            probed.put(version, now.nanos());
-        });
+        }
+        probing.put(version, now.nanos());
+        ask(question, missing -> missing.ifPresentOrElse(why -> {
+            failed(version, why, false, parts.clock().now());
+            ask(present.orElse(Optional::empty), other -> {
+                failed(version, why, false, parts.clock().now());
+                probed(version, other.isPresent() ? Found.MISSING_WITH_PRESENT : Found.MISSING);
+            });
+        }, () -> {
+            troubles.remove(version);
+            probed(version, Found.THERE);
+        }));
+    }
+
+    private void ask(Supplier<Optional<String>> question, Consumer<Optional<String>> heard) {
+        CompletableFuture<?> unused = CompletableFuture.supplyAsync(question, parts.background())
+                .exceptionally(e -> Optional.empty()).thenAccept(missing -> inbox.post(() -> heard.accept(missing)));
+    }
+
+    private void probed(LocalState.Hosted version, Found found) {
+        probing.remove(version);
+        probed.put(version, new Probed(found, parts.clock().now().nanos()));
     }
 
     private static String lane(LocalState.Hosted version) {
@@ -142,6 +182,7 @@ final class Installations {
         var version = new LocalState.Hosted(release.model(), release.version());
         hosted.remove(version);
         probed.remove(version);
+        unproven.remove(version);
         String lane = lane(version);
         lanes.add(lane);
         parts.background().execute(() -> {
@@ -222,6 +263,11 @@ final class Installations {
     /** Versions that are wanted and failed for a reason that may pass. */
     Set<LocalState.Hosted> failing() {
         return present().filter(e -> !e.getValue().certain()).map(Map.Entry::getKey).collect(Collectors.toSet());
+    }
+
+    /** Stable versions that have the users, although their server has not said that it has them. */
+    Set<LocalState.Hosted> unproven() {
+        return unproven;
     }
 
     /** What is wanted and not served, a sentence each. */

@@ -221,8 +221,9 @@ public final class RegionAgent implements AutoCloseable {
     }
 
     private LocalState localState() {
-        return new LocalState(settings.region(), policy.good(), contacts.contact(), doing.placed(), doing.hosted(),
-                doing.unservable(), doing.failing(),
+        Installations versions = doing.installations();
+        return new LocalState(settings.region(), policy.good(), contacts.contact(), doing.placed(), versions.hosted(),
+                versions.unservable(), versions.failing(), versions.unproven(),
                 analyses.states(), doing.outbox(), recovering, doing.blobs(), doing.asked(), doing.rehearsals(),
                 doing.testers(), lease.rollCall());
     }
@@ -252,7 +253,8 @@ public final class RegionAgent implements AutoCloseable {
                 local.placed().keySet().stream()
                         .collect(Collectors.toMap(model -> model, parts.observations()::requestsPerSecond)),
                 shown, policy.faults(),
-                Stream.of(troubles.all().stream(), doing.unserved(), lease.trouble(policy.good()).stream())
+                Stream.of(troubles.all().stream(), doing.installations().unserved(),
+                        lease.trouble(policy.good()).stream())
                         .flatMap(sentences -> sentences).toList(),
                 lease.shown(now), parts.signer().publicKey());
     }

@@ -7,11 +7,14 @@ import io.althing.registry.VersionId;
 import io.althing.serving.ModelLoadException;
 import io.althing.serving.Rehearsal;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** Loads everything but what is broken or away; versions answer recorded requests as they answer users. */
@@ -19,6 +22,11 @@ final class FakeHost implements VersionHost {
     final Set<VersionId> loaded = new HashSet<>();
     /** Whether somebody else's server runs the versions. */
     boolean upstream;
+    /** Versions about which that server says nothing until {@link #answer}. */
+    final Set<VersionId> slow = new HashSet<>();
+    private final CompletableFuture<Void> answered = new CompletableFuture<>();
+    private final List<CompletableFuture<Void>> tasks = new ArrayList<>();
+    private volatile CompletableFuture<Void> waits = new CompletableFuture<>();
     private final Set<VersionId> broken;
     private final Set<VersionId> away;
     private final Map<VersionId, Double> accuracy;
@@ -47,9 +55,33 @@ final class FakeHost implements VersionHost {
 
     @Override
     public Optional<Supplier<Optional<String>>> probe(ModelName model, VersionId version) {
-        return upstream
-                ? Optional.of(() -> Optional.of("its server lacks it").filter(why -> away.contains(version)))
-                : Optional.empty();
+        return upstream ? Optional.of(() -> missing(version)) : Optional.empty();
+    }
+
+    private Optional<String> missing(VersionId version) {
+        if (slow.contains(version)) {
+            waits.complete(null);
+            answered.join();
+        }
+        return Optional.of("its server lacks it").filter(why -> away.contains(version));
+    }
+
+    /** Runs an agent's background task until it ends, or waits for a slow version. */
+    void run(Runnable task) {
+        if (slow.isEmpty()) {
+            task.run();
+            return;
+        }
+        waits = new CompletableFuture<>();
+        tasks.add(CompletableFuture.runAsync(task, Thread::startVirtualThread));
+        CompletableFuture.anyOf(waits, tasks.getLast()).join();
+    }
+
+    /** The server answers what it was asked, and is slow no more. */
+    void answer() {
+        answered.complete(null);
+        tasks.forEach(CompletableFuture::join);
+        slow.clear();
     }
 
     @Override

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.Command;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,6 +39,7 @@ class WayBackTest {
 
     @AfterEach
     void close() {
+        station.host.answer();
         world.close();
     }
 
@@ -63,6 +65,10 @@ class WayBackTest {
     private void rollBack() {
         assertThat(world.asks(World.ADMIN, Optional.empty(),
                 new Command.RollbackModel(DIGITS, Optional.of(V3), Optional.empty(), List.of(), "harm"))).isTrue();
+    }
+
+    private boolean confirmed() {
+        return world.read(state -> state.get(Table.TARGETS, Table.key(DIGITS, AP))).orElseThrow().confirmed();
     }
 
     private void seconds(int seconds) {
@@ -132,6 +138,82 @@ class WayBackTest {
         world.away.addAll(List.of(V1, V2, V3));
         rollBack();
         world.passes(300);
+        assertThat(world.serves(AP, V2)).isTrue();
+    }
+
+    @Test
+    void a_rollback_to_a_version_that_is_gone_like_the_present_one_is_not_confirmed_and_goes_further_back() {
+        station.host.upstream = true;
+        live(V3);
+        seconds(10);
+        world.away.addAll(List.of(V2, V3));
+        rollBack();
+        seconds(12);
+        assertThat(confirmed()).isFalse();
+        assertThat(station.status().troubles()).contains("digits v2 cannot be served here: its server lacks it");
+        seconds(120);
+        assertThat(world.serves(AP, V1)).isTrue();
+        assertThat(confirmed()).isTrue();
+    }
+
+    @Test
+    void a_rollback_during_a_long_outage_of_the_server_is_confirmed_when_that_is_back() {
+        station.host.upstream = true;
+        live(V3);
+        seconds(10);
+        world.away.addAll(List.of(V1, V2, V3));
+        rollBack();
+        seconds(150);
+        assertThat(confirmed()).isFalse();
+        world.away.clear();
+        seconds(10);
+        assertThat(world.serves(AP, V2)).isTrue();
+        assertThat(confirmed()).isTrue();
+    }
+
+    @Test
+    void a_slow_version_keeps_its_users_while_the_server_lacks_the_way_back() {
+        station.host.upstream = true;
+        live(V3);
+        seconds(10);
+        world.away.add(V2);
+        station.host.slow.add(V3);
+        rollBack();
+        world.passes(3_000);
+        assertThat(world.serves(AP, V3)).isTrue();
+    }
+
+    @Test
+    void a_server_that_is_slow_to_answer_holds_up_the_confirmation_but_not_the_users() {
+        station.host.upstream = true;
+        live(V3);
+        seconds(10);
+        station.host.slow.add(V2);
+        rollBack();
+        world.passes(1_500);
+        assertThat(world.serves(AP, V2)).isTrue();
+        assertThat(confirmed()).isFalse();
+        station.host.answer();
+        world.passes(500);
+        assertThat(confirmed()).isTrue();
+    }
+
+    @Test
+    void an_abort_of_blue_green_waits_until_the_server_has_the_version_before_again() {
+        long before = world.actual();
+        world.under("strategy: {blueGreen: {keep: 2h}}");
+        world.until("the policies are agreed", () -> world.actual() > before);
+        world.passes(3_000);
+        station.host.upstream = true;
+        RolloutId id = world.rollout(V3, AP);
+        world.until("all users get v3", () -> world.state(id) == Rollout.State.MONITORING);
+        world.away.add(V2);
+        world.abort(id);
+        seconds(12);
+        assertThat(world.weight(AP)).isEqualTo(10_000);
+        assertThat(station.status().troubles()).contains("digits v2 cannot be served here: its server lacks it");
+        world.away.clear();
+        seconds(8);
         assertThat(world.serves(AP, V2)).isTrue();
     }
 

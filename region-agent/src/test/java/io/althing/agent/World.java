@@ -148,7 +148,7 @@ public final class World implements AutoCloseable {
                     .named(file.map(own -> name));
             var fresh = new RegionAgent(settings,
                     new AgentParts(link, router, host, users.map(Users::observed).orElse(traffic), journal,
-                            signer(region), codecs.json(), () -> new AgentTime(nanos, wall), Runnable::run));
+                            signer(region), codecs.json(), () -> new AgentTime(nanos, wall), host::run));
             fresh.listen(() -> {});
             return fresh;
         }

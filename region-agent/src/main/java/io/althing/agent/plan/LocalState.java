@@ -27,6 +27,7 @@ import java.util.Set;
  * @param hosted the versions that are loaded and warm
  * @param unservable versions that cannot be served here, and why
  * @param failing versions whose last try failed for a reason that may pass
+ * @param unproven stable versions that have the users, although their server has not said that it has them
  * @param analyses analyses by rollout, finished ones of running rollouts included
  * @param recovering regions' users being watched after going back
  * @param blobs what was fetched from the registry
@@ -35,7 +36,7 @@ import java.util.Set;
  */
 public record LocalState(Region region, Optional<PolicyFile.Result.ForRegion> policy, Contact contact,
         Map<ModelName, Placed> placed, Set<Hosted> hosted, Map<Hosted, String> unservable, Set<Hosted> failing,
-        Map<RolloutId, AnalysisState> analyses, Outbox outbox,
+        Set<Hosted> unproven, Map<RolloutId, AnalysisState> analyses, Outbox outbox,
         Map<RolloutId, Recovery> recovering, Map<Sha256, Blob> blobs, Asked asked,
         Map<RolloutId, Rehearsed> rehearsed, Map<ModelName, List<RegionPolicy.Tester>> testers, RollCall rollCall) {
     /** One that has tried no version before its traffic and placed no testers. */
@@ -43,7 +44,8 @@ public record LocalState(Region region, Optional<PolicyFile.Result.ForRegion> po
             Map<ModelName, Placed> placed, Set<Hosted> hosted, Map<Hosted, String> unservable,
             Map<RolloutId, AnalysisState> analyses, Outbox outbox, Map<RolloutId, Recovery> recovering,
             Map<Sha256, Blob> blobs, Asked asked) {
-        this(region, policy, contact, placed, hosted, unservable, Set.of(), analyses, outbox, recovering, blobs, asked,
+        this(region, policy, contact, placed, hosted, unservable, Set.of(), Set.of(), analyses, outbox, recovering,
+                blobs, asked,
                 Map.of(), Map.of(), new RollCall(Optional.empty(), "", Duration.ZERO));
     }
 
@@ -53,6 +55,7 @@ public record LocalState(Region region, Optional<PolicyFile.Result.ForRegion> po
         hosted = Set.copyOf(hosted);
         unservable = Map.copyOf(unservable);
         failing = Set.copyOf(failing);
+        unproven = Set.copyOf(unproven);
         analyses = Map.copyOf(analyses);
         recovering = Map.copyOf(recovering);
         blobs = Map.copyOf(blobs);

@@ -33,7 +33,7 @@ public final class TargetPlan {
             ActualWeights actual = now.local().actual(target.model());
             var actions = new ArrayList<>(move(now, wanted, actual));
             actions.addAll(report(now, target, wanted, actual));
-            if (!same(wanted, actual) || actual.index() < target.index()) {
+            if (!reached(now, wanted, actual)) {
                 actions.addAll(unservable(now, target, wanted));
                 furtherBack(now, target).filter(v -> !servedBefore(target) && !hosted(now, wanted, v))
                         .filter(v -> !now.local().asked().lanes().contains(installLane(wanted, v)))
@@ -86,7 +86,7 @@ public final class TargetPlan {
     }
 
     private static List<AgentAction> move(AgentPlan.Situation now, RouteTarget wanted, ActualWeights actual) {
-        if (same(wanted, actual) && actual.index() >= wanted.index()) {
+        if (reached(now, wanted, actual)) {
             return List.of();
         }
         var actions = new ArrayList<AgentAction>();
@@ -117,7 +117,7 @@ public final class TargetPlan {
     /** Whether this agent serves the target, and no version besides. */
     static boolean serves(AgentPlan.Situation now, ServingTarget target) {
         ActualWeights actual = now.local().actual(target.model());
-        return same(wanted(now, target), actual) && actual.index() >= target.index()
+        return reached(now, wanted(now, target), actual)
                 && actual.canary().isPresent() == target.canary().isPresent();
     }
 
@@ -186,6 +186,11 @@ public final class TargetPlan {
         return new RouteTarget(wanted.model(), wanted.index(), wanted.stable(), Optional.empty());
     }
 
+    private static boolean reached(AgentPlan.Situation now, RouteTarget wanted, ActualWeights actual) {
+        return same(wanted, actual) && actual.index() >= wanted.index() && wanted.stable()
+                .filter(v -> now.local().unproven().contains(new LocalState.Hosted(wanted.model(), v))).isEmpty();
+    }
+
     static boolean same(RouteTarget wanted, ActualWeights actual) {
         return wanted.stable().equals(actual.stable()) && wanted.canary().equals(actual.canary());
     }
@@ -217,8 +222,7 @@ public final class TargetPlan {
         Optional<String> concern = less
                 ? concern(now, target.canary().orElseThrow().rollout())
                 : Optional.of("").filter(none -> now.team().mayConfirm(target));
-        if (placed == null || concern.isEmpty() || known || early || !same(wanted, actual)
-                || actual.index() < target.index()) {
+        if (placed == null || concern.isEmpty() || known || early || !reached(now, wanted, actual)) {
             return List.of();
         }
         var report = new ServingTarget.Actual(target.index(), wanted.stable(),
