@@ -143,10 +143,9 @@ public final class Gateway implements TrafficRouter {
         return true;
     }
 
-    /** A question to the upstream that runs an installed version: why it does not have that now. Empty without such a server. */
+    /** A question that answers why an installed version is not there now. Empty while a process of the agent's own runs it. */
     public Optional<Supplier<Optional<String>>> probe(ModelName model, VersionId version) {
-        return hosting.find(model.value(), version.value()).flatMap(HostedVersion::upstream)
-                .map(upstream -> upstream::missing);
+        return hosting.find(model.value(), version.value()).flatMap(HostedVersion::probe);
     }
 
     /** The loaded versions of a model, sorted by name. */

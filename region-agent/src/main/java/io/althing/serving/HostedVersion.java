@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -145,9 +146,12 @@ final class HostedVersion {
         return version;
     }
 
-    /** The version, if a server runs it that the agent did not start. */
-    Optional<UpstreamModel> upstream() {
-        return loaded instanceof UpstreamModel other ? Optional.of(other) : Optional.empty();
+    /** A question that blocks, and answers why the version is not there now; empty if the agent runs it and knows that it is. */
+    Optional<Supplier<Optional<String>>> probe() {
+        if (loaded instanceof RestartedModel<?> own) {
+            return own.missing().map(why -> own::missing);
+        }
+        return loaded instanceof UpstreamModel other ? Optional.of(other::missing) : Optional.empty();
     }
 
     ModelSchema schema() {

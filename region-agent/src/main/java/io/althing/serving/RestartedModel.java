@@ -3,6 +3,7 @@ package io.althing.serving;
 import io.althing.serving.InferenceException.Fault;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -97,6 +98,13 @@ class RestartedModel<M extends LoadedModel> implements LoadedModel {
     @Override
     public ModelSchema schema() {
         return schema;
+    }
+
+    /** Why no process runs the version now; empty if one does. */
+    final Optional<String> missing() {
+        return Optional.of(life.end()).filter(CompletableFuture::isDone).map(
+                end -> "its process does not run (" + end.join()
+                        + "); the agent's log tells why it has not started again");
     }
 
     /** The model as it runs now, or ran last. */

@@ -89,6 +89,14 @@ class RestartedModelTest {
     }
 
     @Test
+    void a_version_whose_process_has_ended_is_missing_for_a_rollback() throws Exception {
+        RestartedModel<LoadedModel> model = started();
+        assertThat(model.missing()).isEmpty();
+        lives.element().complete("signal 9 ended it");
+        assertThat(model.missing().orElseThrow()).contains("signal 9 ended it");
+    }
+
+    @Test
     void one_restart_is_excused_but_not_one_soon_after_it() throws Exception {
         RestartedModel<LoadedModel> model = started();
         assertThat(model.restarting()).isFalse();
