@@ -15,6 +15,7 @@ final class Counting implements TrafficObserver.ArmObserver {
     private final RequestRate rate;
     private final Telemetry telemetry;
     private final ArrivalOrder order;
+    private final Retries retries = new Retries();
 
     Counting(Telemetry telemetry, ArmKey key) {
         this.telemetry = telemetry;
@@ -69,6 +70,14 @@ final class Counting implements TrafficObserver.ArmObserver {
     }
 
     private boolean admitted(Answered request) {
+        boolean admitted = !retries.follows(request.unit(), telemetry.now()) && hasTurn(request);
+        if (!admitted && request.failed()) {
+            retries.failed(request.unit(), telemetry.now());
+        }
+        return admitted;
+    }
+
+    private boolean hasTurn(Answered request) {
         return switch (telemetry.units(key.model(), key.rollout().orElseThrow()).admit(request.unit(),
                 key.arm().orElseThrow())) {
             case AT_ONCE -> true;

@@ -39,4 +39,11 @@ class UserLifeTest {
 
         assertThat(life.end()).as(life.plan().words()).isEqualTo(Rollout.State.SUCCEEDED);
     }
+
+    @Test
+    void users_who_ask_again_after_a_failure_do_not_make_a_canary_look_worse_in_a_surge() {
+        UserLife.Outcome life = UserLife.of(940_000_184, new Library());
+
+        assertThat(life.end()).as("the operator ends it: %s", life.plan().words()).isEqualTo(Rollout.State.ABORTED);
+    }
 }
