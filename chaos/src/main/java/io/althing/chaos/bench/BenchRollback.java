@@ -56,6 +56,9 @@ public final class BenchRollback implements Callable<Integer> {
     @Option(names = "--data", defaultValue = "target/bench", paramLabel = "DIR", description = "where nodes and agents keep their data (default: ${DEFAULT-VALUE})")
     private Path data = Path.of("");
 
+    @Option(names = "--keep", description = "keep the regions' data and logs")
+    private boolean keep;
+
     @Mixin
     private Output output = new Output();
 
@@ -75,7 +78,7 @@ public final class BenchRollback implements Callable<Integer> {
         Duration oneWay = Duration.ofMillis(Durations.millis(delay)
                 .orElseThrow(() -> UserError.usage("--delay is a time such as 50ms, not '" + delay + "'")));
         Map<String, List<RollbackTimes>> measured = new LinkedHashMap<>();
-        try (ModelStandIn server = new ModelStandIn(); Scratch scratch = Scratch.in(data, "rollback", false)) {
+        try (ModelStandIn server = new ModelStandIn(); Scratch scratch = Scratch.in(data, "rollback", keep)) {
             ServedModel model = ServedModel.train().runBy(server.address());
             measured.put("idle", measure(scratch.directory().resolve("idle"), model, oneWay, false));
             measured.put("under load", measure(scratch.directory().resolve("load"), model, oneWay, true));
