@@ -67,8 +67,9 @@
     <althing.jvm.flags>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:-UsePerfData</althing.jvm.flags>
     <!-- where the native libraries lie unpacked, if ./althing did that: else each process unpacks its own, and one that is killed leaves them -->
     <althing.test.native/>
-    <!-- tests are over before the JDK's second compiler would pay; the simulations of module chaos are not -->
-    <althing.test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</althing.test.jvm>
+    <!-- tests are over before the JDK's second compiler would pay; the simulations of module chaos are not. With the first
+         compiler alone the JDK keeps so little room for code that it collects garbage again and again to find more -->
+    <althing.test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</althing.test.jvm>
     <lint.skip>false</lint.skip>
     <!-- soak, idle, long matrices: run by name, not in the test run -->
     <excluded.groups>long</excluded.groups>

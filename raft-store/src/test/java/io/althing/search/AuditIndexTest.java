@@ -105,9 +105,8 @@ class AuditIndexTest {
         return EntryFilter.ALL.with(field, value);
     }
 
-    @ParameterizedTest
-    @EnumSource(Order.class)
-    void every_field_finds_exactly_the_entries_that_a_reading_of_the_whole_log_finds(Order order) {
+    @Test
+    void every_field_finds_exactly_the_entries_that_a_reading_of_the_whole_log_finds() {
         Instant noon = ListedAudit.BEGIN.plusSeconds(3000);
         for (EntryFilter filter : List.of(with(EntryField.MODEL, "model-3").with(EntryField.REGION, "moon-65"),
                 with(EntryField.VERSION, "v655"), with(EntryField.REGION, "moon-66"),
@@ -121,8 +120,10 @@ class AuditIndexTest {
                 EntryFilter.ALL.between(Optional.empty(), Optional.of(ListedAudit.BEGIN.plusSeconds(7))),
                 EntryFilter.ALL.between(Optional.of(Instant.MAX), Optional.empty()),
                 EntryFilter.ALL.between(Optional.of(Instant.MIN), Optional.of(Instant.MIN)))) {
-            assertThat(found(INDEX, filter, order, 100)).as(filter.description())
-                    .isEqualTo(expected(RECORDS, filter, order));
+            List<Long> expected = expected(RECORDS, filter, Order.OLDEST_FIRST);
+            assertThat(found(INDEX, filter, Order.OLDEST_FIRST, 100)).as(filter.description()).isEqualTo(expected);
+            assertThat(found(INDEX, filter, Order.NEWEST_FIRST, 100)).as(filter.description())
+                    .isEqualTo(expected.reversed());
         }
     }
 

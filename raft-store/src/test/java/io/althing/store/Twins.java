@@ -24,6 +24,8 @@ final class Twins {
     private static final Codecs CODECS = Codecs.create();
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
+    private static final DecodedRows ROWS = new DecodedRows(CODECS.states());
+
     private final MemoryKeyValue values;
     private final MemoryKeyValue others;
     private final int level;
@@ -100,7 +102,7 @@ final class Twins {
     }
 
     RegistryState state() {
-        return new StoredState(values, new DecodedRows(CODECS.states()));
+        return new StoredState(values, ROWS);
     }
 
     Applier applier() {

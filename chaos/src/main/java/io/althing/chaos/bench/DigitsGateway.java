@@ -45,10 +45,11 @@ final class DigitsGateway implements AutoCloseable {
     private static final RolloutId ROLLOUT = new RolloutId("01JDQY6M4T3V8Z5K2N7P9R1WXA");
     private static final String PATH = "/v2/models/digits/infer";
 
+    private static final Digits IMAGES = Digits.load();
+    private static final DigitsModels MODELS = DigitsModels.train(IMAGES, 42);
+
     private final Vertx vertx = Vertx.vertx();
     private final ModelRuntime runtime;
-    private final Digits digits = Digits.load();
-    private final DigitsModels models = DigitsModels.train(digits, 42);
     private final Path directory;
     private final Optional<Path> other;
     private final Gateway gateway;
@@ -94,7 +95,7 @@ final class DigitsGateway implements AutoCloseable {
     }
 
     void start() throws IOException, ModelLoadException {
-        for (TrainedVersion version : List.of(models.v1(), models.v2())) {
+        for (TrainedVersion version : List.of(MODELS.v1(), MODELS.v2())) {
             gateway.install(DIGITS, version.version(), file(version));
         }
         port = gateway.start();
@@ -102,8 +103,8 @@ final class DigitsGateway implements AutoCloseable {
 
     /** Divides the traffic between v1 and v2. */
     void canary(int basisPoints) {
-        CanaryShare share = new CanaryShare(ROLLOUT, models.v2().version(), basisPoints, ROLLOUT.value());
-        ActualWeights now = gateway.apply(new RouteTarget(DIGITS, ++index, Optional.of(models.v1().version()),
+        CanaryShare share = new CanaryShare(ROLLOUT, MODELS.v2().version(), basisPoints, ROLLOUT.value());
+        ActualWeights now = gateway.apply(new RouteTarget(DIGITS, ++index, Optional.of(MODELS.v1().version()),
                 basisPoints == 0 ? Optional.empty() : Optional.of(share)));
         if (now.refusal().isPresent()) {
             throw new IllegalStateException(now.refusal().get());
@@ -112,12 +113,12 @@ final class DigitsGateway implements AutoCloseable {
 
     /** Stable's model, loaded once more, to be asked without a gateway. */
     LoadedModel direct() throws IOException, ModelLoadException {
-        return runtime.load(DIGITS, models.v1().version(), file(models.v1()));
+        return runtime.load(DIGITS, MODELS.v1().version(), file(MODELS.v1()));
     }
 
     /** A caller of the model itself: makes the tensor, asks, reads the answer. */
     ClosedLoop.Caller directCaller(LoadedModel model) {
-        List<Digit> live = digits.heldOut();
+        List<Digit> live = IMAGES.heldOut();
         return new ClosedLoop.Caller() {
             private int next;
 
@@ -132,7 +133,7 @@ final class DigitsGateway implements AutoCloseable {
 
     /** A caller of the gateway over a connection of its own. */
     RawHttp httpCaller(int number) throws IOException {
-        List<byte[]> requests = digits.heldOut().stream()
+        List<byte[]> requests = IMAGES.heldOut().stream()
                 .map(digit -> RawHttp.post(PATH, "user-" + digit.index(), body(digit))).toList();
         return new RawHttp(wire, port, requests, number * 37);
     }

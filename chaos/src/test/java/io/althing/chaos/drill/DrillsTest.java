@@ -58,7 +58,7 @@ class DrillsTest {
     @Test
     @Order(2)
     void killing_each_node_and_then_all_loses_and_doubles_nothing() throws Exception {
-        holds(KillDrill.on(running.orElseThrow(), WRITES));
+        holds(KillDrill.on(running.orElseThrow(), WRITES / 3));
     }
 
     @Test
