@@ -69,17 +69,18 @@ public final class Demo {
                 + (quick ? "; --quick ends after the fifth" : ""));
         console.say("starting three nodes");
         cluster.startNodes();
+        Digits digits = Digits.load();
+        List<DemoStep> steps = steps(digits);
         cluster.awaitReady(PATIENCE);
         List<Traffic.Place> places = Traffic.places(cluster);
         Story story = new Story();
-        Digits digits = Digits.load();
         try (Timeline timeline = new Timeline(
                 cluster.regions().stream().map(r -> cluster.client("").only(r.value())).toList(), console,
                 cluster.await());
                 EvidenceLog evidence = new EvidenceLog(cluster.endpoints(), Optional.of(cluster.operationsToken()));
                 Traffic traffic = new Traffic(DemoContext.MODEL, places, digits.heldOut(), TRAFFIC)) {
             DemoContext context = new DemoContext(cluster, digits, traffic, timeline, evidence, story, output, console);
-            boolean held = steps().stream().limit(quick ? QUICK_STEPS : Long.MAX_VALUE)
+            boolean held = steps.stream().limit(quick ? QUICK_STEPS : Long.MAX_VALUE)
                     .allMatch(step -> run(step, context));
             traffic.stop();
             TrafficLog log = traffic.log();
@@ -94,8 +95,9 @@ public final class Demo {
         }
     }
 
-    private List<DemoStep> steps() {
-        return List.of(new TrainModels(), new RegisterVersions(), new AgreePolicies(policies), new RollOutGoodVersion(),
+    private List<DemoStep> steps(Digits digits) {
+        return List.of(new TrainModels(digits), new RegisterVersions(), new AgreePolicies(policies),
+                new RollOutGoodVersion(),
                 new CatchBadVersion(), new CutRegion(), new KillLeader(), new ProveLog(), new ProveOffline());
     }
 

@@ -8,6 +8,7 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.tribuo.Model;
@@ -32,16 +33,17 @@ public record DigitsModels(TrainedVersion v1, TrainedVersion v2, TrainedVersion 
     private static final double BOLD = 0.3;
 
     /**
-     * Trains all three in this thread, in about a second; the same digits and seed give the same bytes. Tribuo's reports of each
+     * Trains all three on two threads, in a few seconds; the same digits and seed give the same bytes. Tribuo's reports of each
      * training are silenced, for the whole process.
      */
     public static DigitsModels train(Digits digits, long seed) {
         TRIBUO.setLevel(Level.WARNING);
         Training training = new Training(digits);
         TrainedVersion v1 = training.run(1, Pipeline.logisticRegression(seed)).version();
-        TrainedVersion v2 = training.run(2, Pipeline.factorizationMachine(CALM, seed)).version();
+        CompletableFuture<TrainedVersion> v2 = CompletableFuture
+                .supplyAsync(() -> training.run(2, Pipeline.factorizationMachine(CALM, seed)).version());
         TrainedVersion v3 = training.run(3, Pipeline.factorizationMachine(BOLD, seed).withImagesTransposed()).version();
-        return new DigitsModels(v1, v2, v3);
+        return new DigitsModels(v1, v2.join(), v3);
     }
 
     /** All three, oldest first. */

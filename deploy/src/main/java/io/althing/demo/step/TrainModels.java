@@ -1,13 +1,23 @@
 package io.althing.demo.step;
 
+import io.althing.demo.digits.Digits;
 import io.althing.demo.digits.DigitsModels;
 import io.althing.demo.digits.TrainedVersion;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 
 /** Three versions of one model; the third by a pipeline with a mistake that its own figures do not show. */
 public final class TrainModels implements DemoStep {
     private static final long SEED = 20_240_501;
+
+    private final CompletableFuture<DigitsModels> training;
+
+    /** Begins to train at once, so that the nodes can start meanwhile. */
+    public TrainModels(Digits digits) {
+        this.training = CompletableFuture.supplyAsync(() -> DigitsModels.train(digits, SEED),
+                work -> Thread.ofPlatform().daemon().name("training").start(work));
+    }
 
     @Override
     public String name() {
@@ -16,7 +26,7 @@ public final class TrainModels implements DemoStep {
 
     @Override
     public Figures run(DemoContext context) throws Exception {
-        DigitsModels models = DigitsModels.train(context.digits(), SEED);
+        DigitsModels models = training.get();
         Figures figures = new Figures();
         Path directory = Files.createDirectories(context.output().resolve("models"));
         for (TrainedVersion version : models.all()) {
