@@ -86,8 +86,13 @@ final class ActionExecutor {
     void act(AgentAction action, RegionView view, AgentTime now) {
         switch (action) {
             case AgentAction.Install install -> installations.install(install, now);
+            case AgentAction.Prepare prepare -> {
+                if (installations.prepare(prepare)) {
+                    settled.put(prepare.id(), true);
+                }
+            }
             case AgentAction.Release release -> installations.release(release);
-            case AgentAction.ApplyTarget apply -> apply(apply.target(), now);
+            case AgentAction.ApplyTarget apply -> apply(apply.target(), view, now);
             case AgentAction.ReadRouter read -> read(read.model());
             case AgentAction.StartAnalysis start -> desk.analyses().start(start, now);
             case AgentAction.StopAnalysis stop -> desk.analyses().stop(stop);
@@ -117,8 +122,11 @@ final class ActionExecutor {
         if (now0 != null) {
             ActualWeights actual = now0.actual();
             desk.analyses().lookBefore(back.model(), actual, now);
-            route(new RouteTarget(back.model(), Math.max(0, actual.index()), actual.stable(),
-                    actual.canary().filter(share -> back.rest() > 0).map(share -> share.at(back.rest()))), now);
+            var less = new RouteTarget(back.model(), Math.max(0, actual.index()), actual.stable(),
+                    actual.canary().filter(share -> back.rest() > 0).map(share -> share.at(back.rest())));
+            if (installations.mayTakeOver(less, actual, now)) {
+                route(less, false, now);
+            }
         }
     }
 
@@ -130,14 +138,15 @@ final class ActionExecutor {
                 JournalRef.of(parts.journal().id(), back.rollout(), parts.journal().nextSequence()), Signer.UNSIGNED);
     }
 
-    private void apply(RouteTarget target, AgentTime now) {
+    private void apply(RouteTarget target, RegionView view, AgentTime now) {
         ActualWeights before = LocalState.actual(placed, target.model());
         if (!installations.mayTakeOver(target, before, now)) {
             return;
         }
         desk.analyses().lookBefore(target.model(), before, now);
         before.canary().filter(share -> gains(share, target)).flatMap(share -> harm(share.rollout(), before))
-                .ifPresentOrElse(back -> goBack(back, now), () -> route(target, now));
+                .ifPresentOrElse(back -> goBack(back, now),
+                        () -> route(target, TargetPlan.rollsOut(view, target), now));
     }
 
     private static boolean gains(CanaryShare share, RouteTarget target) {
@@ -153,8 +162,8 @@ final class ActionExecutor {
                 .filter(back -> !known && back.cause() == JournalAct.Cause.FAILED_ANALYSIS);
     }
 
-    private void route(RouteTarget target, AgentTime now) {
-        if (desk.lease().named() && overtaken(target, now)) {
+    private void route(RouteTarget target, boolean rollsOut, AgentTime now) {
+        if (desk.lease().named() && overtaken(target, rollsOut, now)) {
             return;
         }
         ActualWeights result = parts.router().apply(target);
@@ -167,8 +176,8 @@ final class ActionExecutor {
                 result.index());
     }
 
-    /** Whether the target would raise a weight although the agent has slept since it was planned, or another has steered the same router. */
-    private boolean overtaken(RouteTarget target, AgentTime planned) {
+    /** Whether another agent has steered the same router, or a rollout would go forward by a plan that has become old. */
+    private boolean overtaken(RouteTarget target, boolean rollsOut, AgentTime planned) {
         ActualWeights believed = LocalState.actual(placed, target.model());
         try {
             place(parts.router().actual(target.model()), planned);
@@ -177,7 +186,7 @@ final class ActionExecutor {
         }
         ActualWeights found = LocalState.actual(placed, target.model());
         return TargetPlan.forward(target, found) && (!found.equals(believed)
-                || parts.clock().now().since(planned.nanos()).compareTo(LocalState.FRESH) > 0);
+                || (rollsOut && parts.clock().now().since(planned.nanos()).compareTo(LocalState.FRESH) > 0));
     }
 
     /** Notes what is served. */

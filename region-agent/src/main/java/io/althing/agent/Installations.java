@@ -30,6 +30,7 @@ final class Installations {
     private static final Logger LOG = LoggerFactory.getLogger(Installations.class);
     private static final int MOST_WORDS = 1000;
     private static final int FULL = 10_000;
+    private static final String LANE = "install/";
     /** A harmful version may keep its server too busy to answer, so a rollback waits no longer for that. */
     private static final Duration PROBE_PATIENCE = Duration.ofSeconds(1);
 
@@ -75,18 +76,37 @@ final class Installations {
         if (trouble != null && trouble.attempts().outdated(now)) {
             troubles.remove(version);
         }
+        load(version, failure -> failed(version, failure.why(), failure.certain(), parts.clock().now()));
+    }
+
+    /** Whether it has begun. Versions that users wait for come first, so it begins only while no other is loaded or let go. */
+    boolean prepare(AgentAction.Prepare prepare) {
+        if (lanes.stream().anyMatch(lane -> lane.startsWith(LANE))) {
+            return false;
+        }
+        load(new LocalState.Hosted(prepare.model(), prepare.version()),
+                failure -> LOG.warn("{} {} cannot be loaded: {}. A rollback would return to it and try again",
+                        prepare.model(), prepare.version(), failure.why()));
+        return true;
+    }
+
+    private void load(LocalState.Hosted version, Consumer<Failure> failed) {
         String lane = lane(version);
-        CompletableFuture<RegistryAnswer<ModelVersion>> asked = parts.link().version(install.model(),
-                install.version());
+        Consumer<Optional<Failure>> ended = failure -> {
+            lanes.remove(lane);
+            failure.ifPresentOrElse(failed, () -> loaded(version));
+        };
+        CompletableFuture<RegistryAnswer<ModelVersion>> asked = parts.link().version(version.model(),
+                version.version());
         lanes.add(lane);
         inbox.when(asked, answer -> {
             Optional<ModelVersion> described = answer.held();
             if (described.isEmpty()) {
-                installed(version, lane, Optional.of(new Failure(answer.words(), false)));
+                ended.accept(Optional.of(new Failure(answer.words(), false)));
             } else {
                 parts.background().execute(() -> {
                     Optional<Failure> failure = load(described.get());
-                    inbox.post(() -> installed(version, lane, failure));
+                    inbox.post(() -> ended.accept(failure));
                 });
             }
         });
@@ -170,7 +190,7 @@ final class Installations {
     }
 
     private static String lane(LocalState.Hosted version) {
-        return "install/" + version.model() + "/" + version.version();
+        return LANE + version.model() + "/" + version.version();
     }
 
     /** Whether the version is being loaded or let go. */
@@ -210,15 +230,6 @@ final class Installations {
         } catch (RuntimeException | Error e) {
             LOG.debug("loading {} {} failed unexpectedly", version.model(), version.version(), e);
             return Optional.of(new Failure(e.toString(), false));
-        }
-    }
-
-    private void installed(LocalState.Hosted version, String lane, Optional<Failure> failure) {
-        lanes.remove(lane);
-        if (failure.isPresent()) {
-            failed(version, failure.get().why(), failure.get().certain(), parts.clock().now());
-        } else {
-            loaded(version);
         }
     }
 

@@ -181,7 +181,7 @@ public final class RegionAgent implements AutoCloseable {
                 doing.asked().lanes().stream().map(AgentAction.TELLING::concat)).collect(Collectors.toSet()));
         boolean acted = false;
         boolean rolledBack = false;
-        for (AgentAction action : plan.actions()) {
+        for (AgentAction action : failingMovesLast(plan)) {
             boolean back = action instanceof AgentAction.LocalRollback;
             rolledBack |= back;
             // the rest was planned before the rollback and may move the same canary forward: it is planned anew
@@ -191,6 +191,12 @@ public final class RegionAgent implements AutoCloseable {
             }
         }
         return acted;
+    }
+
+    /** A router that hangs for one model must not keep the traffic of the others from moving. */
+    private List<AgentAction> failingMovesLast(AgentPlan plan) {
+        return plan.actions().stream().sorted(Comparator.comparing(
+                action -> action instanceof AgentAction.ApplyTarget && troubles.has(action.subject()))).toList();
     }
 
     /** Traffic is moved at every pass until it has moved, for a rollback must not wait; what else failed is tried after a pause. */

@@ -101,6 +101,10 @@ final class Troubles {
         return before == null || !before.reason().equals(reason);
     }
 
+    boolean has(String what) {
+        return open.containsKey(what);
+    }
+
     void over(String what) {
         Trouble before = open.remove(what);
         if (before != null) {

@@ -1,9 +1,8 @@
 package io.althing.agent;
 
-import java.util.function.Consumer;
 import io.althing.registry.ModelName;
-import io.althing.serving.CanaryShare;
 import io.althing.serving.ActualWeights;
+import io.althing.serving.CanaryShare;
 import io.althing.serving.RouteTarget;
 import io.althing.serving.RouterCapabilities;
 import io.althing.serving.RouterUnavailableException;
@@ -13,6 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /** A router that keeps the contract in memory: forward only at or above the highest index seen, safer always. */
 final class FakeRouter implements TrafficRouter {
@@ -20,6 +21,8 @@ final class FakeRouter implements TrafficRouter {
     private final List<ActualWeights> history = new ArrayList<>();
     private boolean broken;
     private boolean stuck;
+    private Set<ModelName> hanging = Set.of();
+    private Runnable waiting = () -> {};
     private Consumer<ActualWeights> observer = actual -> {};
 
     /** Begins without routes, as a gateway does, and tells of each new one. */
@@ -35,6 +38,12 @@ final class FakeRouter implements TrafficRouter {
     /** Changes nothing, and answers with what it serves. */
     void sticks(boolean now) {
         stuck = now;
+    }
+
+    /** Gives no answer about these models, and lets that time pass at each call. */
+    void hangs(Set<ModelName> models, Runnable timeout) {
+        hanging = models;
+        waiting = timeout;
     }
 
     /** Everything that was ever active, in order. */
@@ -67,6 +76,10 @@ final class FakeRouter implements TrafficRouter {
 
     @Override
     public ActualWeights actual(ModelName model) {
+        if (hanging.contains(model)) {
+            waiting.run();
+            throw new RouterUnavailableException("the router gives no answer in time");
+        }
         return routes.getOrDefault(model,
                 new ActualWeights(model, -1, Optional.empty(), Optional.empty(), Optional.empty()));
     }

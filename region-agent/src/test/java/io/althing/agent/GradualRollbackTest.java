@@ -5,9 +5,11 @@ import static io.althing.agent.World.V1;
 import static io.althing.agent.World.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.serving.ActualWeights;
 import io.althing.serving.CanaryShare;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -89,6 +91,24 @@ class GradualRollbackTest {
 
             assertThat(world.station(AP).router.history().stream().map(ActualWeights::canaryWeight)).contains(4_000,
                     3_500, 3_000);
+        }
+    }
+
+    @Test
+    void an_agent_that_returns_after_the_region_has_confirmed_drops_the_version_at_once(@TempDir Path directory)
+            throws IOException {
+        try (World world = new World(directory)) {
+            world.minor().under("strategy: {canary: {steps: [{setWeight: 30}, {pause: {duration: 60s}}, "
+                    + "{setWeight: 100}]}}\nrollback: {minor: {gradual: [20, 10, 0]}}").serving();
+            world.station(AP).named();
+            World.Station standby = world.second(AP, new FakeRouter()).named();
+            RolloutId id = world.rollout(V3, AP);
+            world.until("at 30 %", () -> standby.router.weight(World.DIGITS) == 3_000);
+            standby.down = true;
+            world.until("confirmed", () -> world.state(id) == Rollout.State.ROLLED_BACK);
+            standby.down = false;
+            world.passes(100);
+            assertThat(standby.router.weight(World.DIGITS)).isZero();
         }
     }
 }

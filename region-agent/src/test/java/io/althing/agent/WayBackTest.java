@@ -63,8 +63,12 @@ class WayBackTest {
     }
 
     private void rollBack() {
+        rollBack(V3);
+    }
+
+    private void rollBack(VersionId version) {
         assertThat(world.asks(World.ADMIN, Optional.empty(),
-                new Command.RollbackModel(DIGITS, Optional.of(V3), Optional.empty(), List.of(), "harm"))).isTrue();
+                new Command.RollbackModel(DIGITS, Optional.of(version), Optional.empty(), List.of(), "harm"))).isTrue();
     }
 
     private boolean confirmed() {
@@ -104,8 +108,8 @@ class WayBackTest {
     @Test
     void a_rollback_during_an_outage_ends_at_the_newest_good_version_even_if_an_older_one_loads_first() {
         live(V3);
-        reboot();
         world.away.addAll(List.of(V1, V2));
+        reboot();
         rollBack();
         seconds(150);
         assertThat(station.status().troubles()).contains("digits v2 cannot be served here: its server does not answer");
@@ -220,10 +224,74 @@ class WayBackTest {
     @Test
     void a_region_whose_server_lacks_only_the_way_back_returns_to_the_version_before_after_two_minutes() {
         live(V3);
-        reboot();
         world.away.add(V2);
+        reboot();
         rollBack();
         seconds(130);
         assertThat(world.serves(AP, V1)).isTrue();
+    }
+
+    @Test
+    void the_way_back_is_loaded_again_after_a_restart() {
+        station.host.loaded.clear();
+        reboot();
+        assertThat(station.host.loaded).containsExactlyInAnyOrder(V1, V2);
+    }
+
+    @Test
+    void a_way_back_that_did_not_load_after_a_restart_is_no_trouble_and_is_tried_again_by_a_rollback() {
+        world.broken.add(V1);
+        reboot();
+        assertThat(station.status().troubles()).isEmpty();
+        world.broken.clear();
+        rollBack(V2);
+        world.passes(300);
+        assertThat(world.serves(AP, V1)).isTrue();
+    }
+
+    @Test
+    void a_stable_version_that_is_rolled_back_does_not_get_the_users_of_the_canary_beside_it() {
+        station.host.upstream = true;
+        canary();
+        world.away.add(V1);
+        rollBack(V2);
+        seconds(4);
+        assertThat(world.weight(AP)).isEqualTo(2_500);
+        world.away.clear();
+        seconds(8);
+        assertThat(world.serves(AP, V1)).isTrue();
+    }
+
+    @Test
+    void an_aborted_canary_leaves_at_once_though_the_stable_version_waits_for_its_way_back() {
+        station.host.upstream = true;
+        RolloutId id = canary();
+        world.away.add(V1);
+        world.abort(id);
+        rollBack(V2);
+        world.passes(300);
+        assertThat(world.serves(AP, V2)).isTrue();
+    }
+
+    @Test
+    void a_regions_own_rollback_of_blue_green_waits_until_the_server_has_the_version_before_again() {
+        long before = world.actual();
+        world.under("strategy: {blueGreen: {keep: 2h}}");
+        world.writePolicy(AP, "ap-south",
+                file -> file.replaceFirst("(?s)  strategy:.*?(?=  analysis:)", "  strategy: {blueGreen: {keep: 2h}}\n")
+                        .replace("share: 0.3,", "share: 0.3, slo: 0.05,"));
+        world.until("the policies are agreed", () -> world.actual() > before);
+        world.passes(3_000);
+        station.host.upstream = true;
+        RolloutId id = world.rollout(V3, AP);
+        world.until("all users get v3", () -> world.state(id) == Rollout.State.MONITORING);
+        world.away.add(V2);
+        station.traffic.failing.add(V3);
+        world.until("the analysis fails", () -> !station.journal.entries().isEmpty());
+        seconds(4);
+        assertThat(world.weight(AP)).isEqualTo(10_000);
+        world.away.clear();
+        seconds(8);
+        assertThat(world.serves(AP, V2)).isTrue();
     }
 }

@@ -233,11 +233,16 @@ public final class World implements AutoCloseable {
         List<Genesis.Member> seeds = REGIONS.stream()
                 .map(r -> new Genesis.Member(new NodeId("node-" + r), r, "127.0.0.1:1" + REGIONS.indexOf(r))).toList();
         does(node(AP), new Command.FormCluster(new Genesis("world", "world.example/audit", seeds, keys, "log key")));
-        does(ADMIN, new Command.CreateModel(DIGITS, "handwritten digits", "adam"));
+        register(DIGITS);
+    }
+
+    /** Creates a model with three versions that are ready. */
+    void register(ModelName model) {
+        does(ADMIN, new Command.CreateModel(model, "handwritten digits", "adam"));
         for (VersionId version : List.of(V1, V2, V3)) {
-            does(ADMIN, version(version));
-            does(node(AP), new Command.ConfirmArtifacts(DIGITS, version, AP));
-            does(node(EU), new Command.ConfirmArtifacts(DIGITS, version, EU));
+            does(ADMIN, version(model, version));
+            does(node(AP), new Command.ConfirmArtifacts(model, version, AP));
+            does(node(EU), new Command.ConfirmArtifacts(model, version, EU));
         }
     }
 
@@ -246,10 +251,10 @@ public final class World implements AutoCloseable {
                 Optional.empty());
     }
 
-    private static Command version(VersionId id) {
+    private static Command version(ModelName model, VersionId id) {
         var artifact = new Artifact("model.onnx", "onnx", Blob.of(id.value().getBytes(StandardCharsets.UTF_8)).digest(),
                 2);
-        return new Command.RegisterVersion(DIGITS, id, "", List.of(artifact),
+        return new Command.RegisterVersion(model, id, "", List.of(artifact),
                 new IoSchema(List.of(new IoSchema.Tensor("input", "FP32", List.of(-1L, 64L))),
                         List.of(new IoSchema.Tensor("output", "FP32", List.of(-1L, 10L)))),
                 Lineage.unknown(), new TreeMap<>());
@@ -332,8 +337,12 @@ public final class World implements AutoCloseable {
     }
 
     RolloutId rollout(VersionId version, Region... regions) {
+        return rollout(DIGITS, version, regions);
+    }
+
+    RolloutId rollout(ModelName model, VersionId version, Region... regions) {
         var id = new RolloutId("01J" + String.format(Locale.ROOT, "%023d", ids++));
-        does(ADMIN, new Command.RequestRollout(id, DIGITS, version, List.of(regions), ""));
+        does(ADMIN, new Command.RequestRollout(id, model, version, List.of(regions), ""));
         Rollout rollout = rollout(id);
         if (rollout.state() == Rollout.State.AWAITING_APPROVAL) {
             asks(APPROVER, Optional.of(rollout.revision()),

@@ -16,6 +16,7 @@ public sealed interface AgentAction {
     default String subject() {
         return switch (this) {
             case Install install -> "loading version " + install.version() + " of model " + install.model();
+            case Prepare prepare -> "loading the way back of model " + prepare.model();
             case Release release -> "letting go of version " + release.version() + " of model " + release.model();
             case ApplyTarget apply -> "moving the traffic of model " + apply.target().model();
             case ReadRouter read -> "reading the traffic of model " + read.model();
@@ -37,6 +38,13 @@ public sealed interface AgentAction {
 
     /** Bring a version here, load it and warm it. */
     record Install(ModelName model, VersionId version) implements AgentAction {}
+
+    /**
+     * Load the version that a rollback would return to. It is tried once, and a failure is no fault, since nobody is to get the version yet.
+     *
+     * @param id by which the attempt is remembered
+     */
+    record Prepare(String id, ModelName model, VersionId version) implements AgentAction {}
 
     /** Free a version that nothing names any more: memory, session and files. */
     record Release(ModelName model, VersionId version) implements AgentAction {}

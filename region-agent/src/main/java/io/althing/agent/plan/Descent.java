@@ -27,8 +27,13 @@ final class Descent {
         boolean atOnce = Optional.ofNullable(now.local().analyses().get(part.rollout().id()))
                 .filter(state -> !state.minor()).flatMap(SafetyPlan::cause).isPresent();
         return !atOnce && (part.part().phase() == RegionRollout.Phase.ROLLED_BACK
-                ? part.part().gradual()
+                ? part.part().gradual() && !confirmed(now, part.rollout().model())
                 : now.local().wentBackForLittle(part.rollout().id()));
+    }
+
+    /** The region has said that the version is gone, so nobody could hurry an agent or a router that comes back with it. */
+    private static boolean confirmed(AgentPlan.Situation now, ModelName model) {
+        return now.view().targets().stream().anyMatch(target -> target.model().equals(model) && target.confirmed());
     }
 
     private static Optional<CanaryShare> share(AgentPlan.Situation now, RegionView.Part part) {

@@ -3,6 +3,8 @@ package io.althing.agent.plan;
 import io.althing.agent.Signer;
 import io.althing.registry.Command;
 import io.althing.registry.RegionPolicy;
+import io.althing.registry.RegionRollout;
+import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.VersionId;
@@ -40,6 +42,7 @@ public final class TargetPlan {
                         .ifPresent(v -> actions.add(new AgentAction.Install(wanted.model(), v)));
             } else {
                 actions.addAll(release(now, target));
+                prepare(now, wanted).ifPresent(actions::add);
             }
             return actions;
         });
@@ -93,7 +96,8 @@ public final class TargetPlan {
         if (!forward(wanted, actual)) {
             actions.addAll(whenHosted(now, wanted));
         } else {
-            lowered(wanted, actual).ifPresent(less -> actions.add(new AgentAction.ApplyTarget(less)));
+            lowered(wanted, actual).filter(less -> !displaced(now, wanted, actual))
+                    .ifPresent(less -> actions.add(new AgentAction.ApplyTarget(less)));
             boolean allowed = now.local().contact().allowsForward(now.now())
                     && versions(wanted).noneMatch(v -> now.local().actWaits(wanted.model(), v))
                     && now.view().index() >= now.local().contact().written() && !fenced(now, wanted);
@@ -112,6 +116,12 @@ public final class TargetPlan {
         return now.team().role() == Team.Role.NO_LEASE
                 && now.view().rollouts().stream().anyMatch(part -> part.rollout().model().equals(wanted.model())
                         && part.rollout().state().analysed() && part.part().serves());
+    }
+
+    /** Whether the target has a version that the model's latest rollout brings to the region. A rollback's target has none. */
+    public static boolean rollsOut(RegionView view, RouteTarget target) {
+        return view.rollouts().stream().filter(part -> part.rollout().model().equals(target.model()))
+                .anyMatch(part -> part.part().serves() && versions(target).anyMatch(part.rollout().version()::equals));
     }
 
     /** Whether this agent serves the target, and no version besides. */
@@ -171,6 +181,17 @@ public final class TargetPlan {
                             goal == 0 ? Optional.empty() : Optional.of(running.at(goal))))
                     : Optional.empty();
         });
+    }
+
+    /** Whether the canary leaves only because the stable version is rolled back: its users must not go there while the way back is not ready. */
+    private static boolean displaced(AgentPlan.Situation now, RouteTarget wanted, ActualWeights actual) {
+        return wanted.stable().isPresent() && !wanted.stable().equals(actual.stable()) && now.view().rollouts()
+                .stream()
+                .filter(part -> actual.canary().filter(share -> share.rollout().equals(part.rollout().id()))
+                        .isPresent())
+                .anyMatch(part -> part.part().phase() == RegionRollout.Phase.ROLLED_BACK
+                        && part.part().recovery() == RegionRollout.Recovery.NONE
+                        && part.rollout().state() != Rollout.State.ABORTED);
     }
 
     /** What a region without any traffic yet begins with: never what failed there and the registry was not told of. */
@@ -257,6 +278,15 @@ public final class TargetPlan {
                 .filter(h -> h.model().equals(target.model()) && !kept.contains(h.version()))
                 .sorted(Comparator.comparing(LocalState.Hosted::version))
                 .<AgentAction>map(h -> new AgentAction.Release(h.model(), h.version())).toList();
+    }
+
+    /** The way back is not loaded after a restart or a rollback, and the next rollback should not have to wait for that. */
+    private static Optional<AgentAction> prepare(AgentPlan.Situation now, RouteTarget wanted) {
+        return Optional.ofNullable(now.view().back().get(wanted.model()))
+                .filter(v -> !hosted(now, wanted, v) && now.local().contact().allowsForward(now.now()))
+                .map(v -> new AgentAction.Prepare(Ids.request("prepare", wanted.model(), v, wanted.index()),
+                        wanted.model(), v))
+                .filter(prepare -> !now.local().asked().settled().contains(prepare.id())).map(AgentAction.class::cast);
     }
 
     /** Where the registry would send the region if it were told that the stable version fails, for a reason that may pass. */
