@@ -27,7 +27,10 @@ public final class FeatureLevel {
     /** From this level on, proven harm counts whenever it is heard, and no rollback leads to a version that failed or that regions vote on. */
     public static final int LATE_HARM = 4;
 
-    private static final int OF_BUILD = Math.max(LATE_HARM, CommandRules.newest(Command.class));
+    /** From this level on, a rollback waits for regions outside its rollout, too, and a way back that a region could not serve is remembered. */
+    public static final int WHOLE_ROLLBACK = 5;
+
+    private static final int OF_BUILD = Math.max(WHOLE_ROLLBACK, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

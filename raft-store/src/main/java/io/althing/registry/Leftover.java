@@ -9,9 +9,10 @@ import java.util.Optional;
  * @param unconfirmed versions that the region was to serve and then to leave, and it has confirmed neither
  * @param kept the stable version, if it was rolled back, aborted or voted down there
  * @param emptied whether the region serves nothing because it had no way back
+ * @param skipped the version that a rollback sent the region to, if it could not serve that and went further back
  */
 public record Leftover(ModelName model, Region region, List<VersionId> unconfirmed, Optional<VersionId> kept,
-        boolean emptied) {
+        boolean emptied, Optional<ServingTarget.Fault> skipped) {
     /** Copies the list. */
     public Leftover {
         unconfirmed = List.copyOf(unconfirmed);
@@ -19,18 +20,22 @@ public record Leftover(ModelName model, Region region, List<VersionId> unconfirm
 
     /** Of a region in which all is settled. */
     public static Leftover none(ModelName model, Region region) {
-        return new Leftover(model, region, List.of(), Optional.empty(), false);
+        return new Leftover(model, region, List.of(), Optional.empty(), false, Optional.empty());
     }
 
     public Leftover withUnconfirmed(List<VersionId> versions) {
-        return new Leftover(model, region, versions, kept, emptied);
+        return new Leftover(model, region, versions, kept, emptied, skipped);
     }
 
     public Leftover withKept(Optional<VersionId> version) {
-        return new Leftover(model, region, unconfirmed, version, emptied);
+        return new Leftover(model, region, unconfirmed, version, emptied, skipped);
     }
 
     public Leftover withEmptied(boolean nothing) {
-        return new Leftover(model, region, unconfirmed, kept, nothing);
+        return new Leftover(model, region, unconfirmed, kept, nothing, skipped);
+    }
+
+    public Leftover withSkipped(Optional<ServingTarget.Fault> fault) {
+        return new Leftover(model, region, unconfirmed, kept, emptied, fault);
     }
 }

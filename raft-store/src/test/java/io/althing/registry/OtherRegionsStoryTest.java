@@ -121,4 +121,38 @@ class OtherRegionsStoryTest {
         assertThat(later.rollout(id).state()).isEqualTo(Rollout.State.RUNNING);
         assertThat(later.part(id, Town.AP).phase()).isEqualTo(RegionRollout.Phase.CANARY);
     }
+
+    private static RolloutId votedDownWhileApSouthIsSilent(Town in) {
+        in.promote(in.rollout(Town.V2, Town.AP), Town.AP);
+        RolloutId rest = in.rollout(Town.V2, Town.EU, Town.US);
+        in.advance(rest, Town.US);
+        failsIn(in, rest, Town.US, Town.EU);
+        in.confirm(Town.US);
+        return rest;
+    }
+
+    @Test
+    void a_rollback_is_not_over_until_a_region_outside_the_rollout_has_confirmed_it() {
+        RolloutId rest = votedDownWhileApSouthIsSilent(town);
+        assertThat(town.rollout(rest).state()).isEqualTo(Rollout.State.ROLLING_BACK);
+        town.confirm(Town.AP);
+        assertThat(town.rollout(rest).state()).isEqualTo(Rollout.State.ROLLED_BACK);
+    }
+
+    @Test
+    void a_rollback_that_a_region_outside_the_rollout_never_confirms_is_escalated() {
+        RolloutId rest = votedDownWhileApSouthIsSilent(town);
+        town.passes(301_000);
+        assertThat(town.rollout(rest).state()).isEqualTo(Rollout.State.ESCALATED);
+        assertThat(town.rollout(rest).why()).contains("ap-south, which may still serve v2");
+    }
+
+    @Test
+    void below_its_feature_level_a_rollback_waits_for_the_regions_of_the_rollout_alone() {
+        Town old = Town.old(p -> p, g -> g);
+        for (int level = FeatureLevel.RULES; level < FeatureLevel.WHOLE_ROLLBACK; level++) {
+            old.does(Town.node(Town.AP), new Command.RaiseFeatureLevel(level));
+        }
+        assertThat(old.rollout(votedDownWhileApSouthIsSilent(old)).state()).isEqualTo(Rollout.State.ROLLED_BACK);
+    }
 }

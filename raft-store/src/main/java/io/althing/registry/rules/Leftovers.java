@@ -33,7 +33,17 @@ public final class Leftovers {
                 .withUnconfirmed(Stream.concat(was.unconfirmed().stream(), unconfirmed.stream()).distinct()
                         .filter(v -> !after.names(v)).toList())
                 .withKept(was.kept().filter(v -> event.stable().equals(Optional.of(v))))
-                .withEmptied(was.emptied() && event.stable().isEmpty()));
+                .withEmptied(was.emptied() && event.stable().isEmpty())
+                .withSkipped(skipped(draft, before, after).map(fault -> was.skipped().orElse(fault))));
+    }
+
+    /** The fault for which the region gives up a way back: a version that it has served before, and was sent to again. */
+    private static Optional<ServingTarget.Fault> skipped(Draft draft, ServingTarget before, ServingTarget after) {
+        return before.fault().filter(fault -> FeatureLevel.agreed(draft) >= FeatureLevel.WHOLE_ROLLBACK)
+                .filter(fault -> before.stable().equals(Optional.of(fault.version())) && !before.lingering().isEmpty())
+                .filter(fault -> after.stable().isPresent() && !after.names(fault.version()))
+                .filter(fault -> draft.get(Table.SERVED, Table.key(before.model(), before.region(), fault.version()))
+                        .isPresent());
     }
 
     static void confirmed(Draft draft, ModelName model, Region region) {

@@ -329,10 +329,17 @@ public final class RolloutEnd {
                 .filter(r -> Regions.present(state, r) && !Departure.waived(state, rollout.id(), r)).toList();
     }
 
-    /** The regions of the rollout that have not said yet that they serve what they should. */
+    /** The regions of the rollout that have not said yet that they serve what they should; during a rollback also others that may still serve its version. */
     static List<Region> unconfirmed(RegistryState state, Rollout rollout) {
-        return rollout.scope().stream().filter(r -> state.get(Table.TARGETS, Table.key(rollout.model(), r))
-                .filter(t -> !t.confirmed()).isPresent()).toList();
+        boolean back = rollout.state() == Rollout.State.ROLLING_BACK
+                && FeatureLevel.agreed(state) >= FeatureLevel.WHOLE_ROLLBACK;
+        Stream<Region> own = rollout.scope().stream().filter(r -> state
+                .get(Table.TARGETS, Table.key(rollout.model(), r)).filter(t -> !t.confirmed()).isPresent());
+        Stream<Region> others = back
+                ? state.all(Table.TARGETS, rollout.model() + "/").stream()
+                        .filter(t -> Regions.lingering(state, t).contains(rollout.version())).map(ServingTarget::region)
+                : Stream.empty();
+        return Stream.concat(own, others).distinct().toList();
     }
 
     /** The regions, each with what it cannot serve. */
