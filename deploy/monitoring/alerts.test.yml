@@ -23,6 +23,18 @@ tests:
               summary: Users did not recover after a rollback
               runbook: "deploy/monitoring/README.md#althingrolloutneedsperson"
       - {eval_time: 15m, alertname: AlthingRolledBack, exp_alerts: []}
+  - name: users who do not recover in one region need a person, though the rollout goes on
+    interval: 15s
+    input_series:
+      - {series: 'althing_failed_recoveries_total{instance="a"}', values: '0 0 0 1 1x60'}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: AlthingRolloutNeedsPerson
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: Users did not recover after a rollback
+              runbook: "deploy/monitoring/README.md#althingrolloutneedsperson"
   - name: a canary that looks worse, and a version that fails
     interval: 15s
     input_series:

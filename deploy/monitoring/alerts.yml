@@ -9,7 +9,7 @@ groups:
           summary: A model version was rolled back
           runbook: "deploy/monitoring/README.md#althingrolledback"
       - alert: AlthingRolloutNeedsPerson
-        expr: max(increase(althing_rollouts_total{state="escalated"}[10m])) > 0
+        expr: max(increase(althing_rollouts_total{state="escalated"}[10m])) > 0 or max(increase(althing_failed_recoveries_total[10m])) > 0
         labels: {severity: critical}
         annotations:
           summary: Users did not recover after a rollback

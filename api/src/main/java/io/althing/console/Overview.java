@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.history.Happened;
 import io.althing.registry.ActiveRollout;
 import io.althing.registry.Clock;
+import io.althing.registry.Leftover;
 import io.althing.registry.Model;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.NodeId;
@@ -80,6 +81,7 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
         for (ActiveRollout latest : shown) {
             state.get(Table.ROLLOUTS, latest.rollout().value()).ifPresent(rollout -> {
                 need(rollout).ifPresent(needs::add);
+                unrecovered(state, rollout).ifPresent(needs::add);
                 if (!rollout.ended(state)) {
                     journeys.add(Journey.of(state, rollout, now));
                 }
@@ -159,6 +161,18 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
         };
     }
 
+    /** A rollout that went back in some regions only, or was aborted, never escalates. */
+    private static Optional<Need> unrecovered(RegistryState state, Rollout rollout) {
+        String regions = state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
+                .filter(part -> part.recovery() == RegionRollout.Recovery.NOT_RECOVERED)
+                .map(part -> part.region().value())
+                .collect(Collectors.joining(", "));
+        return regions.isEmpty() || rollout.state() == Rollout.State.ESCALATED
+                ? Optional.empty()
+                : Optional.of(new Need(rollout.model() + " " + rollout.version() + ": users did not recover in "
+                        + regions + " after its rollback; a person must check", "/console/rollouts/" + rollout.id()));
+    }
+
     /** A region whose users get what they should not, or nothing, and that no rollout looks after. */
     private static Optional<Need> need(RegistryState state, ServingTarget target) {
         Optional<Rollout> latest = state.get(Table.LATEST_ROLLOUTS, target.model().value())
@@ -169,7 +183,9 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
                         && target.stable().equals(Optional.of(r.version())))
                 .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())))
                 .filter(p -> p.phase() != RegionRollout.Phase.ROLLED_BACK).isPresent();
-        boolean kept = Leftovers.of(state, target.model(), target.region()).kept().isPresent();
+        Leftover leftover = Leftovers.of(state, target.model(), target.region());
+        boolean kept = leftover.kept().isPresent();
+        Optional<ServingTarget.Fault> skipped = leftover.skipped().filter(f -> !failed(state, target, f.version()));
         String words = "";
         if (target.fault().isPresent()) {
             words = " cannot serve " + target.model() + " " + target.fault().get().version() + ": "
@@ -187,6 +203,11 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
         } else if (kept || (!coming && target.stable().filter(v -> kept(state, target, v, latest)).isPresent())) {
             words = " serves " + target.model() + " " + target.stable().get()
                     + ", which was rolled back or aborted there: roll out another version, or stop serving there";
+        } else if (skipped.isPresent()) {
+            VersionId meant = skipped.get().version();
+            words = " went back to " + target.model() + " " + target.words() + ", because it could not serve " + meant
+                    + ": " + skipped.get().why() + ". Once that is mended: althing rollout start " + target.model()
+                    + " " + meant + " --regions " + target.region();
         }
         return words.isEmpty()
                 ? Optional.empty()

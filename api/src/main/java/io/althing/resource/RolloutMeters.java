@@ -14,10 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.stream.Stream;
 
 /**
- * {@code althing_rollouts_total}: how many rollouts reached each state since this node started, and {@code althing_rollbacks_total}: how often
- * regions took a version back that did harm. Every node counts all, so take the highest. What a snapshot brought is not counted. Any thread.
+ * {@code althing_rollouts_total}: how many rollouts reached each state since this node started, {@code althing_rollbacks_total}: how often
+ * regions took a version back that did harm, and {@code althing_failed_recoveries_total}: how often a region's users were no better off after that.
+ * Every node counts all, so take the highest. What a snapshot brought is not counted. Any thread.
  */
 final class RolloutMeters {
     /** More entries than this at once came by a snapshot. */
@@ -26,6 +28,7 @@ final class RolloutMeters {
     private final RegistryStore store;
     private final Map<String, Counter> reached = new HashMap<>();
     private final Counter rollbacks;
+    private final Counter failedRecoveries;
     private final Deque<Span> unread = new ConcurrentLinkedDeque<>();
     private volatile long told;
 
@@ -46,12 +49,15 @@ final class RolloutMeters {
         this.rollbacks = Counter.builder("althing.rollbacks")
                 .description("Decisions by which regions took a version back that did harm, since this node started")
                 .register(meters);
+        this.failedRecoveries = Counter.builder("althing.failed.recoveries")
+                .description("Reports of regions that their users did not recover, since this node started")
+                .register(meters);
         this.told = store.audit().size();
         var unused = store.onApplied(this::applied);
     }
 
     private void applied(RegistryStore.AppliedNotice notice) {
-        if ((notice.changed().contains(Table.ROLLOUTS) || notice.changed().contains(Table.TARGETS))
+        if (Stream.of(Table.ROLLOUTS, Table.REGION_ROLLOUTS, Table.TARGETS).anyMatch(notice.changed()::contains)
                 && notice.auditSize() - told < MOST) {
             remember(new Span(told, notice.auditSize()));
         }
@@ -81,6 +87,7 @@ final class RolloutMeters {
             List<SortedMap<String, Json>> all = events.items().stream().filter(Json.JObject.class::isInstance)
                     .map(event -> ((Json.JObject) event).fields()).toList();
             all.stream().filter(event -> is(event, "rollout-moved")).forEach(this::moved);
+            failedRecoveries.increment((double) all.stream().filter(RolloutMeters::unrecovered).count());
             if (all.stream().anyMatch(event -> is(event, "target-changed"))
                     && all.stream().anyMatch(RolloutMeters::harmed)) {
                 rollbacks.increment();
@@ -98,6 +105,12 @@ final class RolloutMeters {
         return is(event, "model-rolled-back") || is(event, "version-quarantined")
                 || is(event, "region-rolled-back") && event.get("watching") instanceof Json.JBool watching
                         && watching.value();
+    }
+
+    /** Without a signature it is no report of the region: the next rollout has ended the watch. */
+    private static boolean unrecovered(SortedMap<String, Json> event) {
+        return is(event, "region-recovery") && event.containsKey("signature")
+                && event.get("recovered") instanceof Json.JBool recovered && !recovered.value();
     }
 
     private static boolean is(SortedMap<String, Json> event, String type) {

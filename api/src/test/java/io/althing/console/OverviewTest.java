@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.Command;
 import io.althing.registry.Papers;
 import io.althing.registry.Region;
+import io.althing.registry.RegionEvidence;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RollbackVoteId;
@@ -222,5 +223,36 @@ class OverviewTest {
             town.does(Town.agent(Town.EU), Papers.vote(vote, Town.EU, Vote.Choice.ROLLBACK, Papers.evidence(1, 4.7)));
         }
         town.confirmAll();
+    }
+
+    @Test
+    void users_who_do_not_recover_in_one_region_need_a_person_though_the_rollout_goes_on() {
+        RolloutId rollout = town.rollout(Town.V2);
+        town.advance(rollout, Town.AP);
+        town.advance(rollout, Town.US);
+        town.confirmAll();
+        var vote = new RollbackVoteId(town.ulid());
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, vote, rollout, Town.AP));
+        for (var other : List.of(Town.EU, Town.US)) {
+            town.does(Town.agent(other), Papers.vote(vote, other, Vote.Choice.KEEP, RegionEvidence.none()));
+        }
+        town.confirmAll();
+        town.does(Town.agent(Town.AP),
+                new Command.ReportRecovery(rollout, Town.AP, false, "errors stay", Town.signed(Town.AP)));
+        assertThat(needs()).singleElement().asString().startsWith("digits v2: users did not recover in ap-south");
+    }
+
+    @Test
+    void a_region_that_went_further_back_than_the_rollback_said_needs_a_person_until_a_rollout_reaches_it() {
+        town.live(Town.V2);
+        town.live(Town.V3);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V3)));
+        town.does(Town.agent(Town.AP), new Command.ReportUnservable(Town.DIGITS, Town.AP, town.target(Town.AP).index(),
+                Town.V2, "the router is stuck", Town.signed(Town.AP)));
+        town.confirmAll();
+        assertThat(needs()).containsExactly("ap-south went back to digits v1, because it could not serve v2: the router"
+                + " is stuck. Once that is mended: althing rollout start digits v2 --regions ap-south");
+        town.advance(town.rollout(Town.V2, Town.AP), Town.AP);
+        assertThat(needs()).isEmpty();
     }
 }

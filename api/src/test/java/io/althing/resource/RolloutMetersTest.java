@@ -24,14 +24,15 @@ import org.junit.jupiter.api.io.TempDir;
 class RolloutMetersTest {
     private final Town town = Town.serving();
 
-    private void counted(Path data, String rollbacks) {
+    private void counted(Path data, String rollbacks, String failedRecoveries) {
         try (TestRegion region = TestRegion.start(data)) {
             for (Proposal asked : town.asked()) {
                 if (!(asked.command() instanceof Command.FormCluster)) {
                     assertThat(region.store().propose(asked, Duration.ofSeconds(5)).join().rejection()).isEmpty();
                 }
             }
-            assertThat(region.anyone().get("/metrics").body()).contains("althing_rollbacks_total " + rollbacks);
+            assertThat(region.anyone().get("/metrics").body()).contains("althing_rollbacks_total " + rollbacks,
+                    "althing_failed_recoveries_total " + failedRecoveries);
         }
     }
 
@@ -40,11 +41,11 @@ class RolloutMetersTest {
         town.live(Town.V2);
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
         town.confirmAll();
-        counted(data, "1.0");
+        counted(data, "1.0", "0.0");
     }
 
     @Test
-    void one_region_takes_a_version_back_that_the_others_keep(@TempDir Path data) {
+    void one_region_takes_a_version_back_that_the_others_keep_and_its_users_do_not_recover(@TempDir Path data) {
         RolloutId rollout = town.rollout(Town.V2);
         town.advance(rollout, Town.AP);
         town.advance(rollout, Town.US);
@@ -54,12 +55,14 @@ class RolloutMetersTest {
         for (var other : List.of(Town.EU, Town.US)) {
             town.does(Town.agent(other), Papers.vote(vote, other, Vote.Choice.KEEP, RegionEvidence.none()));
         }
-        counted(data, "1.0");
+        town.does(Town.agent(Town.AP),
+                new Command.ReportRecovery(rollout, Town.AP, false, "errors stay", Town.signed(Town.AP)));
+        counted(data, "1.0", "1.0");
     }
 
     @Test
     void a_rollout_that_harms_nobody_is_no_rollback(@TempDir Path data) {
         town.live(Town.V2);
-        counted(data, "0.0");
+        counted(data, "0.0", "0.0");
     }
 }
