@@ -56,7 +56,7 @@ final class EvidenceReport {
     }
 
     /**
-     * @param doubted whether a metric without a margin to prove looks worse than allowed; what the others prove says nothing of it
+     * @param doubted whether a metric looks worse than allowed, and no proof of a margin covers that
      * @param late whether the policy's {@code maxDuration} is over
      */
     static AnalysisState.Finding finding(Verdict verdict, boolean doubted, boolean late) {

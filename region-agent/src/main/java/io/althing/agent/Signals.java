@@ -87,15 +87,19 @@ final class Signals {
                         + " looks worse than allowed, and more users are needed to be sure");
     }
 
-    /** Whether a metric without {@code promoteWithin} is such a one. */
+    /** Whether such a metric has no {@code promoteWithin}, or lies beyond that too: what an earlier step proved need not hold under more load. */
     static boolean doubtsUnproven(List<AgentStatus.Metric> metrics) {
-        return doubt(metrics.stream().filter(metric -> metric.rule().promoteWithin().isEmpty()).toList()).isPresent();
+        return doubt(metrics.stream().filter(metric -> metric.rule().promoteWithin().stream()
+                .allMatch(margin -> beyond(metric, allowed(metric, margin)))).toList()).isPresent();
     }
 
     /** Whether the difference is worse than allowed wherever in its interval the truth lies. */
     static boolean worse(AgentStatus.Metric metric) {
-        return metric.effect().filter(effect -> loss(metric.rule(), surest(metric.rule(), effect)) > allowed(metric))
-                .isPresent();
+        return beyond(metric, allowed(metric));
+    }
+
+    private static boolean beyond(AgentStatus.Metric metric, double loss) {
+        return metric.effect().filter(effect -> loss(metric.rule(), surest(metric.rule(), effect)) > loss).isPresent();
     }
 
     /** The better end of the interval. */
@@ -105,9 +109,13 @@ final class Signals {
 
     /** The loss that the policy allows, in the unit of the metric's difference. */
     private static double allowed(AgentStatus.Metric metric) {
+        return allowed(metric, metric.rule().rollbackBeyond().orElse(new Boundary.Absolute(BigDecimal.ZERO)));
+    }
+
+    private static double allowed(AgentStatus.Metric metric, Boundary margin) {
         MetricRule rule = metric.rule();
         int worse = rule.bad() == MetricRule.Bad.INCREASE ? 1 : -1;
-        return switch (rule.rollbackBeyond().orElse(new Boundary.Absolute(BigDecimal.ZERO))) {
+        return switch (margin) {
             case Boundary.Absolute b -> b.value().doubleValue();
             case Boundary.Relative b -> b.value().doubleValue() * stable(metric);
             case Boundary.Ratio b -> worse * (b.value().doubleValue() - 1) * stable(metric);
