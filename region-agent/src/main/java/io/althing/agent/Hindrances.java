@@ -18,7 +18,7 @@ import java.util.Set;
 /** What keeps a canary from going forward although no harm is proven: numbers that are missing, no room, labels that say nothing. Not thread-safe. */
 final class Hindrances {
     /** Of so many users of the canary, one may get stable's answer without making a business metric look much like stable's. */
-    private static final int USERS_PER_LATE = 10;
+    private static final int USERS_PER_REPLACED = 10;
     private static final int FEW = 10;
 
     private final RolloutAnalysis.Matter matter;
@@ -26,6 +26,8 @@ final class Hindrances {
     private final Set<Arm> untimed = EnumSet.noneOf(Arm.class);
     private LabelTrust labels;
     private Room room = Room.UNKNOWN;
+    /** The same of the canary's failures that do not count. Its answers do, so it looks better than it is. */
+    private Room excused = Room.UNKNOWN;
     private Visits.Count canaryInStep = Visits.Count.NONE;
     private Optional<String> missing = Optional.empty();
     private Optional<String> unequal = Optional.empty();
@@ -44,10 +46,12 @@ final class Hindrances {
      */
     void check(ArmWindows windows, Optional<Visits> visits, Optional<String> lacking) {
         room = visits.map(room::plus).orElse(Room.UNKNOWN);
+        excused = visits.map(Visits::canary).map(canary -> excused.plus(new Visits(Visits.Count.NONE,
+                new Visits.Count(canary.arrivals(), canary.excused())))).orElse(Room.UNKNOWN);
         visits.ifPresent(known -> canaryInStep = canaryInStep.plus(known.canary()));
         noteLatencies(Arm.STABLE, windows.stable());
         noteLatencies(Arm.CANARY, windows.canary());
-        missing = lacking.or(this::withoutLatencies).or(room::lacking).or(this::late);
+        missing = lacking.or(this::withoutLatencies).or(this::hiddenFailures).or(room::lacking).or(this::replaced);
         labels = labels.plus(windows);
     }
 
@@ -55,13 +59,22 @@ final class Hindrances {
         canaryInStep = Visits.Count.NONE;
     }
 
-    private Optional<String> late() {
-        long late = canaryInStep.late();
-        return late >= FEW && late * USERS_PER_LATE > canaryInStep.arrivals()
+    private Optional<String> hiddenFailures() {
+        return excused.many()
+                ? Optional.of("the canary failed for " + excused.canary().unanswered() + " of its last "
+                        + excused.canary().arrivals() + " users while the stable version was overloaded or failed, too;"
+                        + " errors cannot be compared until the stable version has room")
+                : Optional.empty();
+    }
+
+    private Optional<String> replaced() {
+        long replaced = canaryInStep.replaced();
+        return replaced >= FEW && replaced * USERS_PER_REPLACED > canaryInStep.arrivals()
                 && Gating.needs(matter.policy(), MetricNames.Source.BUSINESS)
-                        ? Optional.of("the canary is too slow to be judged by business metrics: " + late + " of its "
-                                + canaryInStep.arrivals() + " users got the stable version's answer first;"
-                                + " make it faster, or give these metrics dryRun")
+                        ? Optional.of("the canary is too slow or fails too often to be judged by business metrics: "
+                                + replaced + " of its "
+                                + canaryInStep.arrivals() + " users got the stable version's answer;"
+                                + " mend it, or give these metrics dryRun")
                         : Optional.empty();
     }
 

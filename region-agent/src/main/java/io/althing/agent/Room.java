@@ -34,9 +34,14 @@ record Room(Visits.Count stable, Visits.Count canary, long run) {
         return (double) count.unanswered() / Math.max(1, count.arrivals());
     }
 
-    /** Why the canary must not get more traffic; empty if it may. What hits both versions alike is no reason. */
+    /** Whether the canary leaves many users unanswered. What hits both versions alike is not counted. */
+    boolean many() {
+        return canary.unanswered() >= FEW && share(canary) > Math.max(MOST, 2 * share(stable));
+    }
+
+    /** Why the canary must not get more traffic; empty if it may. */
     Optional<String> lacking() {
-        return canary.unanswered() >= FEW && share(canary) > Math.max(MOST, 2 * share(stable))
+        return many()
                 ? Optional.of("the canary is overloaded or restarts: " + canary.unanswered() + " of its last "
                         + canary.arrivals() + " users found it busy")
                 : Optional.empty();

@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param requestId the id returned to the caller, by which labels refer to it
  * @param unit whom it was for; the request id where the caller did not say
  * @param cause how it was placed
- * @param failed whether the version it was meant for failed, even if stable answered in its place
+ * @param failed whether the version it was meant for failed, even if stable answered in its place; also where that does not count
  * @param nanos from the whole request received to the answer ready, in nanoseconds
  * @param servedBy the version whose answer the caller got; empty if there is none
  * @param prediction what was predicted, where one row was asked for: the place of the largest number of the first output, or

@@ -2,6 +2,7 @@ package io.althing.serving;
 
 import io.althing.serving.HostedVersion.Outcome;
 import io.althing.canary.Arm;
+import io.althing.registry.VersionId;
 import io.althing.serving.HostedVersion.Admission;
 import io.vertx.core.internal.ContextInternal;
 import java.time.Duration;
@@ -25,6 +26,7 @@ final class MirroredRequest {
     private volatile long waited;
     private @Nullable Answered copy;
     private @Nullable Optional<String> stable;
+    private Optional<VersionId> servedBy = Optional.empty();
     private long allowed;
     /** The candidate's usual time is over, and stable has not answered either. */
     private boolean bothLate;
@@ -162,10 +164,12 @@ final class MirroredRequest {
     /**
      * The caller made no mistake, and got this prediction, if any.
      *
+     * @param version whose answer the caller got, if any
      * @param queued whether the original waited for others for most of its time
      */
-    void answered(Optional<String> prediction, boolean queued) {
+    void answered(Optional<VersionId> version, Optional<String> prediction, boolean queued) {
         if (stable == null) {
+            servedBy = version;
             stableQueued = queued;
             stable = prediction;
             allowed = allowed(shared.settings.patience(), elapsed());
@@ -184,7 +188,7 @@ final class MirroredRequest {
         refused = asMistake;
         copy = null;
         arrived();
-        answered(Optional.empty(), false);
+        answered(Optional.empty(), Optional.empty(), false);
     }
 
     /** The original does not count, so neither does the copy. */
@@ -200,12 +204,10 @@ final class MirroredRequest {
 
     private void compare() {
         if (copy != null && stable != null) {
-            if (copy.failed() && waitedOutAnOutage()) {
-                copy = null;
-                arrived();
-                return;
-            }
-            observer.answered(copy);
+            boolean counts = copy.counts() && !(copy.failed() && waitedOutAnOutage());
+            observer.answered(new Answered(copy.requestId(), copy.unit(), copy.cause(), copy.failed(), copy.nanos(),
+                    servedBy, copy.prediction(), copy.name(), copy.measures(),
+                    new Answered.Part(counts, copy.part().waited(), copy.part().share(), refused)));
             if (stable.isPresent() && copy.prediction().isPresent()) {
                 shared.parts.observer().mirrored(route.actual().model(),
                         route.split().canary().orElseThrow().rollout(),

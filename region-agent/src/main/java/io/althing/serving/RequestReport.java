@@ -70,7 +70,7 @@ final class RequestReport {
     /** The version it was meant for answered. */
     void answered(boolean candidate, VersionId version, Outcome.Answer answer) {
         placement.breaker().ifPresent(candidate ? Breaker::succeeded : own -> own.stable(false));
-        mirrored.ifPresent(copy -> copy.answered(answer.prediction(), queued()));
+        mirrored.ifPresent(copy -> copy.answered(Optional.of(version), answer.prediction(), queued()));
         tell(false, Optional.of(version), answer.prediction(), new Measures(Map.of(), answer.sight()),
                 candidate || !couldNotHaveHung());
     }
@@ -99,7 +99,7 @@ final class RequestReport {
             undecided();
         }
         if (outage || why.excused()) {
-            tell(false, Optional.of(stable), Optional.empty(), Measures.NONE, false);
+            tell(outage, Optional.of(stable), Optional.empty(), Measures.NONE, false);
             return;
         }
         if (why != Fallback.EJECTED
@@ -130,18 +130,18 @@ final class RequestReport {
      */
     void failed(Optional<Fallback> fallback, long nanos) {
         undecided();
-        mirrored.ifPresent(copy -> copy.answered(Optional.empty(), false));
+        mirrored.ifPresent(copy -> copy.answered(Optional.empty(), Optional.empty(), false));
         boolean counts = fallback.filter(Fallback::excused).isEmpty();
         tell(counts, Optional.empty(), Optional.empty(), Measures.NONE, counts, nanos);
     }
 
     /** The candidate failed, and stable had no room to answer in its place. While stable fails or hangs too, its own users who find no room count for nothing. */
     void failedWithoutRoom() {
+        undecided();
         if (placement.breaker().filter(own -> own.stableWell(receivedAt)).isEmpty()) {
-            turnedAway();
+            tell(true, Optional.empty(), Optional.empty(), Measures.NONE, false);
             return;
         }
-        undecided();
         long nanos = shared.parts.chance().nanoClock().getAsLong() - receivedAt;
         candidateTook.ifPresent(own -> waited = nanos - own);
         tell(true, Optional.empty(), Optional.empty(), Measures.NONE, true, nanos);

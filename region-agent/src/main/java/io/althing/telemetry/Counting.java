@@ -50,8 +50,7 @@ final class Counting implements TrafficObserver.ArmObserver {
         boolean named = key.rollout().isPresent() && !request.unit().equals(request.requestId());
         boolean belated = belated(request);
         if (!belated && key.rollout().isPresent() && !request.part().refused()) {
-            visitors.came(request.unit(), request.counts(), request.counts() && !request.failed()
-                    && request.servedBy().filter(version -> !version.equals(key.version())).isPresent());
+            visitors.came(request, replaced(request));
         }
         boolean thinned = !belated && !named && key.rollout().isPresent()
                 && !telemetry.units(key.model(), key.rollout().get()).unnamed.keeps(request, key.arm().orElseThrow());
@@ -61,6 +60,7 @@ final class Counting implements TrafficObserver.ArmObserver {
                 counters.arrived();
             }
             if (named) {
+                retries.uncounted(request, telemetry.now());
                 telemetry.join(key.model()).turnedAway(prediction(request), telemetry.now());
             }
             return;
@@ -69,10 +69,21 @@ final class Counting implements TrafficObserver.ArmObserver {
         count(request, counts ? meet(request) : StepUnits.Meeting.FURTHER);
     }
 
+    /** Whether the request counts for this arm, while its caller acts on the other version's answer. */
+    private boolean replaced(Answered request) {
+        return request.counts() && request.servedBy().filter(version -> !version.equals(key.version())).isPresent()
+                && !mirrored();
+    }
+
+    /** A retry that fails does not prolong the wait: a user who always fails and asks often would never count. */
     private boolean admitted(Answered request) {
-        boolean admitted = !retries.follows(request.unit(), telemetry.now()) && hasTurn(request);
-        if (!admitted && request.failed()) {
-            retries.failed(request.unit(), telemetry.now());
+        if (retries.follows(request.unit(), telemetry.now())
+                && telemetry.units(key.model(), key.rollout().orElseThrow()).waits(request.unit())) {
+            return false;
+        }
+        boolean admitted = hasTurn(request);
+        if (!admitted) {
+            retries.uncounted(request, telemetry.now());
         }
         return admitted;
     }

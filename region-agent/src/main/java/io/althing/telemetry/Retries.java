@@ -1,12 +1,13 @@
 package io.althing.telemetry;
 
+import io.althing.serving.Answered;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Units whose request failed while they were {@linkplain Delays delayed}. They ask again because of that failure, so to count them then would
- * count a version's failures and leave out its answers. Safe for use by several threads.
+ * Units that got no answer while they wait to be counted, turned away or {@linkplain Delays delayed}. They ask again for that reason, and those of the other
+ * arm who had an answer do not: to count them then would compare different kinds of users. Safe for use by several threads.
  */
 final class Retries {
     private static final long SOON = Duration.ofSeconds(5).toNanos();
@@ -15,7 +16,14 @@ final class Retries {
     private final LinkedHashMap<String, Long> failedAt = new LinkedHashMap<>();
     private volatile boolean any;
 
-    synchronized void failed(String unit, long now) {
+    /** Takes note of a request that does not count. Refusals meet both arms alike. */
+    void uncounted(Answered request, long now) {
+        if (request.servedBy().isEmpty() && !request.part().refused()) {
+            failed(request.unit(), now);
+        }
+    }
+
+    private synchronized void failed(String unit, long now) {
         failedAt.putLast(unit, now);
         if (failedAt.size() > MOST) {
             failedAt.pollFirstEntry();

@@ -121,6 +121,11 @@ final class StepUnits {
         return arrives;
     }
 
+    /** Whether the unit has arrived in this step and is not counted yet. */
+    synchronized boolean waits(String unit) {
+        return turnedAway.contains(id(unit));
+    }
+
     /** A unit's request is answered; says whether it may be met. */
     synchronized Admission admit(String unit, Arm arm) {
         long id = id(unit);

@@ -1,6 +1,7 @@
 package io.althing.telemetry;
 
 import io.althing.canary.LongSet;
+import io.althing.serving.Answered;
 
 /** Counts one arm's {@link Visits}. Safe for use by several threads; beyond {@value #MOST} users, each request of a further one counts. */
 final class Visitors {
@@ -9,10 +10,11 @@ final class Visitors {
     private final LongSet seen = new LongSet();
     private long arrivals;
     private long unanswered;
-    private long late;
+    private long replaced;
+    private long excused;
 
-    synchronized void came(String unit, boolean answered, boolean replaced) {
-        long id = LongSet.hash(unit) | 1;
+    synchronized void came(Answered request, boolean byOther) {
+        long id = LongSet.hash(request.unit()) | 1;
         if (seen.contains(id)) {
             return;
         }
@@ -20,16 +22,18 @@ final class Visitors {
             seen.add(id);
         }
         arrivals++;
-        unanswered += answered ? 0 : 1;
-        late += replaced ? 1 : 0;
+        unanswered += request.counts() ? 0 : 1;
+        replaced += byOther ? 1 : 0;
+        excused += request.failed() && !request.counts() ? 1 : 0;
     }
 
     synchronized Visits.Count drain() {
-        var count = new Visits.Count(arrivals, unanswered, late);
+        var count = new Visits.Count(arrivals, unanswered, replaced, excused);
         seen.clear();
         arrivals = 0;
         unanswered = 0;
-        late = 0;
+        replaced = 0;
+        excused = 0;
         return count;
     }
 }

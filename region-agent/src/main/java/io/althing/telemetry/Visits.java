@@ -6,20 +6,22 @@ public record Visits(Count stable, Count canary) {
      * Who came.
      *
      * @param unanswered how many of them their version did not answer though nobody blames it
-     * @param late how many had the other version's answer before their own version answered
+     * @param replaced how many count although they had the other version's answer, since their own was late or failed
+     * @param excused how many of the unanswered their version failed while the other had trouble, too
      */
-    public record Count(long arrivals, long unanswered, long late) {
+    public record Count(long arrivals, long unanswered, long replaced, long excused) {
         /** Nobody. */
         public static final Count NONE = new Count(0, 0);
 
-        /** One in which no answer was late. */
+        /** One in which no answer was late or failed. */
         public Count(long arrivals, long unanswered) {
-            this(arrivals, unanswered, 0);
+            this(arrivals, unanswered, 0, 0);
         }
 
         /** Both together. */
         public Count plus(Count other) {
-            return new Count(arrivals + other.arrivals, Math.max(0, unanswered + other.unanswered), late + other.late);
+            return new Count(arrivals + other.arrivals, Math.max(0, unanswered + other.unanswered),
+                    replaced + other.replaced, excused + other.excused);
         }
     }
 

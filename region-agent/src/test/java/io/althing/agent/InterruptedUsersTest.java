@@ -107,6 +107,58 @@ class InterruptedUsersTest {
     }
 
     @Test
+    void retries_after_a_503_do_not_count_users_of_stable_whose_like_on_the_canary_never_come_back() {
+        JudgedUsers users = atQuarter(ERRORS);
+        for (String user : newUsers(2_000)) {
+            if (!users.onCanary(user) && random.nextBoolean()) {
+                users.askInVain(user, false);
+            }
+            users.ask(user);
+        }
+        ArmWindows seen = users.counted();
+
+        assertThat(seen.canary().requests() * 3.0 / seen.stable().requests()).isBetween(0.8, 1.25);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void users_who_always_fail_and_ask_often_count_for_both_versions_after_one_was_busy(boolean canaryBusy) {
+        JudgedUsers users = atQuarter(ERRORS);
+        List<String> regular = newUsers(400);
+        for (int round = 0; round < 8; round++) {
+            for (String user : regular) {
+                boolean room = round > 0 || users.onCanary(user) != canaryBusy;
+                if (user.endsWith("0") || !(room || canaryBusy)) {
+                    users.askInVain(user, room);
+                } else {
+                    users.ask(user, 10, room);
+                }
+            }
+            users.passes(Duration.ofSeconds(2));
+        }
+        ArmWindows seen = users.counted();
+
+        assertThat(seen.canary().errors() + seen.stable().errors()).isEqualTo(40);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, DOUBTFUL", "1, PROMOTE"})
+    void what_small_steps_proved_does_not_promote_a_canary_that_is_slow_under_load(int slower, Finding expected) {
+        var users = new JudgedUsers("{abTest: {}}", LATENCY.replace("}}", "}, promoteWithin: {ratio: 1.5}}"));
+        Finding found = Finding.NONE;
+        for (int step = 1; step <= 6; step++) {
+            users.step(2 * step, 1_000 * step);
+            for (String user : newUsers(1_500)) {
+                users.ask(user, (10 + 5 * random.nextDouble()) * (step == 6 && users.onCanary(user) ? slower : 1),
+                        true);
+            }
+            found = users.check().finding();
+        }
+
+        assertThat(found).isEqualTo(expected);
+    }
+
+    @Test
     void users_whom_the_canary_turned_away_before_a_restart_arrive_once() {
         JudgedUsers users = atQuarter(ERRORS);
         List<String> all = newUsers(2_000);

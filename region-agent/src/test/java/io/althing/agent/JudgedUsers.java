@@ -98,12 +98,21 @@ final class JudgedUsers {
 
     /** @param room whether the user's version had room for the request */
     String ask(String user, double millis, boolean room) {
+        return ask(user, millis, room, false, Optional.of(onCanary(user) && room ? CANARY : STABLE));
+    }
+
+    /** A request to which the user gets no answer: it fails, or finds no room. */
+    void askInVain(String user, boolean room) {
+        ask(user, 10, room, room, Optional.empty());
+    }
+
+    private String ask(String user, double millis, boolean room, boolean failed, Optional<VersionId> servedBy) {
         boolean canary = onCanary(user);
         String id = "request-" + requests++;
         var key = new ArmKey(MODEL, canary ? CANARY : STABLE, Optional.of(ROLLOUT),
                 Optional.of(canary ? Arm.CANARY : Arm.STABLE));
-        telemetry.arm(key).answered(new Answered(id, user, TrafficSplit.Cause.BUCKET, false, (long) (millis * 1e6),
-                Optional.of(canary && room ? CANARY : STABLE), Optional.of("1"), Optional.empty(), Measures.NONE,
+        telemetry.arm(key).answered(new Answered(id, user, TrafficSplit.Cause.BUCKET, failed, (long) (millis * 1e6),
+                servedBy, Optional.of("1"), Optional.empty(), Measures.NONE,
                 new Answered.Part(room, 0, Optional.of(share))));
         return id;
     }

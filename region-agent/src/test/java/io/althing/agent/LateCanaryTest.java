@@ -17,11 +17,15 @@ class LateCanaryTest {
     private static final String BOUGHT = "{name: bought, kind: rate, bad: decrease, labelWindow: 3s}";
 
     private static Optional<String> hindrance(String metric, long lateOf200) {
+        return hindrance(metric, new Visits(new Visits.Count(200, 0), new Visits.Count(200, 0, lateOf200, 0)));
+    }
+
+    private static Optional<String> hindrance(String metric, Visits visits) {
         var analysis = new RolloutAnalysis(JudgedUsers.matter("{abTest: {}}", metric, "500ms"), 0);
         var now = new AgentTime(0, Instant.EPOCH);
         analysis.enter(0, 5_000, now);
         analysis.check(new ArmWindows(ArmWindow.EMPTY, ArmWindow.EMPTY),
-                new Visits(new Visits.Count(200, 0), new Visits.Count(200, 0, lateOf200)), Optional.empty(), now);
+                visits, Optional.empty(), now);
         return analysis.lacking();
     }
 
@@ -29,6 +33,13 @@ class LateCanaryTest {
     void no_step_passes_by_the_purchases_of_users_who_got_stables_answers() {
         assertThat(hindrance(BOUGHT, 21))
                 .hasValueSatisfying(why -> assertThat(why).contains("too slow", "21 of its 200"));
+    }
+
+    @Test
+    void no_step_passes_while_an_overloaded_stable_version_hides_the_canarys_failures() {
+        assertThat(hindrance("{name: error_rate, kind: rate, bad: increase}",
+                new Visits(new Visits.Count(1_800, 1_200), new Visits.Count(200, 20, 0, 20))))
+                .hasValueSatisfying(why -> assertThat(why).contains("failed for 20 of its last 200"));
     }
 
     @Test

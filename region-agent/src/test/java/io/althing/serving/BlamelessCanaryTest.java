@@ -273,7 +273,7 @@ class BlamelessCanaryTest {
         Arrays.setAll(flood, each -> bed.inferAsync());
         await(() -> !bed.seen().isEmpty());
 
-        assertThat(bed.seen()).noneMatch(seen -> seen.request().counts() || seen.request().failed());
+        assertThat(bed.seen()).noneMatch(seen -> seen.request().counts());
         bed.models().free();
         CompletableFuture.allOf(flood).get(20, TimeUnit.SECONDS);
     }

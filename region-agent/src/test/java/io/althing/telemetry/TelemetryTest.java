@@ -84,6 +84,8 @@ class TelemetryTest {
         telemetry.arm(STABLE).answered(turnedAway("ann", "b"));
         telemetry.arm(STABLE).answered(turnedAway("bob", "c"));
         telemetry.arm(STABLE).answered(turnedAway("bob", "d"));
+        telemetry.arm(STABLE).answered(answeredFor("bob", "retry", false));
+        now.addAndGet(Duration.ofSeconds(6).toNanos());
         telemetry.arm(STABLE).answered(answeredFor("bob", "e", true));
 
         ArmWindow stable = telemetry.drain(DIGITS, ROLLOUT).stable();

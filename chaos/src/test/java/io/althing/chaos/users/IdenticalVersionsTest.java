@@ -278,8 +278,28 @@ class IdenticalVersionsTest {
     @Test
     void users_who_got_stables_answer_before_the_canarys_are_known() throws Exception {
         counted(8, second -> random.nextDouble() < 0.03 ? 1_500 : 20);
-        assertThat(telemetry.visits(MODEL, ROLLOUT).canary().late()).isPositive()
+        assertThat(telemetry.visits(MODEL, ROLLOUT).canary().replaced()).isPositive()
                 .isEqualTo(fallbacks.stream().filter("timeout"::equals).count());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void users_who_got_stables_answer_because_the_canary_failed_are_known_and_copies_are_not(boolean copies)
+            throws Exception {
+        mirrored = copies;
+        counted(2, second -> random.nextDouble() < 0.2 ? -20 : 20);
+
+        assertThat(fallbacks.isEmpty()).isEqualTo(copies);
+        assertThat(telemetry.visits(MODEL, ROLLOUT).canary().replaced()).isEqualTo(fallbacks.size());
+    }
+
+    @Test
+    void failures_of_the_canary_that_a_long_overload_of_stable_excuses_are_known() throws Exception {
+        weight = 1_000;
+        perSecond = 30;
+        counted(40, second -> random.nextDouble() < 0.2 ? -797.3 : 797.3);
+
+        assertThat(telemetry.visits(MODEL, ROLLOUT).canary().excused()).isGreaterThan(10);
     }
 
     private double errors(String arm) {
