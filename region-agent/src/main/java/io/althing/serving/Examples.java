@@ -11,11 +11,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
 /**
  * Inputs of a model with the answers of the library that trained it. JSON: {@code {"inputs": …, "outputs": …}}, each an array with a row an
@@ -30,6 +32,7 @@ public final class Examples {
     private static final int ONE_IN = 100;
     private static final double NEAR = 0.001;
     private static final int AT_ONCE = 100;
+    private static final Duration BRIEF = Duration.ofMillis(500);
     private static final int DEEPEST = 16;
     private static final long LARGEST = 16L << 20;
     private static final JsonMapper JSON = JsonMapper.builder().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
@@ -54,22 +57,27 @@ public final class Examples {
     }
 
     /**
-     * Asks a model every example; one at a time if it does not answer many together.
+     * Asks a model every example; one at a time if it does not answer many together. Another server has other callers, and works on after its time
+     * is over. It gets one example, then twice as many each time, as long as that is brief or takes little longer than the first.
      *
      * @return why the model is not the one that was trained, a clause; empty if it answers as the examples say
      * @throws IOException if the file cannot be read
      * @throws IllegalArgumentException if it holds no examples of this model; the message says what is wrong
      * @throws InferenceException if the model gives no answer
      */
-    static Optional<String> difference(LoadedModel model, Path file) throws IOException, InferenceException {
+    static Optional<String> difference(LoadedModel model, Path file, LongSupplier nanoClock)
+            throws IOException, InferenceException {
         Examples examples = read(file, model.schema());
         int different = 0;
         Optional<String> first = Optional.empty();
-        int atOnce = examples.mostAtOnce();
+        int most = examples.mostAtOnce();
+        int atOnce = model instanceof UpstreamRelay ? 1 : most;
+        long quick = BRIEF.toNanos();
         int from = 0;
         while (from < examples.rows) {
             int to = Math.min(examples.rows, from + atOnce);
             Map<String, Tensor> answer = new TreeMap<>();
+            long began = nanoClock.getAsLong();
             try {
                 model.infer(new InferRequest(Optional.empty(), examples.question(from, to).inputs(),
                         List.copyOf(examples.outputs.keySet()))).forEach(tensor -> answer.put(tensor.name(), tensor));
@@ -77,9 +85,13 @@ public final class Examples {
                 if (to - from == 1) {
                     throw e;
                 }
+                most = 1;
                 atOnce = 1;
                 continue;
             }
+            long took = nanoClock.getAsLong() - began;
+            quick = from == 0 ? Math.max(quick, took + took / 4) : quick;
+            atOnce = took < quick ? Math.min(most, 2 * atOnce) : atOnce;
             for (int row = from; row < to; row++) {
                 Optional<String> difference = examples.difference(answer, row, row - from, to - from);
                 different += difference.isPresent() ? 1 : 0;

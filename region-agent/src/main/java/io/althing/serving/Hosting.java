@@ -91,7 +91,7 @@ final class Hosting {
     private static void compare(LoadedModel loaded, Wanted wanted, Path examples)
             throws ModelLoadException, InferenceException {
         try {
-            Optional<String> difference = Examples.difference(loaded, examples);
+            Optional<String> difference = Examples.difference(loaded, examples, System::nanoTime);
             if (difference.isPresent()) {
                 throw new ModelLoadException(wanted.model(), wanted.version(), difference.get());
             }

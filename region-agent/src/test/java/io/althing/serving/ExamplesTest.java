@@ -8,8 +8,12 @@ import io.althing.registry.VersionId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -51,6 +55,57 @@ class ExamplesTest {
         register("{" + ROWS + ", \"outputs\": [0, 1]}");
         register("{\"inputs\": {\"X\": [[-1, 0.2, -1, -0.5]]}, \"outputs\": {\"output_label\": [0],"
                 + " \"output_probability\": [[0.99437, 0.00563]]}}");
+    }
+
+    /** A server that answers its input, and whose clock moves on by the time that this takes. */
+    private static final class Echo implements UpstreamRelay {
+        private final long millisARequest;
+        private final long millisARow;
+        private final List<Integer> asked = new ArrayList<>();
+        private long now;
+
+        Echo(long millisARequest, long millisARow) {
+            this.millisARequest = millisARequest;
+            this.millisARow = millisARow;
+        }
+
+        @Override
+        public ModelSchema schema() {
+            List<TensorSpec> column = List.of(new TensorSpec("x", "FP32", List.of(-1L, 1L)));
+            return new ModelSchema(column, column);
+        }
+
+        @Override
+        public Answer relay(OipMessage request, Duration patience, AnswerRoom room) throws InferenceException {
+            List<Tensor> inputs = OipReader.request(request).question().inputs();
+            asked.add(inputs.getFirst().size());
+            now += Duration.ofMillis(millisARequest + millisARow * asked.getLast()).toNanos();
+            return new Answer(request, inputs);
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private List<Integer> rowsAsked(Echo server) throws Exception {
+        List<Integer> rows = IntStream.range(0, 300).boxed().toList();
+        Files.writeString(file, "{\"inputs\": " + rows + ", \"outputs\": " + rows + "}");
+        assertThat(Examples.difference(server, file, () -> server.now)).isEmpty();
+        assertThat(server.asked.stream().mapToInt(Integer::intValue).sum()).isEqualTo(rows.size());
+        return server.asked;
+    }
+
+    @Test
+    void examples_do_not_keep_a_slow_server_from_its_other_callers() throws Exception {
+        assertThat(rowsAsked(new Echo(0, 250))).allMatch(rows -> rows <= 2);
+        assertThat(rowsAsked(new Echo(5, 20))).allMatch(rows -> rows * 20 < 1000);
+        assertThat(rowsAsked(new Echo(0, 3000))).allMatch(rows -> rows <= 2);
+    }
+
+    @Test
+    void a_server_to_which_more_rows_make_little_difference_gets_many_examples_at_once() throws Exception {
+        assertThat(rowsAsked(new Echo(5, 1))).contains(100).hasSizeLessThan(10);
+        assertThat(rowsAsked(new Echo(2000, 1))).contains(100).hasSizeLessThan(10);
     }
 
     @Test
