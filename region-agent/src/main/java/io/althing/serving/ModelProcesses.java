@@ -10,9 +10,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs ONNX files, each version in a process of its own: no model can read a key, spend another version's memory or time, or end the agent. A
@@ -22,14 +19,12 @@ public final class ModelProcesses implements ModelRuntime {
     /** What a version may use if nobody says otherwise. */
     public static final long USUAL_MEMORY = 4L << 30;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ModelProcesses.class);
-    /** The longest path of a socket that every system takes, with room for its name. */
-    private static final int LONGEST_PATH = 90;
+    /** Every system takes a socket's path of 100 characters, and 30 of them are for its own directory and name. */
+    private static final int LONGEST_PATH = 70;
 
     private final Sandbox sandbox;
     private final Duration patience;
     private final Path sockets;
-    private final AtomicInteger number = new AtomicInteger();
     private final TimeLimits limits = new TimeLimits();
     private final int askers = Runtime.getRuntime().availableProcessors() + 1;
     private final ScheduledThreadPoolExecutor starts = new ScheduledThreadPoolExecutor(1,
@@ -38,28 +33,22 @@ public final class ModelProcesses implements ModelRuntime {
     /**
      * @param memoryBytes how much memory the process of a version may use
      * @param patience how long a caller is kept waiting
-     * @throws IOException if there is no place for sockets
      */
-    public ModelProcesses(long memoryBytes, Duration patience) throws IOException {
+    public ModelProcesses(long memoryBytes, Duration patience) {
         this(memoryBytes, patience, Path.of(System.getProperty("java.io.tmpdir")));
     }
 
     /** With the usual patience. */
-    public ModelProcesses(long memoryBytes) throws IOException {
+    public ModelProcesses(long memoryBytes) {
         this(memoryBytes, GatewaySettings.Patience.USUAL);
     }
 
     /** @param temporary where sockets are made; may be relative, which it is not in a model's process */
-    ModelProcesses(long memoryBytes, Duration patience, Path temporary) throws IOException {
+    ModelProcesses(long memoryBytes, Duration patience, Path temporary) {
         this.patience = patience;
         this.sandbox = Sandbox.of(memoryBytes);
-        Path usual = Files.createTempDirectory(temporary.toAbsolutePath(), "models");
-        if (usual.toString().length() <= LONGEST_PATH) {
-            this.sockets = usual;
-        } else {
-            Files.delete(usual);
-            this.sockets = Files.createTempDirectory(Path.of("/tmp"), "models");
-        }
+        Path usual = temporary.toAbsolutePath();
+        this.sockets = usual.toString().length() <= LONGEST_PATH ? usual : Path.of("/tmp");
     }
 
     /** Whether models are shut off from this machine's files and network. */
@@ -75,9 +64,9 @@ public final class ModelProcesses implements ModelRuntime {
     }
 
     private RestartedModel.Life<PromptModel> start(Hosting.Wanted wanted) throws ModelLoadException {
-        Path own = sockets.resolve("" + number.incrementAndGet());
         try {
-            Files.createDirectory(own);
+            // systems remove temporary directories that were unused for some days, so none is kept between starts
+            Path own = Files.createTempDirectory(Files.createDirectories(sockets), "models");
             try {
                 ModelProcess process = ModelProcess.start((socket, times) -> process(wanted, socket, times),
                         own.resolve("m"), askers, limits, wanted);
@@ -117,10 +106,5 @@ public final class ModelProcesses implements ModelRuntime {
     @Override
     public void close() {
         starts.shutdown();
-        try {
-            Trees.delete(sockets);
-        } catch (IOException e) {
-            LOG.warn("the sockets of models cannot be deleted: {}", e.toString());
-        }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.althing.files.Trees;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -35,7 +36,7 @@ class ModelProcessesTest extends ModelRuntimeContract {
 
     private final ModelProcesses processes;
 
-    ModelProcessesTest() throws IOException {
+    ModelProcessesTest() {
         processes = new ModelProcesses(1L << 30);
     }
 
@@ -58,11 +59,13 @@ class ModelProcessesTest extends ModelRuntimeContract {
     }
 
     @Test
-    void temporary_files_may_lie_under_a_relative_path() throws Exception {
-        Path relative = Files.createDirectories(Path.of("target", "tmp"));
-        try (var own = new ModelProcesses(1L << 30, Duration.ofSeconds(10), relative);
-                LoadedModel model = own.load(DIGITS, V1, fixture(directory))) {
-            assertThat(model.infer(QUESTION)).hasSize(1);
+    void temporary_files_may_lie_under_a_relative_path_and_be_removed_by_the_system() throws Exception {
+        Path relative = Files.createDirectories(Path.of("target", "swept"));
+        try (var own = new ModelProcesses(1L << 30, Duration.ofSeconds(10), relative)) {
+            Trees.delete(relative);
+            try (LoadedModel model = own.load(DIGITS, V1, fixture(directory))) {
+                assertThat(model.infer(QUESTION)).hasSize(1);
+            }
         }
     }
 
