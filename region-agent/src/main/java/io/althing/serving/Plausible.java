@@ -13,6 +13,7 @@ final class Plausible {
     /** Some models read small numbers only, others have nothing to say about them. */
     private static final float[] SCALES = {1, 1000};
     private static final long MOST_VALUES = 8 << 20;
+    private static final int STEPS = 17;
 
     private final List<TensorSpec> inputs;
     private final OnnxFile.Categories categories;
@@ -129,22 +130,28 @@ final class Plausible {
         return before + width;
     }
 
+    /** From 1 to {@link #STEPS}. Rows must differ from each other, or they cannot show whether one depends on another. */
+    private static int step(int place, int width) {
+        return (place + (width % STEPS == 0 ? place / width : 0)) % STEPS + 1;
+    }
+
     /** Fractions above 0 and no two neighbours alike; ones, the last a zero, for what counts or chooses; "1" for texts. */
     private static Tensor tensor(TensorSpec spec, Size size) {
         long[] shape = shape(spec, size);
         int count = (int) values(shape);
+        int width = shape.length < 2 || count == 0 ? 1 : (int) (count / shape[0]);
         Datatype kind = Datatype.named(spec.datatype()).orElse(Datatype.FP32);
         return switch (kind) {
             case FP32, FP16, BF16 -> {
                 float[] values = new float[count];
                 for (int i = 0; i < count; i++) {
-                    values[i] = (i % 17 + 1) / 17f * size.scale();
+                    values[i] = step(i, width) / (float) STEPS * size.scale();
                 }
                 yield new Tensor.Floats(spec.name(), kind, shape, values);
             }
             case FP64 -> {
                 double[] values = new double[count];
-                Arrays.setAll(values, i -> (i % 17 + 1) / 17.0 * size.scale());
+                Arrays.setAll(values, i -> step(i, width) / (double) STEPS * size.scale());
                 yield new Tensor.Doubles(spec.name(), shape, values);
             }
             case BYTES -> {

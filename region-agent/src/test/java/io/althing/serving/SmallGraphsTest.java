@@ -111,6 +111,17 @@ class SmallGraphsTest {
     }
 
     @Test
+    void invented_rows_differ_whatever_their_width_so_that_they_show_a_dependence() {
+        for (long width = 1; width <= 100; width++) {
+            var ranker = new ModelSchema(List.of(new TensorSpec("x", "FP32", List.of(10L, width))), List.of());
+            var plausible = new Plausible(ranker, ModelSchema.UNKNOWN, OnnxFile.Categories.NONE);
+            Tensor rows = plausible.request(plausible.sizes().getFirst()).inputs().getFirst();
+
+            assertThat(Rows.alike(Rows.pick(rows, 0), Rows.pick(rows, 1))).as("width %d", width).isFalse();
+        }
+    }
+
+    @Test
     void rows_that_depend_on_each_other_stay_together_though_one_row_was_declared() throws Exception {
         var declared = new ModelSchema(List.of(new TensorSpec("x", "FP32", List.of(1L, 1L))), List.of());
         try (var runtime = new OnnxRuntimeModels();
