@@ -8,6 +8,7 @@ import io.althing.telemetry.PrometheusSource;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -166,18 +167,28 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
      * @param latency of the buckets of a classic histogram in seconds
      * @param timeoutSeconds of one question, 1 to 60; 5 by default
      * @param headers a file with the headers that the server asks for, one a line, for its owner only
+     * @param delaySeconds how old the counters are that it is asked for, so that remote write has brought all of them; 0 to 300, 0 by default
      */
     public record Prometheus(URI server, Optional<String> requests,
             Optional<String> errors, Optional<String> latency, Optional<Integer> timeoutSeconds,
-            Optional<Path> headers) {
+            Optional<Path> headers, Optional<Integer> delaySeconds) {
         /** @throws IllegalArgumentException naming the field and what it must be */
         public Prometheus {
             requireTimeout(timeoutSeconds);
+            if (delaySeconds.filter(seconds -> seconds < 0 || seconds > 300).isPresent()) {
+                throw new IllegalArgumentException("delaySeconds must be 0 to 300, not " + delaySeconds.get());
+            }
             settings(server, requests, errors, latency, timeoutSeconds);
         }
 
         private Prometheus beside(Path file) {
-            return new Prometheus(server, requests, errors, latency, timeoutSeconds, headers.map(file::resolveSibling));
+            return new Prometheus(server, requests, errors, latency, timeoutSeconds, headers.map(file::resolveSibling),
+                    delaySeconds);
+        }
+
+        /** The time as of which the server is asked. */
+        InstantSource asOf(InstantSource now) {
+            return InstantSource.offset(now, Duration.ofSeconds(-delaySeconds.orElse(0)));
         }
 
         /** With every default filled in. */

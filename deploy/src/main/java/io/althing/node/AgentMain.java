@@ -197,7 +197,8 @@ public final class AgentMain implements AutoCloseable {
         LOG.info("canaries are analysed with the requests, errors and latencies of Prometheus at {}",
                 settings.server());
         return new PrometheusObservations(new PrometheusObservations.Parts(own,
-                new PrometheusSource(settings, http, Clock.systemUTC(), headers(config.prometheus().get())),
+                new PrometheusSource(settings, http, config.prometheus().get().asOf(Clock.systemUTC()),
+                        headers(config.prometheus().get())),
                 routedElsewhere
                         ? Observations.Counting.REQUESTS
                         : Observations.Counting.REQUESTS_OF_KNOWN_UNITS,

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -73,6 +74,15 @@ class AgentConfigTest {
     }
 
     @Test
+    void a_server_that_gets_its_samples_late_is_asked_for_an_earlier_time() throws Exception {
+        Instant noon = Instant.parse("2026-01-01T12:00:00Z");
+        String late = GOOD + "prometheus: {server: 'http://a:1', delaySeconds: 30}\n";
+        assertThat(read(late).prometheus().orElseThrow().asOf(() -> noon).instant()).isEqualTo("2026-01-01T11:59:30Z");
+        assertThat(read(late.replace(", delaySeconds: 30", "")).prometheus().orElseThrow().asOf(() -> noon).instant())
+                .isEqualTo(noon);
+    }
+
+    @Test
     void a_host_with_an_underscore_is_refused_for_that_reason() {
         for (String line : List.of("prometheus: {server: 'http://my_prometheus:9090'}",
                 "upstream: http://triton_server:8000", "router: http://my_router/targets")) {
@@ -105,6 +115,7 @@ class AgentConfigTest {
             server: 'localhost:9090' | field 'prometheus' | such as http://127.0.0.1:9090
             server: 'http://a:1', errors: up | field 'prometheus' | errors must contain $arm, which becomes canary or stable
             server: 'http://a:1', timeoutSeconds: 0 | field 'prometheus' | timeoutSeconds must be 1 to 60, not 0
+            server: 'http://a:1', delaySeconds: -1 | field 'prometheus' | delaySeconds must be 0 to 300, not -1
             server: 'http://a:1', latencies: up | 'prometheus.latencies' | server, requests, errors, latency, timeoutSeconds, headers
             server: 'http://ann:secret@a:1' | field 'prometheus' | server must not contain a password
             """)

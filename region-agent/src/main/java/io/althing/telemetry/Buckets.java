@@ -23,6 +23,8 @@ import java.util.stream.Collectors;
 final class Buckets {
     private static final double MICROS = 1e6;
     private static final int PARTS = 16;
+    /** A process counts on while it is scraped, so its buckets may disagree by one request and this share. */
+    private static final double DISAGREEMENT = 0.01;
 
     private Buckets() {}
 
@@ -56,6 +58,20 @@ final class Buckets {
             below = Math.max(below, bucket.getValue());
             finite = upper;
         }
+    }
+
+    /** Whether a bucket grew by less than one below it, which it contains: then they are not of the same scrapes. */
+    static boolean torn(Map<JsonNode, Double> growth) {
+        for (SortedMap<Double, Double> cumulative : histograms(growth)) {
+            double below = 0;
+            for (double grown : cumulative.values()) {
+                if (below - grown > 1 + DISAGREEMENT * below) {
+                    return true;
+                }
+                below = Math.max(below, grown);
+            }
+        }
+        return false;
     }
 
     /** Whether the same latency counts alike in both: else the one with wider buckets would look slower. */

@@ -271,6 +271,14 @@ public final class PrometheusSource implements MetricSource {
     private Map<String, Map<JsonNode, Double>> latencies(Reading before, Map<String, Growth> growth) {
         Map<String, Map<JsonNode, Double>> all = new TreeMap<>();
         growth.forEach((arm, grown) -> all.put(arm, grown.latency().ofSameBuckets(before.of(arm + LATENCY))));
+        if (all.values().stream().anyMatch(Buckets::torn)) {
+            if (rarely.says("torn")) {
+                LOG.warn("a check has no latencies, since some buckets of a histogram are newer than others. If the"
+                        + " server gets its samples by remote write, set field prometheus.delaySeconds above the time"
+                        + " that they take to arrive, such as 30");
+            }
+            return Map.of();
+        }
         if (Buckets.comparable(all.getOrDefault(STABLE, Map.of()), all.getOrDefault(CANARY, Map.of()))) {
             return all;
         }

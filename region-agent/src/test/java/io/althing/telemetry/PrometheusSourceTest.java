@@ -20,6 +20,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -187,6 +189,47 @@ class PrometheusSourceTest {
     @Test
     void a_replica_that_has_not_seen_the_first_errors_yet_does_not_make_them_count_twice() throws Exception {
         assertThat(errors(new int[][]{{1000, 0}, {1100, 20}, {1000, 0}, {1200, 20}})).isEqualTo(20);
+    }
+
+    @Test
+    void buckets_that_remote_write_brings_one_after_the_other_invent_no_slow_requests() throws Exception {
+        assertThat(latencies(new int[][]{{0, 0, 0}, {100, 0, 100}, {200, 200, 200}, {300, 300, 300}}))
+                .containsExactly(0L, 0L, 0L, 100L);
+        assertThat(latencies(new int[][]{{100, 0, 100}, {200, 200, 200}, {300, 300, 300}}))
+                .as("the first reading was not whole").containsExactly(0L, 0L, 100L);
+    }
+
+    @Test
+    void a_request_that_ends_during_a_scrape_costs_no_check_its_latencies() throws Exception {
+        assertThat(latencies(new int[][]{{0, 0, 0}, {20, 20, 19}})).containsExactly(0L, 20L);
+    }
+
+    /** How many latencies each check has, given where the buckets up to 0.1 s, 1 s and infinity stand at each. */
+    private static List<Long> latencies(int[][] checks) throws Exception {
+        var check = new AtomicInteger();
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            int[] now = checks[check.get()];
+            String series = exchange.getRequestURI().getQuery().contains("bucket") ? """
+                    {"metric":{"le":"0.1"},"value":[1,"%d"]},{"metric":{"le":"1"},"value":[1,"%d"]},
+                    {"metric":{"le":"+Inf"},"value":[1,"%d"]}""".formatted(now[0], now[1], now[2]) : "";
+            exchange.getResponseHeaders().add("Connection", "close");
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(("{\"data\":{\"resultType\":\"vector\",\"result\":[" + series + "]}}")
+                    .getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        server.start();
+        try {
+            PrometheusSource source = source(URI.create("http://127.0.0.1:" + server.getAddress().getPort()));
+            List<Long> counts = new ArrayList<>();
+            for (; check.get() < checks.length; check.incrementAndGet()) {
+                counts.add(source.drainStable(MODEL).latencies().stream().mapToLong(LatencyCount::count).sum());
+            }
+            return counts;
+        } finally {
+            server.stop(0);
+        }
     }
 
     /** The errors of all checks, given where requests and errors stand at each; -1 is a missing series. */
