@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -58,7 +59,9 @@ final class IdentityProvider {
 
     /** What the provider says of a token. */
     enum Word {
-        ACCEPTED, REFUSED, NOTHING
+        ACCEPTED, REFUSED,
+        /** Refused as made for another audience, which AD FS and Microsoft Graph say of every token for another program. */
+        FOREIGN, NOTHING
     }
 
     IdentityProvider(URI issuer, HttpClient http) {
@@ -197,10 +200,15 @@ final class IdentityProvider {
                     }
                     return switch (answer.statusCode()) {
                         case 200 -> Word.ACCEPTED;
-                        case 401 -> Word.REFUSED;
+                        case 401 -> namesAudience(answer) ? Word.FOREIGN : Word.REFUSED;
                         default -> unanswered(userinfo, answerable, "status " + answer.statusCode());
                     };
                 });
+    }
+
+    private static boolean namesAudience(HttpResponse<String> refusal) {
+        return (refusal.headers().allValues("WWW-Authenticate") + refusal.body()).toLowerCase(Locale.ROOT)
+                .contains("audience");
     }
 
     private Word unanswered(URI userinfo, boolean answerable, String why) {

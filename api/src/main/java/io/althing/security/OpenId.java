@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
  * Callers with access tokens of an identity provider: signed tokens (RFC 9068 or the provider's own JWT) checked by its published keys. Whoever is
  * shut out there is shut out here within a minute, since the provider is asked again and again about tokens in use (its userinfo endpoint). Some
  * endpoints do not take tokens for other programs: unless a token has the scope {@code openid} or one of its sort was taken before, a refusal says
- * nothing about it, and it holds until it expires. So do all while the provider does not answer.
+ * nothing about it, and it holds until it expires. The scope is not enough if the refusal names the audience. All hold while the provider does not answer.
  *
  * <p>Any thread; nothing here waits for the provider.
  */
@@ -205,7 +205,8 @@ public final class OpenId implements Authenticator {
         var unused = provider.ask(userinfo, session.token(), isAnswerable(session.holder())).thenAccept(word -> {
             if (word == Word.ACCEPTED && taken.size() < MOST_SORTS) {
                 taken.add(session.holder().sort());
-            } else if (word == Word.REFUSED && isAnswerable(session.holder())) {
+            } else if ((word == Word.REFUSED && isAnswerable(session.holder()))
+                    || (word == Word.FOREIGN && taken.contains(session.holder().sort()))) {
                 sessions.computeIfPresent(digest, (key, present) -> present.shutOut());
             }
         }).whenComplete((done, failure) -> questions.decrementAndGet());

@@ -48,6 +48,7 @@ class OpenIdTest {
     private final HttpClient http = Http.client();
     private final CompletableFuture<Void> over = new CompletableFuture<>();
     private volatile Optional<Other> other = Optional.empty();
+    private volatile String challenge = "";
     private final MockOAuth2Server provider = new MockOAuth2Server(new Route() {
         @Override
         public boolean match(OAuth2HttpRequest request) {
@@ -60,7 +61,7 @@ class OpenIdTest {
             if (one.status() == SILENT) {
                 over.join();
             }
-            return new OAuth2HttpResponse(Headers.of(), one.status(), one.body(), null);
+            return new OAuth2HttpResponse(Headers.of("WWW-Authenticate", challenge), one.status(), one.body(), null);
         }
     });
 
@@ -220,6 +221,28 @@ class OpenIdTest {
             assertThat(judge(openId, token)).isInstanceOf(Judgement.Known.class);
             asked(openId);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void people_work_on_although_the_userinfo_endpoint_wants_tokens_of_its_own_audience(boolean inHeader) {
+        OpenId openId = start();
+        challenge = inHeader ? "Bearer error=\"invalid_token\", error_description=\"MSIS9921: Audience differs\"" : "";
+        other = Optional.of(new Other("/userinfo", 401, inHeader ? "" : "{\"message\": \"Invalid audience.\"}"));
+        String token = provider.issueToken(ISSUER, "ada", "althing", Map.of("scp", "openid"), 3600).serialize();
+        judge(openId, token);
+        asked(openId);
+        assertThat(judge(openId, token)).isInstanceOf(Judgement.Known.class);
+    }
+
+    @Test
+    void whoever_was_accepted_before_is_shut_out_whatever_the_refusal_says() throws Exception {
+        OpenId openId = start();
+        String token = used(openId, "ada");
+        other = Optional.of(new Other("/userinfo", 401, "revoked, expired or for another audience"));
+        judge(openId, token);
+        asked(openId);
+        assertThat(refusal(openId, token)).contains("does not accept this token any more");
     }
 
     @Test
