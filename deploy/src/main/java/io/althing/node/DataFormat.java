@@ -2,6 +2,7 @@ package io.althing.node;
 
 import io.althing.codec.Codecs;
 import io.althing.files.DurableFiles;
+import io.althing.files.EditedText;
 import io.althing.raft.registry.JraftStore;
 import io.althing.registry.FeatureLevel;
 import java.io.IOException;
@@ -30,7 +31,8 @@ record DataFormat(Path data, int found, int known) {
     private static final int FIRST = 1;
     private static final int UNMARKED = 0;
     private static final String FILE = "format";
-    private static final Pattern MARK = Pattern.compile("format ([1-9][0-9]{0,8})\n(?:written by (.+)\n)?(?s:.*)");
+    private static final Pattern MARK = Pattern
+            .compile("format ([1-9][0-9]{0,8}) *(?:\\R(?:written by (.+))?(?s:.*))?");
 
     /**
      * Reads the mark and nothing else; writes nothing.
@@ -42,7 +44,7 @@ record DataFormat(Path data, int found, int known) {
         if (!Files.exists(file)) {
             return new DataFormat(data, UNMARKED, known);
         }
-        Matcher mark = MARK.matcher(Files.readString(file, StandardCharsets.UTF_8));
+        Matcher mark = MARK.matcher(EditedText.lenient(Files.readAllBytes(file)));
         if (!mark.matches()) {
             throw new OtherBuildException(file + " does not say which format the data have; nothing was changed."
                     + " Start the build that wrote them. If the file was changed by hand, write the line 'format "

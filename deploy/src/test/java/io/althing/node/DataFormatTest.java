@@ -7,10 +7,12 @@ import io.althing.codec.Codecs;
 import io.althing.rocks.RocksKeyValue;
 import io.althing.store.WriteSet;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -62,6 +64,16 @@ class DataFormatTest {
                 .hasMessageContaining("Start althing 7.1.0, or a newer build, on the same data");
         assertThat(files()).isEqualTo(before);
         assertThat(NodeMain.exitFor(new OtherBuildException(""))).isEqualTo(ProcessExit.BUILD_TOO_OLD);
+    }
+
+    @Test
+    void a_mark_that_was_written_by_hand_is_read_however_the_editor_saved_it() throws Exception {
+        for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+            for (String mark : List.of("format 12", "format 12\r\n", "\uFEFFformat 12 \n")) {
+                Files.writeString(data.resolve("format"), mark, charset);
+                assertThat(DataFormat.of(data, 12).found()).isEqualTo(12);
+            }
+        }
     }
 
     @Test
