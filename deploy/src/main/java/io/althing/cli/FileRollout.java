@@ -16,8 +16,10 @@ import io.althing.registry.Blob;
 import io.althing.registry.Region;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -126,6 +128,33 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
         return answer.status() == MISSING
                 ? Optional.empty()
                 : Optional.ofNullable(answer.orThrow().json().path("quarantine").textValue());
+    }
+
+    /** The file's regions in which the model was stopped or had no way back, each with the index of the log at which that happened. */
+    Map<String, Long> stopped(ApiClient client) {
+        ApiResponse answer = client
+                .send(ApiRequest
+                        .get("/v1/models/" + asked.model() + "/serving?consistency=linearizable&pageSize=1000"));
+        Map<String, Long> stopped = new TreeMap<>();
+        if (answer.status() != MISSING) {
+            answer.orThrow().json().path("items").valueStream()
+                    .filter(target -> !target.hasNonNull("stable") && !target.hasNonNull("canary"))
+                    .forEach(target -> stopped.put(Views.text(target, "region"), target.path("index").asLong()));
+        }
+        stopped.keySet()
+                .removeIf(region -> !asked.regions().isEmpty() && !asked.regions().contains(new Region(region)));
+        return stopped;
+    }
+
+    /** What to say if the model was stopped anywhere but where it is known to be. */
+    Optional<String> heldByStop(ApiClient client, Map<String, Long> known) {
+        Map<String, Long> stopped = stopped(client);
+        stopped.entrySet().removeAll(known.entrySet());
+        return stopped.isEmpty()
+                ? Optional.empty()
+                : Optional.of("starts nothing, since " + asked.model() + " is no longer served in "
+                        + String.join(", ", stopped.keySet()) + ", where " + asked.version()
+                        + " would reach all users at once; to start it all the same, give the file a new reason");
     }
 
     /** Starts it; what the registry refuses may be tried again later. */

@@ -59,6 +59,8 @@ final class PolicyWatch {
     private final Map<RequestedRollout, Wish> wishes = new HashMap<>();
     /** The quarantine that the version had when a file first gave the reason: the only one that the reason can be meant for. */
     private final Map<Reason, Optional<String>> overruled = new HashMap<>();
+    /** The same for the regions in which the model was stopped. */
+    private final Map<Reason, Map<String, Long>> knownStops = new HashMap<>();
     private ApiClient client;
     private List<Path> listed = List.of();
     private Set<String> unread = Set.of();
@@ -243,6 +245,7 @@ final class PolicyWatch {
                     overruled.put(reason, Optional.empty());
                     if (wish.news != News.NONE) {
                         overruled.put(reason, wanted.quarantine(client));
+                        knownStops.put(reason, wanted.stopped(client));
                     }
                 }
                 wish.awaited = wish.awaited.or(() -> wanted.underWay(client));
@@ -295,6 +298,7 @@ final class PolicyWatch {
                         .filter(why -> !Optional.of(why).equals(overruled.get(Reason.of(file.asked())))
                                 || file.reasonIsUsed(client))
                         .map(file::heldBy))
+                .or(() -> file.heldByStop(client, knownStops.getOrDefault(Reason.of(file.asked()), Map.of())))
                 .orElseGet(() -> {
                     listed.stream().filter(this::awaitsAgreement).findFirst().ifPresent(global -> {
                         throw new NotAgreed(global);

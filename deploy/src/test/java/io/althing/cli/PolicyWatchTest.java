@@ -402,6 +402,24 @@ class PolicyWatchTest {
     }
 
     @Test
+    void a_file_that_waited_does_not_undo_a_stop_of_its_model_nor_does_a_restart() throws IOException {
+        us.answerOnce("POST /v1/rollouts", 409, "{\"rule\":\"rollout-in-flight\"}");
+        Path file = Files.writeString(dir.resolve("digits.yaml"), ROLLOUT.formatted("v3", "better"));
+        PolicyWatch watch = watch();
+        look(watch, 5);
+        us.answer("GET /v1/models/digits/serving?consistency=linearizable&pageSize=1000", 200,
+                "{\"items\":[{\"region\":\"us-east\",\"index\":7}]}");
+        look(watch, 70);
+        look(watch(), 5);
+        assertThat(sent("POST /v1/rollouts")).isEqualTo(1);
+        assertThat(said).last().asString().contains("starts nothing", "no longer served in us-east");
+
+        Files.writeString(file, ROLLOUT.formatted("v3", "the cause is mended"));
+        look(watch, 5);
+        assertThat(said).last().asString().contains("started rollout");
+    }
+
+    @Test
     void of_two_files_that_wait_the_earlier_one_starts_first() throws IOException {
         us.answer("POST /v1/rollouts", 409, "{\"title\":\"Not now\",\"rule\":\"rollout-in-flight\"}");
         PolicyWatch watch = watch();
