@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** Shows one rollout's events until it has ended. */
@@ -52,12 +53,15 @@ final class RolloutWatch {
     /** Whether it succeeded, as an exit code. */
     int run() {
         ApiClient all = cluster.reader();
+        boolean outlasted = false;
         while (true) {
             ApiClient client = all.first(answering);
             try (EventStream events = events(client)) {
                 ApiResponse now = read(client);
-                Optional<Integer> ended = ended(now.json());
-                List<String> unconfirmed = ended.isEmpty() ? unconfirmed(now.json()) : List.of();
+                List<String> behind = behind(client, now.json());
+                Optional<Integer> ended = ended(now.json()).filter(code -> behind.isEmpty());
+                List<String> unconfirmed = ended.isEmpty() && behind.isEmpty() ? unconfirmed(now.json()) : behind;
+                outlasted |= !behind.isEmpty();
                 votes.addAll(now.json().path("rollout").findValuesAsText("rollbackVote"));
                 now.json().path("parts").forEach(part -> shares.put(part.path("region").asText(),
                         part.path("weightBasisPoints").asInt()));
@@ -70,7 +74,7 @@ final class RolloutWatch {
                     }
                 }
                 if (ended.isPresent()) {
-                    boolean past = ended.get() == ExitCode.OK && lastSeen.isEmpty();
+                    boolean past = ended.get() == ExitCode.OK && (lastSeen.isEmpty() || outlasted);
                     return past ? stillServed(client, now.json()) : ended.get();
                 }
                 unconfirmed.forEach(region -> requirePresent(client, region));
@@ -132,11 +136,29 @@ final class RolloutWatch {
         }
     }
 
+    private static Stream<JsonNode> targets(ApiClient client, JsonNode whole) {
+        return Listing.all(client, "/v1/models/" + Views.text(whole.path("rollout"), "model") + "/serving")
+                .path("items").valueStream();
+    }
+
+    /** The regions that have yet to confirm the version of a rollout that has succeeded: the next one ends a monitoring without them. */
+    private static List<String> behind(ApiClient client, JsonNode whole) {
+        if (!Views.text(whole.path("rollout"), "state").equals("succeeded")) {
+            return List.of();
+        }
+        String version = Views.text(whole.path("rollout"), "version");
+        List<String> regions = whole.path("parts").valueStream().map(part -> Views.text(part, "region")).toList();
+        return targets(client, whole)
+                .filter(target -> Views.text(target, "stable").equals(version) && !target.path("confirmed").asBoolean()
+                        && !Views.text(target.path("actual"), "stable").equals(version))
+                .map(target -> Views.text(target, "region")).filter(regions::contains).toList();
+    }
+
     /** A rollout's record does not tell what was stopped, rolled back or rolled out after it. */
     private int stillServed(ApiClient client, JsonNode whole) {
         String model = Views.text(whole.path("rollout"), "model");
         String version = Views.text(whole.path("rollout"), "version");
-        List<String> serving = Listing.all(client, "/v1/models/" + model + "/serving").path("items").valueStream()
+        List<String> serving = targets(client, whole)
                 .filter(target -> Views.text(target, "stable").equals(version)
                         || Views.text(target.path("canary"), "rollout").equals(rollout))
                 .map(target -> Views.text(target, "region")).toList();

@@ -91,12 +91,28 @@ class ExitCodesTest {
         us.answer("GET /v1/events?tags=false", 200, "").answer("GET /v1/rollouts/" + ID, 200, """
                 {"rollout": {"model": "m", "version": "v1", "state": "succeeded"},
                  "parts": [{"region": "us-east", "phase": "promoted"}]}""");
-        String serving = "{\"items\": [{\"region\": \"us-east\", \"stable\": \"%s\"}]}";
+        String serving = "{\"items\": [{\"region\": \"us-east\", \"stable\": \"%s\", \"confirmed\": true}]}";
         us.answer("GET /v1/models/m/serving", 200, serving.formatted("v1"));
         assertThat(run("rollout", "watch", ID)).as(told.toString()).isZero();
         us.answer("GET /v1/models/m/serving", 200, serving.formatted("v2"));
         assertThat(run("rollout", "watch", ID)).isEqualTo(ExitCode.REFUSED);
         assertThat(told.toString()).contains("m v1 is no longer served in us-east");
+    }
+
+    @Test
+    void a_monitoring_that_the_next_rollout_ended_is_no_success_until_every_region_has_confirmed() {
+        String serving = """
+                {"items": [{"region": "us-east", "stable": "v2", "confirmed": false, "actual": {"stable": "%s"}}]}""";
+        us.answer("GET /v1/events?tags=false", 200, "").answer("GET /v1/rollouts/" + ID, 200, """
+                {"rollout": {"model": "m", "version": "v2", "state": "succeeded"},
+                 "parts": [{"region": "us-east", "phase": "promoted"}]}""")
+                .answer("GET /v1/models/m/serving", 200, serving.formatted("v1"))
+                .answerOnce("GET /v1/regions/us-east", 200, "{}")
+                .answer("GET /v1/regions/us-east", 200, "{\"absent\": true}");
+        assertThat(run("rollout", "watch", ID)).isEqualTo(ExitCode.REFUSED);
+        assertThat(told.toString()).contains("us-east is absent and has not confirmed");
+        us.answer("GET /v1/models/m/serving", 200, serving.formatted("v2"));
+        assertThat(run("rollout", "watch", ID)).as("only the next rollout's canary is unconfirmed").isZero();
     }
 
     @Test
