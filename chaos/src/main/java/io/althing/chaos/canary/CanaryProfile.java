@@ -53,6 +53,7 @@ public final class CanaryProfile implements Callable<Integer> {
         spec.commandLine().getErr()
                 .println(names.size() + " quantities of " + rows.size() + " examples; digest " + profile.digest()
                         + leftOut(named, places));
+        named.doubt(numbers).ifPresent(spec.commandLine().getErr()::println);
         return 0;
     }
 

@@ -71,7 +71,7 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
         var analysis = new CanaryAnalysis(settings);
         analysis.beginStep(new StepStart(0, 0, Instant.EPOCH));
         var checks = new Checks(analysis, settings, Duration.ofMillis(chosen.analysis().intervalMillis()));
-        Recording.read(recording, checks::take);
+        Optional<String> doubt = Recording.read(recording, checks::take);
         checks.close();
         PrintWriter out = spec.commandLine().getOut();
         if (!output.json() && rule.isEmpty()) {
@@ -82,6 +82,7 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
             output.progress("at least " + checks.units.leftOut() + " rows were left out, since their units are in both"
                     + " arms; leave the unit empty where it is unknown");
         }
+        doubt.ifPresent(output::progress);
         analysis.offGrid().ifPresent(output::progress);
         analysis.cutAtZero().ifPresent(output::progress);
         if (checks.rounded > 0) {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -34,10 +35,11 @@ final class Recording {
     /**
      * Hands on the observations one after the other, so that a recording may be larger than the memory.
      *
+     * @return a warning if its numbers may mean something else
      * @throws UserError
      *             if it cannot be read, or a line is not as described; the message names file, line and field
      */
-    static void read(Path file, Consumer<Row> taker) {
+    static Optional<String> read(Path file, Consumer<Row> taker) {
         var order = new Order(file, taker);
         Table table = Table.open(file);
         int[] places = places(table);
@@ -48,6 +50,7 @@ final class Recording {
             throw UserError.usage(file + " holds no observations, only the first line; add a line for each, such as "
                     + "1,ann,canary,error_rate,0");
         }
+        return table.doubt(numbers);
     }
 
     /** Sees to it that checks do not go back. */

@@ -131,6 +131,13 @@ final class Table {
         return new WrittenNumbers(() -> decimalSign(places), separator == ';');
     }
 
+    /** A warning once the numbers are read. Programs write fractions between tabs, and so does Excel its thousands. */
+    Optional<String> doubt(WrittenNumbers read) {
+        return read.guessed().filter(number -> separator == '\t')
+                .map(number -> "warning: " + file + ": numbers such as '" + number + "' were read as fractions; if "
+                        + number.replace(".", "") + " is meant, save the file without thousands separators");
+    }
+
     /** The sign before the decimals in some columns, if a number there tells which it is. */
     private Optional<Character> decimalSign(List<Integer> places) {
         try (BufferedReader lines = EditedText.reader(file); CSVReader reader = reader(lines, separator)) {

@@ -22,6 +22,7 @@ final class WrittenNumbers {
     private final Supplier<Optional<Character>> others;
     private final boolean semicolons;
     private @Nullable Optional<Character> known;
+    private Optional<String> guessed = Optional.empty();
 
     /**
      * @param others finds the decimal sign in the file's other numbers; asked once at most, if one number does not tell
@@ -56,8 +57,11 @@ final class WrittenNumbers {
             return OptionalDouble.of(Double.parseDouble(text));
         }
         Optional<Character> decimal = decimal(text).or(this::known);
-        if (decimal.isEmpty() && (semicolons || text.indexOf(',') >= 0) && EITHER.matcher(text).matches()) {
-            throw new AmbiguousException(text);
+        if (decimal.isEmpty() && EITHER.matcher(text).matches()) {
+            if (semicolons || text.indexOf(',') >= 0) {
+                throw new AmbiguousException(text);
+            }
+            guessed = guessed.or(() -> Optional.of(text));
         }
         boolean comma = decimal.orElse('.') == ',';
         String thousands = comma ? "." : ",";
@@ -66,6 +70,11 @@ final class WrittenNumbers {
         }
         String plain = text.replace(thousands, "").replace(',', '.');
         return PLAIN.matcher(plain).matches() ? OptionalDouble.of(Double.parseDouble(plain)) : OptionalDouble.empty();
+    }
+
+    /** The first number whose point was taken for the decimal sign although the file does not tell. */
+    Optional<String> guessed() {
+        return guessed;
     }
 
     /** A whole number, in which every separator is one of thousands; {@code 3.0} is whole, too. */

@@ -278,6 +278,22 @@ class CanaryFilesTest {
     }
 
     @Test
+    void between_tabs_a_point_that_may_separate_thousands_is_not_read_as_a_fraction_in_silence() throws Exception {
+        String rows = "x[0]\tx[1]\n" + "577\t1.767\n".repeat(30);
+        assertThat(run(new CanaryProfile(), file("told.txt", rows + "0.5\t1\n"))).isZero();
+        assertThat(err.toString()).doesNotContain("fractions");
+        assertThat(run(new CanaryProfile(), file("excel.txt", rows))).isZero();
+        assertThat(err.toString()).contains("excel.txt: numbers such as '1.767' were read as fractions; if 1767");
+
+        String policy = file("standard.yaml",
+                "apiVersion: althing.io/v1\nkind: RegionPolicy\nmetadata: {region: eu-west}\nspec: {}\n");
+        String recording = Recording.HEADER + "\n1,,stable,latency_p95,577\n1,,canary,latency_p95,1.767\n";
+        assertThat(run(new CanaryReplay(), file("replay.txt", recording.replace(',', '\t')), "--policy", policy))
+                .isZero();
+        assertThat(err.toString()).contains("replay.txt: numbers such as '1.767'");
+    }
+
+    @Test
     void latencies_in_nanoseconds_are_said_to_be_out_of_range() throws Exception {
         String policy = file("standard.yaml",
                 "apiVersion: althing.io/v1\nkind: RegionPolicy\nmetadata: {region: eu-west}\nspec: {}\n");
