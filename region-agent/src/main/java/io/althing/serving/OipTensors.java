@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -147,6 +148,10 @@ final class OipTensors implements AutoCloseable {
                 if (values == null) {
                     return binary(name, datatype, shape);
                 }
+                Optional<Tensor> text = values.singleText(name, shape);
+                if (text.isPresent()) {
+                    return text.get();
+                }
                 Shaped.requireFilled(name, shape, values.count);
                 return values.tensor(name, shape);
             } catch (IllegalArgumentException e) {
@@ -171,10 +176,10 @@ final class OipTensors implements AutoCloseable {
             }
         }
 
-        /** The number of values that a shape announces; none if the message is too short for them. */
+        /** The number of values that a shape announces; only the first if the message is too short for them. */
         private static int expected(long[] shape, int most) {
             long announced = Shaped.capacity(shape);
-            return announced < 0 || announced > most ? 0 : (int) announced;
+            return announced < 0 || announced > most ? 1 : (int) announced;
         }
 
         private long[] readShape(JsonParser parser) throws IOException, InferenceException {

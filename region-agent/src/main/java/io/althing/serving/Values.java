@@ -6,7 +6,9 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 
 /** A known number of values of one kind, filled from a JSON array of any depth. Those beyond that number are only counted. */
 abstract class Values {
@@ -38,6 +40,11 @@ abstract class Values {
 
     /** To be called once as many values were read as expected. */
     abstract Tensor tensor(String name, long[] shape);
+
+    /** The tensor of a single text whose shape is its length, in characters or bytes, as in MLServer's examples; empty for anything else. */
+    Optional<Tensor> singleText(String name, long[] shape) {
+        return Optional.empty();
+    }
 
     final void readArray(JsonParser parser, int depth) throws IOException, InferenceException {
         if (depth > DEEPEST) {
@@ -182,6 +189,18 @@ abstract class Values {
         @Override
         Tensor tensor(String name, long[] shape) {
             return new Tensor.Texts(name, shape, values);
+        }
+
+        @Override
+        Optional<Tensor> singleText(String name, long[] shape) {
+            if (count != 1 || shape.length != 1 || shape[0] < 2) {
+                return Optional.empty();
+            }
+            String text = values[0];
+            return shape[0] == text.codePointCount(0, text.length())
+                    || shape[0] == text.getBytes(StandardCharsets.UTF_8).length
+                            ? Optional.of(new Tensor.Texts(name, new long[]{1}, new String[]{text}))
+                            : Optional.empty();
         }
     }
 }

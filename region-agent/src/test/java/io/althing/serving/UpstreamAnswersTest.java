@@ -191,6 +191,24 @@ class UpstreamAnswersTest {
     }
 
     @Test
+    void a_single_text_may_have_its_length_as_its_shape_as_in_the_examples_of_mlserver() throws Exception {
+        needed = "[300]";
+        answer = "{'outputs':[{'name':'y','datatype':'BYTES','shape':[5],'data':['s\\u00fc\\u00df']}]}";
+
+        assertThat(ask("", "ann",
+                "{'inputs':[{'name':'x','datatype':'BYTES','shape':[300],'data':['" + "a".repeat(300) + "']}]}"))
+                .startsWith("HTTP/1.1 200").contains("[5]");
+        assertThat(seen.getLast().prediction()).contains("süß");
+    }
+
+    @Test
+    void one_text_for_several_rows_is_a_failure() throws Exception {
+        answer = "{'outputs':[{'name':'y','datatype':'BYTES','shape':[2],'data':['horse']}]}";
+
+        assertThat(ask("", "ann", ROW)).startsWith("HTTP/1.1 502");
+    }
+
+    @Test
     void an_empty_error_beside_the_outputs_is_no_error() throws Exception {
         answer = answer.replace("{'outputs", "{'error':'','outputs");
 
