@@ -32,6 +32,8 @@ public final class Examples {
     private static final int ONE_IN = 100;
     private static final double NEAR = 0.001;
     private static final int AT_ONCE = 100;
+    /** More rows than the one or two that models are exported with. */
+    private static final int FEW = 3;
     private static final Duration BRIEF = Duration.ofMillis(500);
     private static final int DEEPEST = 16;
     private static final long LARGEST = 16L << 20;
@@ -57,8 +59,8 @@ public final class Examples {
     }
 
     /**
-     * Asks a model every example; one at a time if it does not answer many together. Another server has other callers, and works on after its time
-     * is over. It gets one example, then twice as many each time, as long as that is brief or takes little longer than the first.
+     * Asks a model every example. One of the agent's own gets few at a time: ONNX Runtime keeps the memory of its largest request, and cannot
+     * be stopped within an operator.
      *
      * @return why the model is not the one that was trained, a clause; empty if it answers as the examples say
      * @throws IOException if the file cannot be read
@@ -68,19 +70,47 @@ public final class Examples {
     static Optional<String> difference(LoadedModel model, Path file, LongSupplier nanoClock)
             throws IOException, InferenceException {
         Examples examples = read(file, model.schema());
+        try {
+            Optional<String> difference = examples.compare(model, model instanceof UpstreamRelay ? AT_ONCE : FEW,
+                    nanoClock);
+            return difference.isEmpty() || examples.rightTogether(model, nanoClock) ? Optional.empty() : difference;
+        } catch (InferenceException e) {
+            if (examples.rightTogether(model, nanoClock)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Whether a model of the agent's own is right when it gets many examples at once: a ranker needs its whole list, and some take no single row. */
+    private boolean rightTogether(LoadedModel model, LongSupplier nanoClock) throws IOException {
+        try {
+            return !(model instanceof UpstreamRelay) && mostAtOnce() > FEW
+                    && compare(model, AT_ONCE, nanoClock).isEmpty();
+        } catch (InferenceException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Asks up to so many examples in a request; one at a time if the model does not answer many together. Another server has other callers, and works
+     * on after its time is over. It gets one example, then twice as many each time, as long as that is brief or takes little longer than the first.
+     */
+    private Optional<String> compare(LoadedModel model, int limit, LongSupplier nanoClock)
+            throws IOException, InferenceException {
         int different = 0;
         Optional<String> first = Optional.empty();
-        int most = examples.mostAtOnce();
+        int most = Math.min(limit, mostAtOnce());
         int atOnce = model instanceof UpstreamRelay ? 1 : most;
         long quick = BRIEF.toNanos();
         int from = 0;
-        while (from < examples.rows) {
-            int to = Math.min(examples.rows, from + atOnce);
+        while (from < rows) {
+            int to = Math.min(rows, from + atOnce);
             Map<String, Tensor> answer = new TreeMap<>();
             long began = nanoClock.getAsLong();
             try {
-                model.infer(new InferRequest(Optional.empty(), examples.question(from, to).inputs(),
-                        List.copyOf(examples.outputs.keySet()))).forEach(tensor -> answer.put(tensor.name(), tensor));
+                model.infer(new InferRequest(Optional.empty(), question(from, to).inputs(),
+                        List.copyOf(outputs.keySet()))).forEach(tensor -> answer.put(tensor.name(), tensor));
             } catch (InferenceException e) {
                 if (to - from == 1) {
                     throw e;
@@ -93,14 +123,14 @@ public final class Examples {
             quick = from == 0 ? Math.max(quick, took + took / 4) : quick;
             atOnce = took < quick ? Math.min(most, 2 * atOnce) : atOnce;
             for (int row = from; row < to; row++) {
-                Optional<String> difference = examples.difference(answer, row, row - from, to - from);
+                Optional<String> difference = difference(answer, row, row - from, to - from);
                 different += difference.isPresent() ? 1 : 0;
                 first = first.or(() -> difference);
             }
             from = to;
         }
-        return different * ONE_IN > examples.rows
-                ? Optional.of(different + " of " + examples.rows
+        return different * ONE_IN > rows
+                ? Optional.of(different + " of " + rows
                         + " examples are answered otherwise than by the library that trained it: " + first.orElse("")
                         + ". Export the model again, and compare the exported file with the library")
                 : Optional.empty();
@@ -137,7 +167,7 @@ public final class Examples {
 
     private static Examples read(Path file, ModelSchema schema) throws IOException {
         if (Files.size(file) > LARGEST) {
-            throw new IllegalArgumentException("the examples are larger than " + LARGEST + " bytes; some hundred do");
+            throw new IllegalArgumentException("the examples are larger than " + LARGEST + " bytes; write fewer rows");
         }
         try {
             JsonNode json = JSON.readTree(Files.readAllBytes(file));

@@ -88,9 +88,13 @@ class ExamplesTest {
     }
 
     private List<Integer> rowsAsked(Echo server) throws Exception {
+        return rowsAsked(server, server);
+    }
+
+    private List<Integer> rowsAsked(LoadedModel model, Echo server) throws Exception {
         List<Integer> rows = IntStream.range(0, 300).boxed().toList();
         Files.writeString(file, "{\"inputs\": " + rows + ", \"outputs\": " + rows + "}");
-        assertThat(Examples.difference(server, file, () -> server.now)).isEmpty();
+        assertThat(Examples.difference(model, file, () -> server.now)).isEmpty();
         assertThat(server.asked.stream().mapToInt(Integer::intValue).sum()).isEqualTo(rows.size());
         return server.asked;
     }
@@ -106,6 +110,42 @@ class ExamplesTest {
     void a_server_to_which_more_rows_make_little_difference_gets_many_examples_at_once() throws Exception {
         assertThat(rowsAsked(new Echo(5, 1))).contains(100).hasSizeLessThan(10);
         assertThat(rowsAsked(new Echo(2000, 1))).contains(100).hasSizeLessThan(10);
+    }
+
+    /** The same as a model that the agent runs itself, which takes so many rows at least. */
+    private record Own(Echo echo, int least) implements LoadedModel {
+        @Override
+        public ModelSchema schema() {
+            return echo.schema();
+        }
+
+        @Override
+        public List<Tensor> infer(InferRequest request, Duration patience) throws InferenceException {
+            if (Rows.of(request.inputs().getFirst()) < least) {
+                throw new InferenceException(InferenceException.Fault.MODEL, "too few rows");
+            }
+            return echo.infer(request, patience);
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    @Test
+    void examples_take_a_heavy_model_no_more_memory_and_time_than_three_rows() throws Exception {
+        var echo = new Echo(0, 1300);
+        assertThat(rowsAsked(new Own(echo, 1), echo)).containsOnly(3);
+    }
+
+    @Test
+    void a_model_that_needs_many_rows_gets_its_examples_together() throws Exception {
+        var echo = new Echo(0, 25);
+        assertThat(rowsAsked(new Own(echo, 10), echo)).containsExactly(100, 100, 100);
+    }
+
+    @Test
+    void the_examples_of_a_ranker_are_one_list() throws Exception {
+        register("ranker", "{\"inputs\": [[1], [1], [1], [1]], \"outputs\": [0.25, 0.25, 0.25, 0.25]}");
     }
 
     @Test
