@@ -70,6 +70,24 @@ class WaitingStoryTest {
     }
 
     @Test
+    void harm_that_leaves_the_only_serving_region_with_nothing_does_not_send_the_version_everywhere_at_once() {
+        Town town = Town.serving(p -> p, g -> new GlobalPolicy(List.of(List.of(Town.AP, Town.US), List.of(Town.EU)),
+                g.barrier(), 5_000, 1, g.policyQuorum(), g.rollbackVote()));
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.US, Town.EU), "new regions"));
+        town.confirmAll();
+        RolloutId id = town.rollout(Town.V1);
+        town.promote(id, Town.AP);
+        town.promote(id, Town.US);
+        var vote = new RollbackVoteId(town.ulid());
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, vote, id, Town.AP));
+        for (Region region : List.of(Town.US, Town.EU)) {
+            town.does(Town.agent(region), Papers.vote(vote, region, Vote.Choice.KEEP, RegionEvidence.none()));
+        }
+        assertThat(town.target(Town.AP).stable()).isEmpty();
+        assertThat(waits(town, id, Town.EU)).isEqualTo("bake");
+    }
+
+    @Test
     void a_region_that_may_not_start_any_more_leaves_the_rollout() {
         Town town = Town.serving(p -> p.with(skew(1)), g -> g);
         town.promote(town.rollout(Town.V2, Town.US), Town.US);

@@ -30,10 +30,18 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
      */
     static boolean hold(RegistryState state, Rollout rollout, RegionRollout part) {
         return !part.unjudged(rollout.version()) || (FeatureLevel.agreed(state) >= FeatureLevel.RULES
-                && part.previous().isEmpty() && state.all(Table.TARGETS, rollout.model() + "/").stream()
-                        .filter(t -> t.stable().isPresent())
-                        .anyMatch(t -> state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), t.region()))
-                                .filter(p -> p.previous().isEmpty()).isEmpty()));
+                && part.previous().isEmpty() && !firstVersion(state, rollout));
+    }
+
+    /** Whether only this rollout has brought the model to any region. One that has gone back to nothing meanwhile still had it before. */
+    private static boolean firstVersion(RegistryState state, Rollout rollout) {
+        if (FeatureLevel.agreed(state) >= FeatureLevel.WHOLE_ROLLBACK
+                && Rollbacks.parts(state, rollout).stream().anyMatch(p -> p.previous().isPresent())) {
+            return false;
+        }
+        return state.all(Table.TARGETS, rollout.model() + "/").stream().filter(t -> t.stable().isPresent())
+                .allMatch(t -> state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), t.region()))
+                        .filter(p -> p.previous().isEmpty()).isPresent());
     }
 
     /** A region that serves nothing to compare with goes after those that do, so they cannot wait for it. */
