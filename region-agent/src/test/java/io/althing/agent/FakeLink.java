@@ -36,6 +36,8 @@ public final class FakeLink implements RegistryLink {
         NONE,
         /** No quorum: the node answers from what it last applied. */
         CUT,
+        /** The node does not answer. */
+        DOWN,
         /** The quorum is so far away that no answer from it has come yet; the node's own state is as new as any. */
         QUORUM_FAR,
         /** Changes happen, but their answers never come: the outcome is unknown. */
@@ -92,6 +94,9 @@ public final class FakeLink implements RegistryLink {
 
     @Override
     public CompletableFuture<RegistryAnswer<RegionView>> view(Freshness freshness) {
+        if (trouble == Trouble.DOWN) {
+            return unanswered();
+        }
         if (trouble == Trouble.CUT) {
             return CompletableFuture.completedFuture(freshness == Freshness.LINEARIZABLE || applied.isEmpty()
                     ? new RegistryAnswer.NotNow<>("no quorum")
@@ -129,6 +134,9 @@ public final class FakeLink implements RegistryLink {
     }
 
     private CompletableFuture<RegistryAnswer<Long>> tell(String requestId, Command command, Optional<Long> term) {
+        if (trouble == Trouble.DOWN) {
+            return unanswered();
+        }
         if (trouble == Trouble.CUT) {
             return CompletableFuture.completedFuture(new RegistryAnswer.NotNow<>("no quorum"));
         }
@@ -179,7 +187,14 @@ public final class FakeLink implements RegistryLink {
         return found(read(state -> state.get(Table.VERSIONS, Table.key(model, version))));
     }
 
-    private static <T> CompletableFuture<RegistryAnswer<T>> found(Optional<T> value) {
+    private static <T> CompletableFuture<RegistryAnswer<T>> unanswered() {
+        return CompletableFuture.completedFuture(new RegistryAnswer.NotNow<>("the node does not answer"));
+    }
+
+    private <T> CompletableFuture<RegistryAnswer<T>> found(Optional<T> value) {
+        if (trouble == Trouble.DOWN) {
+            return unanswered();
+        }
         RegistryAnswer<T> answer = value.<RegistryAnswer<T>>map(v -> new RegistryAnswer.Accepted<>(v, 0))
                 .orElseGet(() -> new RegistryAnswer.Rejected<>("not-found", "there is none"));
         return CompletableFuture.completedFuture(answer);

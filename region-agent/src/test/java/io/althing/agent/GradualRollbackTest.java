@@ -94,6 +94,39 @@ class GradualRollbackTest {
         }
     }
 
+    private static World.Station onItsWayOut(World world) {
+        world.minor().under("strategy: {canary: {steps: [{setWeight: 30}, {pause: {duration: 60s}}, "
+                + "{setWeight: 100}]}}\nrollback: {minor: {gradual: [25, 20, 15, 10, 5, 0]}}").serving();
+        RolloutId id = world.rollout(V3, AP);
+        world.until("on its way out", () -> world.part(id, AP).gradual() && world.weight(AP) == 2_000);
+        world.passes(200);
+        return world.station(AP);
+    }
+
+    @Test
+    void a_version_on_its_way_out_is_unloaded_only_after_its_last_share(@TempDir Path directory) {
+        try (World world = new World(directory)) {
+            World.Station station = onItsWayOut(world);
+            assertThat(station.host.loaded).contains(V3);
+            world.until("back", () -> world.serves(AP, V1));
+            world.passes(200);
+            assertThat(station.host.loaded).containsExactly(V1);
+        }
+    }
+
+    @Test
+    void a_version_on_its_way_out_leaves_while_the_node_is_down_even_after_a_restart_beside_a_router(
+            @TempDir Path directory) {
+        try (World world = new World(directory)) {
+            World.Station station = onItsWayOut(world);
+            station.restart();
+            world.passes(100);
+            station.link.now(FakeLink.Trouble.DOWN);
+            world.passes(4_000);
+            assertThat(world.serves(AP, V1)).isTrue();
+        }
+    }
+
     @Test
     void an_agent_that_returns_after_the_region_has_confirmed_drops_the_version_at_once(@TempDir Path directory)
             throws IOException {

@@ -263,6 +263,32 @@ class WayBackTest {
     }
 
     @Test
+    void the_next_rollout_gives_no_users_to_a_stable_version_that_waits_for_its_way_back() {
+        station.host.upstream = true;
+        canary();
+        world.away.add(V1);
+        rollBack(V2);
+        seconds(2);
+        RolloutId next = world.rollout(V3, AP);
+        seconds(4);
+        assertThat(world.weight(AP)).isEqualTo(2_500);
+        world.away.clear();
+        world.until("the next rollout ends", () -> world.state(next) == Rollout.State.SUCCEEDED);
+    }
+
+    @Test
+    void a_canary_that_kept_its_users_leaves_when_the_next_rollout_of_its_version_is_aborted() {
+        station.host.upstream = true;
+        canary();
+        world.away.add(V1);
+        rollBack(V2);
+        seconds(2);
+        world.abort(world.rollout(V3, AP));
+        world.passes(300);
+        assertThat(world.serves(AP, V2)).isTrue();
+    }
+
+    @Test
     void an_aborted_canary_leaves_at_once_though_the_stable_version_waits_for_its_way_back() {
         station.host.upstream = true;
         RolloutId id = canary();

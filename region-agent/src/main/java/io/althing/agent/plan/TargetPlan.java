@@ -33,7 +33,7 @@ public final class TargetPlan {
         return now.each(now.view().targets(), target -> "traffic of model " + target.model(), target -> {
             RouteTarget wanted = wanted(now, target);
             ActualWeights actual = now.local().actual(target.model());
-            var actions = new ArrayList<>(move(now, wanted, actual));
+            var actions = new ArrayList<>(move(now, target, wanted, actual));
             actions.addAll(report(now, target, wanted, actual));
             if (!reached(now, wanted, actual)) {
                 actions.addAll(unservable(now, target, wanted));
@@ -41,7 +41,7 @@ public final class TargetPlan {
                         .filter(v -> !now.local().asked().lanes().contains(installLane(wanted, v)))
                         .ifPresent(v -> actions.add(new AgentAction.Install(wanted.model(), v)));
             } else {
-                actions.addAll(release(now, target));
+                actions.addAll(release(now, target, wanted));
                 prepare(now, wanted).ifPresent(actions::add);
             }
             return actions;
@@ -88,15 +88,16 @@ public final class TargetPlan {
                         : Optional.empty();
     }
 
-    private static List<AgentAction> move(AgentPlan.Situation now, RouteTarget wanted, ActualWeights actual) {
+    private static List<AgentAction> move(AgentPlan.Situation now, ServingTarget target, RouteTarget wanted,
+            ActualWeights actual) {
         if (reached(now, wanted, actual)) {
             return List.of();
         }
         var actions = new ArrayList<AgentAction>();
         if (!forward(wanted, actual)) {
-            actions.addAll(whenHosted(now, wanted));
+            actions.add(new AgentAction.ApplyTarget(wanted));
         } else {
-            lowered(wanted, actual).filter(less -> !displaced(now, wanted, actual))
+            lowered(wanted, actual).filter(less -> !displaced(now, target, actual))
                     .ifPresent(less -> actions.add(new AgentAction.ApplyTarget(less)));
             boolean allowed = now.local().contact().allowsForward(now.now())
                     && versions(wanted).noneMatch(v -> now.local().actWaits(wanted.model(), v))
@@ -184,14 +185,25 @@ public final class TargetPlan {
     }
 
     /** Whether the canary leaves only because the stable version is rolled back: its users must not go there while the way back is not ready. */
-    private static boolean displaced(AgentPlan.Situation now, RouteTarget wanted, ActualWeights actual) {
-        return wanted.stable().isPresent() && !wanted.stable().equals(actual.stable()) && now.view().rollouts()
-                .stream()
-                .filter(part -> actual.canary().filter(share -> share.rollout().equals(part.rollout().id()))
-                        .isPresent())
-                .anyMatch(part -> part.part().phase() == RegionRollout.Phase.ROLLED_BACK
-                        && part.part().recovery() == RegionRollout.Recovery.NONE
-                        && part.rollout().state() != Rollout.State.ABORTED);
+    private static boolean displaced(AgentPlan.Situation now, ServingTarget target, ActualWeights actual) {
+        if (target.stable().isEmpty() || target.stable().equals(actual.stable()) || actual.canary().isEmpty()) {
+            return false;
+        }
+        CanaryShare running = actual.canary().get();
+        Optional<RegionView.Part> latest = now.view().rollouts().stream()
+                .filter(part -> part.rollout().model().equals(target.model())
+                        && part.rollout().version().equals(running.version()))
+                .findFirst();
+        boolean stopped = latest.filter(part -> part.part().recovery() != RegionRollout.Recovery.NONE
+                || part.rollout().state() == Rollout.State.ABORTED).isPresent();
+        return !stopped && latest.filter(part -> part.rollout().id().equals(running.rollout()))
+                .map(own -> own.part().phase() == RegionRollout.Phase.ROLLED_BACK)
+                .orElseGet(() -> actual.stable().filter(v -> takenBack(now, target, v)).isPresent());
+    }
+
+    /** Whether the region is to leave the version, and would not return to it as it would to one that is merely replaced. */
+    private static boolean takenBack(AgentPlan.Situation now, ServingTarget target, VersionId version) {
+        return target.lingering().contains(version) && !version.equals(now.view().back().get(target.model()));
     }
 
     /** What a region without any traffic yet begins with: never what failed there and the registry was not told of. */
@@ -261,8 +273,8 @@ public final class TargetPlan {
                         concern.get(), Signer.UNSIGNED));
     }
 
-    /** Versions that neither the target names nor a rollback would return to; only by a view that is certainly of now. */
-    private static List<AgentAction> release(AgentPlan.Situation now, ServingTarget target) {
+    /** Versions that are not served, that the target does not name and that no rollback would return to; only by a view that is certainly of now. */
+    private static List<AgentAction> release(AgentPlan.Situation now, ServingTarget target, RouteTarget wanted) {
         if (!now.local().contact().allowsForward(now.now()) || now.local().actWaits(target.model())) {
             return List.of();
         }
@@ -271,8 +283,10 @@ public final class TargetPlan {
                         && part.rollout().state().active())
                 .map(part -> part.rollout().version());
         Set<VersionId> kept = Stream
-                .concat(next, Stream.of(target.stable(), target.canary().map(ServingTarget.CanaryShare::version),
-                        Optional.ofNullable(now.view().back().get(target.model()))).flatMap(Optional::stream))
+                .concat(next,
+                        Stream.of(target.stable(), wanted.canary().map(CanaryShare::version),
+                                target.canary().map(ServingTarget.CanaryShare::version),
+                                Optional.ofNullable(now.view().back().get(target.model()))).flatMap(Optional::stream))
                 .collect(Collectors.toSet());
         return now.local().hosted().stream()
                 .filter(h -> h.model().equals(target.model()) && !kept.contains(h.version()))
