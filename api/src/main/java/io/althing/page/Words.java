@@ -76,6 +76,12 @@ public final class Words {
         return commit.map(found -> ", commit " + found.brief()).orElse("");
     }
 
+    private static String in(List<Region> regions) {
+        return regions.isEmpty()
+                ? ""
+                : regions.stream().map(Region::value).collect(Collectors.joining(", ", " in ", ""));
+    }
+
     private static String unsaid(String words, List<String> before) {
         for (int at = words.indexOf(": "); at >= 0; at = words.indexOf(": ", at + 1)) {
             String reason = words.substring(at);
@@ -152,8 +158,11 @@ public final class Words {
             case Event.VoteCast e -> Optional.of(e.vote().region() + " votes " + of(e.vote().choice())
                     + because(e.vote().basis()));
             case Event.RollbackVoteSettled e -> Optional.of("rollback vote: " + of(e.result()));
-            case Event.ModelRolledBack e -> Optional.of(e.model() + " rolled back by a person" + because(e.reason()));
-            case Event.ServingStopped e -> Optional.of(e.model() + " is served no more" + because(e.reason()));
+            case Event.ModelRolledBack e -> Optional.of(e.model() + " " + e.version() + " rolled back by a person"
+                    + in(e.regions()) + e.kept().map(kept -> ", but still served" + in(kept)).orElse("")
+                    + because(e.reason()));
+            case Event.ServingStopped e ->
+                Optional.of(e.model() + " is no longer served" + in(e.regions()) + because(e.reason()));
             case Event.TokenIssued e -> Optional.of("a token for " + e.token().holder());
             case Event.TokenRevoked e -> Optional.of("a token of " + e.holder() + " revoked");
             case Event.RegionKeysSet e -> Optional.of(e.region() + " signs with a new key");

@@ -94,6 +94,16 @@ class LettersTest {
     }
 
     @Test
+    void people_read_in_which_regions_a_version_was_rolled_back_or_a_model_was_stopped() {
+        var chat = webhook(Format.SLACK);
+        assertThat(told(chat, "a", new Event.ModelRolledBack(Town.DIGITS, Town.V2, List.of(Town.EU), "harm",
+                Optional.of(List.of(Town.AP))))).singleElement().asString()
+                .contains("digits v2 rolled back by a person in eu-west, but still served in ap-south: harm");
+        assertThat(told(chat, "b", new Event.ServingStopped(Town.DIGITS, List.of(Town.AP, Town.EU), "no licence")))
+                .singleElement().asString().contains("digits is no longer served in ap-south, eu-west: no licence");
+    }
+
+    @Test
     void an_incident_lasts_from_the_rollback_to_the_recovery() {
         var pager = webhook(Format.PAGERDUTY);
         assertThat(moved(pager, Rollout.State.RUNNING)).isEmpty();
