@@ -8,7 +8,6 @@ import io.althing.telemetry.PrometheusSource;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -186,9 +185,8 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
                     delaySeconds);
         }
 
-        /** The time as of which the server is asked. */
-        InstantSource asOf(InstantSource now) {
-            return InstantSource.offset(now, Duration.ofSeconds(-delaySeconds.orElse(0)));
+        Duration delay() {
+            return Duration.ofSeconds(delaySeconds.orElse(0));
         }
 
         /** With every default filled in. */

@@ -197,7 +197,7 @@ public final class AgentMain implements AutoCloseable {
         LOG.info("canaries are analysed with the requests, errors and latencies of Prometheus at {}",
                 settings.server());
         return new PrometheusObservations(new PrometheusObservations.Parts(own,
-                new PrometheusSource(settings, http, config.prometheus().get().asOf(Clock.systemUTC()),
+                new PrometheusSource(settings, http, Clock.systemUTC(), config.prometheus().get().delay(),
                         headers(config.prometheus().get())),
                 routedElsewhere
                         ? Observations.Counting.REQUESTS

@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -75,11 +74,9 @@ class AgentConfigTest {
 
     @Test
     void a_server_that_gets_its_samples_late_is_asked_for_an_earlier_time() throws Exception {
-        Instant noon = Instant.parse("2026-01-01T12:00:00Z");
         String late = GOOD + "prometheus: {server: 'http://a:1', delaySeconds: 30}\n";
-        assertThat(read(late).prometheus().orElseThrow().asOf(() -> noon).instant()).isEqualTo("2026-01-01T11:59:30Z");
-        assertThat(read(late.replace(", delaySeconds: 30", "")).prometheus().orElseThrow().asOf(() -> noon).instant())
-                .isEqualTo(noon);
+        assertThat(read(late).prometheus().orElseThrow().delay()).hasSeconds(30);
+        assertThat(read(late.replace(", delaySeconds: 30", "")).prometheus().orElseThrow().delay()).isZero();
     }
 
     @Test

@@ -42,6 +42,7 @@ public final class PrometheusObservations implements Observations {
     private final Parts parts;
     private final Map<RolloutId, Question<ArmWindows>> checks = new HashMap<>();
     private final Map<ModelName, Question<ArmWindow>> outside = new HashMap<>();
+    private final Map<ModelName, AgentTime> rolledBackAt = new HashMap<>();
     private final Set<RolloutId> begun = new HashSet<>();
     private final Set<RolloutId> partial = new HashSet<>();
     private boolean troubled;
@@ -188,7 +189,7 @@ public final class PrometheusObservations implements Observations {
     public ArmWindow outsideRollouts(ModelName model) {
         ArmWindow own = parts.own().outsideRollouts(model);
         Question<ArmWindow> open = outside.get(model);
-        if (open != null && (!open.answer().isDone() || !rested(open))) {
+        if (beforeRollback(model) || (open != null && (!open.answer().isDone() || !rested(open)))) {
             return own.measured(ArmWindow.EMPTY);
         }
         boolean stale = open == null
@@ -204,10 +205,17 @@ public final class PrometheusObservations implements Observations {
         return own.measured(counted);
     }
 
+    /** Whether the server would be asked about a time before the model's latest rollback. */
+    private boolean beforeRollback(ModelName model) {
+        AgentTime at = rolledBackAt.get(model);
+        return at != null && parts.clock().now().since(at.nanos()).compareTo(parts.source().delay()) < 0;
+    }
+
     @Override
     public void watch(ModelName model, RolloutId rollout, Optional<VersionId> left) {
         parts.own().watch(model, rollout, left);
         parts.source().takenBack(model, left);
+        rolledBackAt.put(model, parts.clock().now());
         outside.remove(model);
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -58,12 +59,12 @@ record CounterGrowth(Map<JsonNode, Double> growth, Map<JsonNode, Standing> stand
         boolean lags(JsonNode series) {
             return among(behind, series);
         }
+    }
 
-        /** A label that one of the expressions sums away tells no processes apart. */
-        private static boolean among(Set<JsonNode> processes, JsonNode series) {
-            return processes.stream().anyMatch(process -> PROCESS.stream().filter(process::has).filter(series::has)
-                    .allMatch(label -> process.path(label).equals(series.path(label))));
-        }
+    /** Whether the series is of one of these series' processes. A label that one of the expressions sums away tells no processes apart. */
+    static boolean among(Set<JsonNode> processes, JsonNode series) {
+        return processes.stream().anyMatch(process -> PROCESS.stream().filter(process::has).filter(series::has)
+                .allMatch(label -> process.path(label).equals(series.path(label))));
     }
 
     static Map<JsonNode, Standing> begin(Map<JsonNode, Double> first) {
@@ -102,6 +103,13 @@ record CounterGrowth(Map<JsonNode, Double> growth, Map<JsonNode, Standing> stand
                     waits && old != null ? new Standing(old.value(), old.lower() + 1) : new Standing(value, 0));
         }
         return new CounterGrowth(growth, standing, restarted, behind, appeared);
+    }
+
+    /** The same with the growth of these series alone. */
+    CounterGrowth only(Predicate<JsonNode> counted) {
+        return new CounterGrowth(growth.entrySet().stream().filter(series -> counted.test(series.getKey()))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)), standing, restarted, behind,
+                appeared);
     }
 
     double total() {

@@ -28,6 +28,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -51,13 +52,14 @@ public final class PrometheusSource implements MetricSource {
     private final Settings settings;
     private final HttpClient http;
     private final InstantSource clock;
+    private final Duration delay;
     private final Optional<RequestHeaders> headers;
     private final Rarely rarely = new Rarely(System::nanoTime);
     private final Random chance = new Random(1);
     private final ObjectMapper mapper = new ObjectMapper();
     private final Map<Object, Reading> last = new ConcurrentHashMap<>();
     private final Map<ModelName, Candidates> candidates = new ConcurrentHashMap<>();
-    private final Map<ModelName, Optional<VersionId>> takenBack = new ConcurrentHashMap<>();
+    private final Map<ModelName, SinceRollback> takenBack = new ConcurrentHashMap<>();
 
     /** A model's latest canary, and the one before. */
     private record Candidates(VersionId latest, Optional<VersionId> before) {}
@@ -122,18 +124,24 @@ public final class PrometheusSource implements MetricSource {
         }
     }
 
-    /** One that asks for no credentials. */
+    /** One that asks for no credentials, and without a delay. */
     public PrometheusSource(Settings settings, HttpClient http, InstantSource clock) {
-        this(settings, http, clock, Optional.empty());
+        this(settings, http, clock, Duration.ZERO, Optional.empty());
     }
 
-    /** Asks when {@link #drain} is called; the clock says as of when. */
-    public PrometheusSource(Settings settings, HttpClient http, InstantSource clock,
+    /** Asks when {@link #drain} is called, for the counters as they stood the delay ago. */
+    public PrometheusSource(Settings settings, HttpClient http, InstantSource clock, Duration delay,
             Optional<RequestHeaders> headers) {
         this.headers = headers;
         this.settings = settings;
         this.http = http;
         this.clock = clock;
+        this.delay = delay;
+    }
+
+    /** How old the counters are that it asks for. */
+    public Duration delay() {
+        return delay;
     }
 
     @Override
@@ -163,6 +171,10 @@ public final class PrometheusSource implements MetricSource {
         Map<String, Map<JsonNode, CounterGrowth.Standing>> next = new TreeMap<>(before.counters());
         growth.forEach((arm, grown) -> grown.into(arm, next));
         last.put(reader, new Reading(next));
+        SinceRollback since = takenBack.get(model);
+        if (since != null && !arms.contains(CANARY)) {
+            growth.replaceAll((arm, grown) -> grown.only(since.counted(grown.requests())));
+        }
         Map<String, Map<JsonNode, Double>> latencies = latencies(before, growth);
         return new ArmWindows(window(STABLE, growth, latencies), window(CANARY, growth, latencies));
     }
@@ -175,9 +187,9 @@ public final class PrometheusSource implements MetricSource {
                         : new Candidates(version, Optional.of(known.latest())));
     }
 
-    /** Series with the label {@code version} of this one do not count for {@link #drainStable}: their last scrape may come later. */
+    /** From now on {@link #drainStable} leaves out what this version may have answered: its last scrape may come later. */
     public void takenBack(ModelName model, Optional<VersionId> version) {
-        takenBack.put(model, version);
+        takenBack.put(model, new SinceRollback(version));
     }
 
     /** The highest finite edge of the canary's latency buckets; empty if none was read yet. */
@@ -208,7 +220,7 @@ public final class PrometheusSource implements MetricSource {
     }
 
     private String time() {
-        return BigDecimal.valueOf(clock.instant().toEpochMilli(), 3).toPlainString();
+        return BigDecimal.valueOf(clock.instant().minus(delay).toEpochMilli(), 3).toPlainString();
     }
 
     private Map<String, Map<JsonNode, Double>> read(ModelName model, List<String> arms, UnaryOperator<String> form) {
@@ -222,17 +234,15 @@ public final class PrometheusSource implements MetricSource {
         }
         if (arms.contains(CANARY)) {
             Optional.ofNullable(candidates.get(model)).flatMap(Candidates::before)
-                    .ifPresent(before -> leaveOut(counters, CANARY, before));
-        } else {
-            takenBack.getOrDefault(model, Optional.empty()).ifPresent(left -> leaveOut(counters, STABLE, left));
+                    .ifPresent(before -> leaveOut(counters, before));
         }
         return counters;
     }
 
-    private static void leaveOut(Map<String, Map<JsonNode, Double>> counters, String arm, VersionId version) {
+    private static void leaveOut(Map<String, Map<JsonNode, Double>> counters, VersionId version) {
         for (String counter : List.of(REQUESTS, ERRORS, LATENCY)) {
-            counters.getOrDefault(arm + counter, new HashMap<>()).keySet()
-                    .removeIf(labels -> labels.path("version").asText().equals(version.value()));
+            counters.getOrDefault(CANARY + counter, new HashMap<>()).keySet()
+                    .removeIf(labels -> labels.path(SinceRollback.VERSION).asText().equals(version.value()));
         }
     }
 
@@ -241,6 +251,10 @@ public final class PrometheusSource implements MetricSource {
         /** Prometheus took in new samples between the questions: there are errors of requests that are not counted yet. */
         boolean torn() {
             return errors.total() > requests.total();
+        }
+
+        Growth only(Predicate<JsonNode> counted) {
+            return new Growth(requests.only(counted), errors.only(counted), latency.only(counted));
         }
 
         void into(String arm, Map<String, Map<JsonNode, CounterGrowth.Standing>> next) {

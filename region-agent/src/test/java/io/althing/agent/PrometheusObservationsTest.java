@@ -33,6 +33,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -45,6 +46,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -296,6 +299,41 @@ class PrometheusObservationsTest {
 
             assertThat(seen.requests()).isEqualTo(100);
             assertThat(seen.errors()).isZero();
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    /** Two processes without a label for the version answer 10 requests a second each, and are scraped every 15 s at different moments. */
+    @ParameterizedTest
+    @CsvSource({"0, true, false", "30, true, false", "60, false, true"})
+    void a_recovery_is_judged_by_the_requests_since_the_rollback(int delay, boolean failedBefore, boolean failsAfter)
+            throws Exception {
+        int rollback = 1_000;
+        var second = new AtomicInteger(rollback);
+        HttpServer server = serving(
+                query -> Stream.of(4, 11).filter(offset -> !query.contains("bucket")).map(offset -> {
+                    int asked = (int) Double.parseDouble(query.substring(query.indexOf("&time=") + 6));
+                    int scraped = asked - Math.floorMod(asked - rollback - offset, 15);
+                    int failing = (failedBefore ? Math.min(scraped, rollback) : 0)
+                            + (failsAfter ? Math.max(0, scraped - rollback) : 0);
+                    return series("instance", "i" + offset, 10 * (query.contains("errors") ? failing : scraped));
+                }).collect(Collectors.joining(",")));
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            var source = new PrometheusSource(
+                    PrometheusSource.Settings
+                            .ofGateway(URI.create("http://127.0.0.1:" + server.getAddress().getPort())),
+                    http, () -> Instant.ofEpochSecond(second.get()), Duration.ofSeconds(delay), Optional.empty());
+            var observations = new PrometheusObservations(new PrometheusObservations.Parts(new Labelled(99), source,
+                    Observations.Counting.REQUESTS, () -> later(second.get()), Runnable::run));
+            observations.watch(DIGITS, ROLLOUT, Optional.of(new VersionId("v2")));
+            ArmWindow seen = ArmWindow.EMPTY;
+            for (; second.get() < rollback + delay + 45; second.addAndGet(10)) {
+                seen = seen.plus(observations.outsideRollouts(DIGITS));
+            }
+
+            assertThat(seen.requests()).isEqualTo(300);
+            assertThat(seen.errors()).isEqualTo(failsAfter ? 300 : 0);
         } finally {
             server.stop(0);
         }

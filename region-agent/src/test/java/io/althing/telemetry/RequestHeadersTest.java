@@ -15,6 +15,7 @@ import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -46,6 +47,7 @@ class RequestHeadersTest {
             Files.writeString(file, String.join("\r\n", lines));
             URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
             new PrometheusSource(PrometheusSource.Settings.ofGateway(address), http, InstantSource.system(),
+                    Duration.ZERO,
                     lines.length == 0 ? Optional.empty() : Optional.of(new RequestHeaders(SharedSecret.in(file))))
                     .drain(new ModelName("digits"), new RolloutId("01JDEMXAMP0000000000000000"));
         } finally {
