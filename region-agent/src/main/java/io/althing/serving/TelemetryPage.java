@@ -131,10 +131,12 @@ final class TelemetryPage {
         var version = new VersionId(text(json, "version"));
         String id = text(json, "requestId");
         boolean failed = json.path("failed").asBoolean();
-        var request = new Answered(id, optional(json, "unit").orElse("request " + id), TrafficSplit.Cause.BUCKET,
-                failed,
+        String unit = optional(json, "unit").orElse("request " + id);
+        // one session id for both: a request whose id is its unit would name nobody, so labels find it by a name
+        Optional<String> session = Optional.of(id).filter(unit::equals);
+        var request = new Answered(session.isPresent() ? "session " + id : id, unit, TrafficSplit.Cause.BUCKET, failed,
                 Math.round(millis * NANOS), failed ? Optional.empty() : Optional.of(version),
-                optional(json, "prediction"), Optional.empty(),
+                optional(json, "prediction"), session,
                 new Measures(BusinessValues.of(json.path("values")), Optional.empty()));
         return new Seen(new ArmKey(model, version, rollout, Optional.of(arm)), request);
     }

@@ -163,6 +163,20 @@ class FeedbackOverHttpTest {
     }
 
     @Test
+    void a_user_whose_name_is_the_id_of_each_request_counts_once_and_gets_the_label() throws Exception {
+        served((http, url) -> {
+            String request = observation("ann", "canary", false).replace("u-ann", "ann");
+            post(http, url + "/v1/telemetry", telemetry(request, request, request).replace('\'', '"'));
+            post(http, url + "/v1/feedback", "{'model':'digits','requestId':'ann','label':7}".replace('\'', '"'));
+            now.set(2_000_000_000);
+
+            ArmWindows seen = telemetry.drain(DIGITS, new RolloutId(ROLLOUT));
+            assertThat(seen.canary().requests()).isEqualTo(1);
+            assertThat(seen.canary().labels()).isEqualTo(new LabelCounts(1, 1, 1));
+        });
+    }
+
+    @Test
     void business_metrics_come_with_telemetry_or_later_as_feedback_and_what_never_came_is_nothing() throws Exception {
         served((http, url) -> {
             String batch = telemetry(observation("a", "canary", false).replace("}", ",'values':{'basket':12.5}}"),
