@@ -16,9 +16,10 @@ import java.util.TreeMap;
  * @param outcomes business metrics that came until the label window ended, and how many requests might have had one
  * @param returned units who came in an earlier step, too, and prove nothing new in this one; they are in none of the others
  * @param refusedLabels units among the unlabelled who did send labels, for requests to which their version gave no prediction
+ * @param visits who came after a rollback, and who of them found no room; nobody in a rollout's windows
  */
 public record ArmWindow(long arrivals, long requests, long errors, List<LatencyCount> latencies, LabelCounts labels,
-        List<Measured> values, Outcomes outcomes, Returned returned, long refusedLabels) {
+        List<Measured> values, Outcomes outcomes, Returned returned, long refusedLabels, Visits.Count visits) {
     /** Nothing seen. */
     public static final ArmWindow EMPTY = new ArmWindow(0, 0, List.of(), LabelCounts.NONE);
 
@@ -52,6 +53,18 @@ public record ArmWindow(long arrivals, long requests, long errors, List<LatencyC
         values = List.copyOf(values);
     }
 
+    /** One without visits. */
+    public ArmWindow(long arrivals, long requests, long errors, List<LatencyCount> latencies, LabelCounts labels,
+            List<Measured> values, Outcomes outcomes, Returned returned, long refusedLabels) {
+        this(arrivals, requests, errors, latencies, labels, values, outcomes, returned, refusedLabels,
+                Visits.Count.NONE);
+    }
+
+    ArmWindow with(Visits.Count came) {
+        return new ArmWindow(arrivals, requests, errors, latencies, labels, values, outcomes, returned, refusedLabels,
+                came);
+    }
+
     /** One in which no label was refused. */
     public ArmWindow(long arrivals, long requests, long errors, List<LatencyCount> latencies, LabelCounts labels,
             List<Measured> values, Outcomes outcomes, Returned returned) {
@@ -78,7 +91,7 @@ public record ArmWindow(long arrivals, long requests, long errors, List<LatencyC
     /** The same with requests, errors and latencies as another counted them. */
     public ArmWindow measured(ArmWindow by) {
         return new ArmWindow(arrivals, by.requests, by.errors, by.latencies, labels, values, outcomes,
-                new Returned(0, returned.labelled(), returned.entered()), refusedLabels);
+                new Returned(0, returned.labelled(), returned.entered()), refusedLabels, visits);
     }
 
     /** Both together. */
@@ -91,6 +104,6 @@ public record ArmWindow(long arrivals, long requests, long errors, List<LatencyC
         return new ArmWindow(arrivals + other.arrivals, requests + other.requests, errors + other.errors, merged,
                 labels.plus(other.labels),
                 ValueTally.sum(values, other.values), outcomes.plus(other.outcomes), returned.plus(other.returned),
-                refusedLabels + other.refusedLabels);
+                refusedLabels + other.refusedLabels, visits.plus(other.visits));
     }
 }

@@ -24,6 +24,6 @@ record RecoveryWatch(ModelName model, RolloutId rollout, Optional<VersionId> lef
     }
 
     ArmWindow drain() {
-        return counts.drain(model, rollout).stable();
+        return counts.drain(model, rollout).stable().with(counts.visits(model, rollout).stable());
     }
 }

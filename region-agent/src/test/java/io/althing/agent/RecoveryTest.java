@@ -18,7 +18,18 @@ import io.althing.policy.PolicyFile;
 import io.althing.registry.RegionPolicy;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.LabelCounts;
+import io.althing.registry.ModelName;
+import io.althing.registry.RolloutId;
+import io.althing.registry.VersionId;
+import io.althing.serving.Answered;
+import io.althing.serving.ArmKey;
+import io.althing.serving.Measures;
+import io.althing.serving.TrafficSplit;
+import io.althing.telemetry.FeedbackJoin;
+import io.althing.telemetry.Telemetry;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -63,6 +74,42 @@ class RecoveryTest {
     @Test
     void a_few_unlucky_users_are_no_proof_of_harm() {
         assertThat(finding(BASELINE, window(10, 0, 7)).recovered()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"900, false, false", "1000, false, false", "20, false, true", "900, true, true"})
+    void users_who_find_no_room_have_not_recovered_but_their_own_mistakes_do_not_count(int unanswered, boolean refused,
+            boolean recovered) {
+        var shop = new ModelName("shop");
+        var version = new VersionId("v1");
+        var telemetry = new Telemetry(new FeedbackJoin.Settings(Duration.ofMinutes(1), 100), () -> 0);
+        telemetry.watch(shop, new RolloutId("01JAAAAAAAAAAAAAAAAAAAAAAA"), Optional.empty());
+        for (int user = 0; user < 1_000; user++) {
+            boolean answered = user >= unanswered;
+            telemetry.arm(new ArmKey(shop, version, Optional.empty(), Optional.of(Arm.STABLE)))
+                    .answered(new Answered("r" + user, "u" + user, TrafficSplit.Cause.BUCKET, false, 1,
+                            Optional.of(version).filter(own -> answered), Optional.empty(), Optional.empty(),
+                            Measures.NONE, new Answered.Part(answered, 0, Optional.empty(), refused && !answered)));
+        }
+
+        assertThat(finding(BASELINE, telemetry.drainOutsideRollouts(shop)).recovered()).isEqualTo(recovered);
+    }
+
+    @Test
+    void a_metric_whose_labels_are_not_due_yet_is_named_as_not_judged() {
+        assertThat(finding(BASELINE, new ArmWindow(1_000, 0, List.of(), LabelCounts.NONE)).basis())
+                .endsWith("too few values within the window to judge accuracy");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "380, true"})
+    void a_small_rate_is_held_to_its_relative_margin(long right, boolean recovered) {
+        RegionPolicy policy = JudgedUsers.matter("{abTest: {}}",
+                "{name: accuracy, kind: rate, bad: decrease, promoteWithin: {relative: 0.1}, labelWindow: 1m}", "30s")
+                .policy();
+        var recovery = new Recovery(0, List.of(counts("accuracy", 10_000, 9_600)), window(10_000, 0, right));
+
+        assertThat(recovery.finding(policy).orElseThrow().recovered()).isEqualTo(recovered);
     }
 
     @Test

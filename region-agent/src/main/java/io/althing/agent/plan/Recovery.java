@@ -48,15 +48,21 @@ public record Recovery(long since, List<MetricCounts> baseline, ArmWindow seen) 
 
     /**
      * Compares each metric with its baseline. A rate is well if it is no worse than the baseline by more than {@code promoteWithin}, or five points
-     * where that is not a plain difference; a latency or a mean if it is within {@code promoteWithin}, or half again as much.
+     * without it; a latency or a mean if it is within {@code promoteWithin}, or half again as much.
      * Three standard errors of the difference are added to each. A metric of which the analysis had seen nothing yet is left out; if nobody remembers any,
-     * errors are compared with none, and nothing else is judged.
+     * errors are compared with none, and nothing else is judged. Users are not well while more than one in twenty finds no room.
      *
      * @return nothing while too few requests came to tell
      */
     public Optional<Finding> finding(RegionPolicy policy) {
         if (!AnalysisSettings.judges(policy)) {
             return Optional.of(new Finding(true, "the policy has no metrics to judge by"));
+        }
+        Figure room = rate("turned away", seen.visits().unanswered(), Math.max(1, seen.visits().arrivals()),
+                ArmCounts.NONE, DEFAULT_TOLERANCE);
+        if (!room.well()) {
+            return Optional.of(new Finding(false, seen.visits().unanswered() + " of " + seen.visits().arrivals()
+                    + " users were turned away, since the version is overloaded"));
         }
         if (seen.requests() == 0) {
             return Optional.empty();
@@ -69,6 +75,7 @@ public record Recovery(long since, List<MetricCounts> baseline, ArmWindow seen) 
             return Optional.of(new Finding(errors.well(), errors.words()));
         }
         var words = new ArrayList<String>();
+        var unjudged = new ArrayList<String>();
         boolean well = true;
         Map<String, ArmCounts> now = now(policy);
         for (MetricRule rule : Gating.metrics(policy)) {
@@ -77,8 +84,14 @@ public record Recovery(long since, List<MetricCounts> baseline, ArmWindow seen) 
                     : level(rule, now.getOrDefault(rule.name(), ArmCounts.NONE));
             well &= figure.filter(f -> !f.well()).isEmpty();
             figure.map(Figure::words).ifPresent(words::add);
+            if (figure.isEmpty() && before(rule).isPresent()) {
+                unjudged.add(rule.name());
+            }
         }
-        return words.isEmpty() ? Optional.empty() : Optional.of(new Finding(well, String.join("; ", words)));
+        String rest = unjudged.isEmpty()
+                ? ""
+                : "; too few values within the window to judge " + String.join(", ", unjudged);
+        return words.isEmpty() ? Optional.empty() : Optional.of(new Finding(well, String.join("; ", words) + rest));
     }
 
     private record Figure(boolean well, String words) {}
@@ -86,7 +99,19 @@ public record Recovery(long since, List<MetricCounts> baseline, ArmWindow seen) 
     private Optional<Figure> rate(MetricRule rule) {
         long trials = Feed.trials(rule, seen);
         return before(rule).filter(before -> trials > 0).map(before -> rate(rule.name(), Feed.harmful(rule, seen),
-                trials, before, tolerance(rule)));
+                trials, before, tolerance(rule, before, trials)));
+    }
+
+    /** A margin in proportion to a rare event is next to nothing, so a few events are added to it. */
+    private static double tolerance(MetricRule rule, ArmCounts baseline, long trials) {
+        if (rule.promoteWithin().filter(margin -> !(margin instanceof Boundary.Absolute)).isEmpty()) {
+            return tolerance(rule);
+        }
+        boolean more = rule.bad() == MetricRule.Bad.INCREASE;
+        double bad = baseline.bad() / (double) baseline.n();
+        double before = more ? bad : 1 - bad;
+        return Math.min(DEFAULT_TOLERANCE,
+                Math.abs(limit(rule, before, more) - before) + STANDARD_ERRORS / baseline.n() + 1.0 / trials);
     }
 
     private static Figure rate(String name, long bad, long trials, ArmCounts baseline, double tolerance) {
