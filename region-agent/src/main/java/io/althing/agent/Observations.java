@@ -35,7 +35,7 @@ public interface Observations {
     }
 
     /**
-     * Whether the numbers of the next check are at hand; where they come from elsewhere they are asked for in the background, so ask again.
+     * Whether the numbers of the next check are at hand; requests may be under way, or another server is asked in the background, so ask again.
      */
     default boolean atHand(ModelName model, RolloutId rollout) {
         return true;
@@ -154,7 +154,17 @@ public interface Observations {
             }
 
             @Override
+            public boolean atHand(ModelName model, RolloutId rollout) {
+                return telemetry.due(model, rollout);
+            }
+
+            @Override
             public ArmWindows ofRollout(ModelName model, RolloutId rollout) {
+                return telemetry.drainDue(model, rollout);
+            }
+
+            @Override
+            public ArmWindows atOnce(ModelName model, RolloutId rollout) {
                 return telemetry.drain(model, rollout);
             }
 

@@ -47,6 +47,8 @@ public final class Breaker {
     private volatile double stableRate;
     /** The users of the failures in a row. */
     private final Set<String> run = new HashSet<>();
+    /** When stable answered the first of them: an outage of both was over by then. */
+    private long runAnsweredAt;
     private long troubledAt;
     private volatile long answeredAt;
     private volatile long hungAt;
@@ -85,13 +87,15 @@ public final class Breaker {
     }
 
     /**
-     * The candidate failed a request that stable answered.
+     * The candidate failed a request that stable answered. Requests that were under way together may have met one outage of both versions, so only one that came
+     * after stable's answer to the first of the run ejects it.
      *
      * @param since when the request came
+     * @param replacedAt when stable answered it
      * @param unit whom it was for; the requests of one user fare alike, and are one failure of a run
      * @return whether this failure ejected the candidate; not again until it has succeeded once
      */
-    synchronized boolean failed(long since, String unit) {
+    synchronized boolean failed(long since, long replacedAt, String unit) {
         if (since - troubledAt <= settings.coolDown().toNanos()) {
             undecided();
             return false;
@@ -100,8 +104,12 @@ public final class Breaker {
         if (!wasOut && !run.add(unit)) {
             return false;
         }
+        if (failures == 0) {
+            runAnsweredAt = replacedAt;
+        }
+        boolean together = !wasOut && run.size() > 1 && since - runAnsweredAt < 0;
         boolean chance = !wasOut && stableRate > RARE && Math.pow(stableRate, (double) run.size()) > CHANCE;
-        failures = Math.min(failures + 1, settings.failuresInARow() - (chance ? 1 : 0));
+        failures = Math.min(failures + 1, settings.failuresInARow() - (chance || together ? 1 : 0));
         if (failures < settings.failuresInARow()) {
             return false;
         }

@@ -40,7 +40,7 @@ final class MirroredRequest {
         this.facts = facts;
         this.route = route;
         this.receivedAt = receivedAt;
-        this.observer = facts.begins(route.side(Arm.CANARY).observer());
+        this.observer = route.side(Arm.CANARY).observer().begins(facts.unit());
     }
 
     void send(OipMessage message, BodyLease lease) {

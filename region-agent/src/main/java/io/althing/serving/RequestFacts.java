@@ -34,11 +34,6 @@ record RequestFacts(String requestId, String key, String unit, AtomicReference<S
                 fault(unit));
     }
 
-    /** The arm's listener for this request, which begins now. */
-    TrafficObserver.ArmObserver begins(TrafficObserver.ArmObserver arm) {
-        return unit.equals(key) ? arm : arm.begins(unit);
-    }
-
     /** The body was read, and has this id. */
     void name(String id) {
         if (!id.isEmpty() && id.length() <= LONGEST_NAME) {

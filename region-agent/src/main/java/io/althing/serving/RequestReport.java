@@ -25,6 +25,8 @@ final class RequestReport {
     private long waited;
     /** Whether stable's answer in a late candidate's place came only after a queue. */
     private boolean replacedAfterQueue;
+    /** When stable answered in a late candidate's place. */
+    private Optional<Long> replacedAt = Optional.empty();
     private Optional<Long> candidateTook = Optional.empty();
 
     /**
@@ -42,7 +44,7 @@ final class RequestReport {
         this.receivedAt = receivedAt;
         this.placement = placement;
         this.observer = placement.cause() == TrafficSplit.Cause.BUCKET && placement.share().isPresent()
-                ? facts.begins(placement.observer())
+                ? placement.observer().begins(facts.unit())
                 : placement.observer();
     }
 
@@ -102,12 +104,13 @@ final class RequestReport {
             tell(outage, Optional.of(stable), Optional.empty(), Measures.NONE, false);
             return;
         }
-        if (why != Fallback.EJECTED
-                && placement.breaker().filter(own -> own.failed(receivedAt, facts.unit())).isPresent()) {
+        long now = shared.parts.chance().nanoClock().getAsLong();
+        if (why != Fallback.EJECTED && placement.breaker()
+                .filter(own -> own.failed(receivedAt, replacedAt.orElse(now), facts.unit())).isPresent()) {
             LOG.warn("circuit breaker open: the canary of model {} keeps failing and gets no requests for {}",
                     placement.model(), shared.settings.breaker().coolDown());
         }
-        long nanos = shared.parts.chance().nanoClock().getAsLong() - receivedAt;
+        long nanos = now - receivedAt;
         candidateTook.ifPresent(own -> waited = nanos - own);
         tell(true, Optional.of(stable), Optional.empty(), Measures.NONE, true, nanos);
     }
@@ -150,6 +153,7 @@ final class RequestReport {
     /** The caller gets stable's answer while the candidate is late. */
     void answeredMeanwhile() {
         replacedAfterQueue = queued();
+        replacedAt = Optional.of(shared.parts.chance().nanoClock().getAsLong());
         observer.expected(new TrafficObserver.Expected(facts.key(), facts.unit(), facts.name(), true));
     }
 

@@ -33,7 +33,7 @@ public interface TrafficObserver {
         /** A caller gets stable's answer now; {@link #answered} follows when the candidate is done with the request. */
         default void expected(Expected request) {}
 
-        /** A request of a named unit came; gives the listener for this request alone, which must be told {@link #answered} or {@link #dropped}. */
+        /** A request of a rollout came; gives the listener for this request alone, which must be told {@link #answered} or {@link #dropped}. */
         default ArmObserver begins(String unit) {
             return this;
         }

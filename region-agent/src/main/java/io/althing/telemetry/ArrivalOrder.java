@@ -21,23 +21,21 @@ final class ArrivalOrder {
     /** More than a request may take; one of which nothing was told by then holds up no other. */
     private static final long LONGEST = Duration.ofMinutes(2).toNanos();
 
-    private final ArmObserver next;
     private final LongSupplier nanoClock;
     private final Map<String, Deque<Place>> lines = new ConcurrentHashMap<>();
     private final AtomicInteger places = new AtomicInteger();
 
-    ArrivalOrder(ArmObserver next, LongSupplier nanoClock) {
-        this.next = next;
+    ArrivalOrder(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
     }
 
-    /** The listener for a request that came now. */
-    ArmObserver begins(String unit) {
+    /** The listener for a request that came now; it tells {@code next} in its turn. */
+    ArmObserver begins(String unit, ArmObserver next) {
         if (places.get() >= MOST) {
             return next;
         }
         places.incrementAndGet();
-        var place = new Place(unit, nanoClock.getAsLong());
+        var place = new Place(unit, nanoClock.getAsLong(), next);
         lines.compute(unit, (name, line) -> {
             Deque<Place> own = line == null ? new ArrayDeque<>(2) : line;
             own.addLast(place);
@@ -53,7 +51,7 @@ final class ArrivalOrder {
             first.left = true;
             places.decrementAndGet();
             if (first.request != null) {
-                next.answered(first.request);
+                first.next.answered(first.request);
             }
         }
         return line.isEmpty() ? null : line;
@@ -63,14 +61,16 @@ final class ArrivalOrder {
     private final class Place implements ArmObserver {
         private final String unit;
         private final long came;
+        private final ArmObserver next;
         private @Nullable Answered request;
         private boolean ended;
         private boolean left;
         private boolean expected;
 
-        Place(String unit, long came) {
+        Place(String unit, long came, ArmObserver next) {
             this.unit = unit;
             this.came = came;
+            this.next = next;
         }
 
         @Override
@@ -97,6 +97,7 @@ final class ArrivalOrder {
 
         @Override
         public void dropped() {
+            next.dropped();
             lines.computeIfPresent(unit, (name, line) -> {
                 ended = true;
                 return advance(line);

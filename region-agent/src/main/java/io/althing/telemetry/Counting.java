@@ -6,11 +6,12 @@ import io.althing.serving.TrafficObserver;
 import io.althing.serving.TrafficSplit.Cause;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Counts the requests of one arm. */
 final class Counting implements TrafficObserver.ArmObserver {
     final ArmKey key;
-    final ArmCounters counters = new ArmCounters();
+    final Cohorts cohorts = new Cohorts();
     final Visitors visitors = new Visitors();
     private final RequestRate rate;
     private final Telemetry telemetry;
@@ -21,12 +22,44 @@ final class Counting implements TrafficObserver.ArmObserver {
         this.telemetry = telemetry;
         this.key = key;
         this.rate = telemetry.rate(key.model());
-        this.order = new ArrivalOrder(this, telemetry::now);
+        this.order = new ArrivalOrder(telemetry::now);
     }
 
     @Override
     public TrafficObserver.ArmObserver begins(String unit) {
-        return order.begins(unit);
+        return order.begins(unit, new UnderWay(cohorts.open()));
+    }
+
+    /** A request that came, and counts with the cohort of that moment. */
+    private final class UnderWay implements TrafficObserver.ArmObserver {
+        private final Cohorts.Cohort cohort;
+        private final AtomicBoolean ended = new AtomicBoolean();
+
+        UnderWay(Cohorts.Cohort cohort) {
+            this.cohort = cohort;
+            cohort.underWay().incrementAndGet();
+        }
+
+        @Override
+        public void expected(TrafficObserver.Expected request) {
+            Counting.this.expected(request);
+        }
+
+        @Override
+        public void answered(Answered request) {
+            try {
+                Counting.this.answered(request, cohort.counters());
+            } finally {
+                dropped();
+            }
+        }
+
+        @Override
+        public void dropped() {
+            if (!ended.getAndSet(true)) {
+                cohort.underWay().decrementAndGet();
+            }
+        }
     }
 
     @Override
@@ -36,15 +69,19 @@ final class Counting implements TrafficObserver.ArmObserver {
 
     @Override
     public void answered(Answered request) {
+        answered(request, cohorts.open().counters());
+    }
+
+    private void answered(Answered request, ArmCounters counters) {
         if (request.cause() == Cause.BUCKET) {
-            placed(request);
+            placed(request, counters);
         }
         if (request.cause() != Cause.MIRRORED) {
             telemetry.early(key.model()).counted(request).forEach(telemetry::take);
         }
     }
 
-    private void placed(Answered request) {
+    private void placed(Answered request, ArmCounters counters) {
         rate.count();
         telemetry.watchOf(key.model()).ifPresent(watch -> watch.answered(key, request));
         boolean named = key.rollout().isPresent() && !request.unit().equals(request.requestId());
@@ -65,8 +102,8 @@ final class Counting implements TrafficObserver.ArmObserver {
             }
             return;
         }
-        boolean counts = !belated && (!named || admitted(request));
-        count(request, counts ? meet(request) : StepUnits.Meeting.FURTHER);
+        boolean counts = !belated && (!named || admitted(request, counters));
+        count(request, counts ? meet(request) : StepUnits.Meeting.FURTHER, counters);
     }
 
     /** Whether the request counts for this arm, while its caller acts on the other version's answer. */
@@ -76,19 +113,19 @@ final class Counting implements TrafficObserver.ArmObserver {
     }
 
     /** A retry that fails does not prolong the wait: a user who always fails and asks often would never count. */
-    private boolean admitted(Answered request) {
+    private boolean admitted(Answered request, ArmCounters counters) {
         if (retries.follows(request.unit(), telemetry.now())
                 && telemetry.units(key.model(), key.rollout().orElseThrow()).waits(request.unit())) {
             return false;
         }
-        boolean admitted = hasTurn(request);
+        boolean admitted = hasTurn(request, counters);
         if (!admitted) {
             retries.uncounted(request, telemetry.now());
         }
         return admitted;
     }
 
-    private boolean hasTurn(Answered request) {
+    private boolean hasTurn(Answered request, ArmCounters counters) {
         return switch (telemetry.units(key.model(), key.rollout().orElseThrow()).admit(request.unit(),
                 key.arm().orElseThrow())) {
             case AT_ONCE -> true;
@@ -104,7 +141,7 @@ final class Counting implements TrafficObserver.ArmObserver {
         };
     }
 
-    private void count(Answered request, StepUnits.Meeting meeting) {
+    private void count(Answered request, StepUnits.Meeting meeting, ArmCounters counters) {
         boolean mirrored = mirrored();
         FeedbackJoin.Part part = switch (meeting) {
             case NEW -> mirrored ? FeedbackJoin.Part.MIRRORED : FeedbackJoin.Part.EVIDENCE;

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -217,7 +218,19 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
 
     @Override
     public ArmWindows drain(ModelName model, RolloutId rollout) {
-        return drain(model, Optional.of(rollout));
+        return drain(model, Optional.of(rollout), Cohorts::drain);
+    }
+
+    /** A check is due: says whether the requests that came until then have ended. Ask again until they have, then {@link #drainDue}. */
+    public boolean due(ModelName model, RolloutId rollout) {
+        long now = nanoClock.getAsLong();
+        return Stream.of(Arm.values()).flatMap(arm -> arms(new Side(model, Optional.of(rollout), arm)))
+                .map(arm -> arm.cohorts.close(now)).reduce(true, Boolean::logicalAnd);
+    }
+
+    /** As {@link #drain}, without the requests that came after the check was {@link #due}. */
+    public ArmWindows drainDue(ModelName model, RolloutId rollout) {
+        return drain(model, Optional.of(rollout), Cohorts::drainClosed);
     }
 
     /** What the versions were shown in a rollout since the last call for it, a unit once a step; a bounded number of units. */
@@ -228,7 +241,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
 
     /** What stable showed outside any rollout since the last call; during a {@link #watch}, what that counted. */
     public ArmWindow drainOutsideRollouts(ModelName model) {
-        ArmWindow requests = drain(model, Optional.empty()).stable();
+        ArmWindow requests = drain(model, Optional.empty(), Cohorts::drain).stable();
         return watchOf(model).map(RecoveryWatch::drain).orElse(requests);
     }
 
@@ -257,19 +270,19 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
         join(model).forget(rollout);
     }
 
-    private ArmWindows drain(ModelName model, Optional<RolloutId> rollout) {
+    private ArmWindows drain(ModelName model, Optional<RolloutId> rollout, Function<Cohorts, ArmWindow> requests) {
         Map<Arm, JudgedRequests.Amount> judged = join(model).take(rollout, nanoClock.getAsLong());
-        return new ArmWindows(drain(new Side(model, rollout, Arm.STABLE), judged),
-                drain(new Side(model, rollout, Arm.CANARY), judged));
+        return new ArmWindows(drain(new Side(model, rollout, Arm.STABLE), judged, requests),
+                drain(new Side(model, rollout, Arm.CANARY), judged, requests));
     }
 
     private record Side(ModelName model, Optional<RolloutId> rollout, Arm arm) {}
 
-    private ArmWindow drain(Side side, Map<Arm, JudgedRequests.Amount> judged) {
+    private ArmWindow drain(Side side, Map<Arm, JudgedRequests.Amount> judged, Function<Cohorts, ArmWindow> requests) {
         JudgedRequests.Amount later = judged.getOrDefault(side.arm(), JudgedRequests.Amount.NONE);
         ArmWindow sum = new ArmWindow(0, 0, 0, List.of(), later.labels(), later.later(), later.outcomes(),
                 new ArmWindow.Returned(0, later.returnedLabelled(), later.returned()), later.refusedLabels());
-        return arms(side).map(arm -> arm.counters.drain()).reduce(sum, ArmWindow::plus);
+        return arms(side).map(arm -> requests.apply(arm.cohorts)).reduce(sum, ArmWindow::plus);
     }
 
     private Stream<Counting> arms(Side side) {

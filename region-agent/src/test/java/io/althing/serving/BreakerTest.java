@@ -22,25 +22,25 @@ class BreakerTest {
 
     @Test
     void failures_in_a_row_eject_and_a_success_between_them_does_not() {
-        assertThat(breaker.failed(now.get(), somebody())).isFalse();
-        assertThat(breaker.failed(now.get(), somebody())).isFalse();
+        assertThat(breaker.failed(now.get(), now.get(), somebody())).isFalse();
+        assertThat(breaker.failed(now.get(), now.get(), somebody())).isFalse();
         breaker.succeeded();
-        breaker.failed(now.get(), somebody());
-        breaker.failed(now.get(), somebody());
+        breaker.failed(now.get(), now.get(), somebody());
+        breaker.failed(now.get(), now.get(), somebody());
         assertThat(breaker.allows()).isTrue();
-        assertThat(breaker.failed(now.get(), somebody())).isTrue();
+        assertThat(breaker.failed(now.get(), now.get(), somebody())).isTrue();
         assertThat(breaker.allows()).isFalse();
     }
 
     @Test
     void after_the_cool_down_one_request_tries_and_its_result_decides() {
         for (int i = 0; i < 3; i++) {
-            breaker.failed(now.get(), somebody());
+            breaker.failed(now.get(), now.get(), somebody());
         }
         now.addAndGet(100);
         assertThat(breaker.allows()).isTrue();
         assertThat(breaker.allows()).isFalse();
-        assertThat(breaker.failed(now.get(), somebody())).isFalse();
+        assertThat(breaker.failed(now.get(), now.get(), somebody())).isFalse();
         now.addAndGet(99);
         assertThat(breaker.allows()).isFalse();
         now.addAndGet(1);
@@ -51,7 +51,7 @@ class BreakerTest {
 
     private void failsInARow(int times, long since) {
         for (int i = 0; i < times; i++) {
-            breaker.failed(since, somebody());
+            breaker.failed(since, now.get(), somebody());
         }
     }
 
@@ -100,23 +100,33 @@ class BreakerTest {
             now.addAndGet(1_000);
             usual.stable(random.nextInt(10) == 0);
             if (random.nextInt(10) == 0) {
-                assertThat(usual.failed(now.get(), somebody())).as("request %d", i).isFalse();
+                assertThat(usual.failed(now.get(), now.get(), somebody())).as("request %d", i).isFalse();
             } else {
                 usual.succeeded();
             }
         }
 
         now.addAndGet(1_000);
-        assertThat(IntStream.range(0, 15).anyMatch(i -> usual.failed(now.get(), somebody()))).isTrue();
+        assertThat(IntStream.range(0, 15).anyMatch(i -> usual.failed(now.get(), now.get(), somebody()))).isTrue();
     }
 
     @Test
     void the_requests_of_one_user_do_not_eject_the_candidate_for_all_others() {
         for (int i = 0; i < 10; i++) {
-            breaker.failed(now.get(), "ann");
+            breaker.failed(now.get(), now.get(), "ann");
         }
         assertThat(breaker.allows()).isTrue();
         failsInARow(2, now.get());
+        assertThat(breaker.allows()).isFalse();
+    }
+
+    @Test
+    void requests_that_were_under_way_together_do_not_eject_the_candidate_but_one_more_after_them_does() {
+        long before = now.getAndIncrement();
+        failsInARow(10, before);
+        assertThat(breaker.allows()).isTrue();
+
+        failsInARow(1, now.get());
         assertThat(breaker.allows()).isFalse();
     }
 }

@@ -17,7 +17,11 @@ import org.junit.jupiter.api.Test;
 class ArrivalOrderTest {
     private final List<String> counted = new ArrayList<>();
     private long now;
-    private final ArrivalOrder order = new ArrivalOrder(request -> counted.add(request.requestId()), () -> now);
+    private final ArrivalOrder order = new ArrivalOrder(() -> now);
+
+    private ArmObserver begins(String unit) {
+        return order.begins(unit, request -> counted.add(request.requestId()));
+    }
 
     private static Answered answer(String id, String unit) {
         return new Answered(id, unit, Cause.BUCKET, false, 1, Optional.empty(), Optional.empty(), Optional.empty());
@@ -25,35 +29,35 @@ class ArrivalOrderTest {
 
     @Test
     void a_request_waits_for_the_earlier_ones_of_its_own_user_only() {
-        ArmObserver first = order.begins("ann");
-        order.begins("ann").answered(answer("second", "ann"));
-        order.begins("bob").answered(answer("other", "bob"));
+        ArmObserver first = begins("ann");
+        begins("ann").answered(answer("second", "ann"));
+        begins("bob").answered(answer("other", "bob"));
         first.answered(answer("first", "ann"));
         assertThat(counted).containsExactly("other", "first", "second");
     }
 
     @Test
     void a_request_that_is_not_counted_holds_up_no_other() {
-        ArmObserver first = order.begins("ann");
-        order.begins("ann").answered(answer("second", "ann"));
+        ArmObserver first = begins("ann");
+        begins("ann").answered(answer("second", "ann"));
         first.dropped();
         assertThat(counted).containsExactly("second");
     }
 
     @Test
     void a_request_that_outlasts_every_time_limit_holds_up_no_other_and_still_counts() {
-        ArmObserver first = order.begins("ann");
+        ArmObserver first = begins("ann");
         now += Duration.ofMinutes(3).toNanos();
-        order.begins("ann").answered(answer("second", "ann"));
+        begins("ann").answered(answer("second", "ann"));
         first.answered(answer("first", "ann"));
         assertThat(counted).containsExactly("second", "first");
     }
 
     @Test
     void only_a_bounded_number_of_requests_waits_and_none_is_lost() {
-        ArmObserver first = order.begins("ann");
+        ArmObserver first = begins("ann");
         for (int each = 0; each < 11_000; each++) {
-            order.begins("ann").answered(answer("later", "ann"));
+            begins("ann").answered(answer("later", "ann"));
         }
         assertThat(counted).hasSizeGreaterThan(1_000);
         first.answered(answer("first", "ann"));

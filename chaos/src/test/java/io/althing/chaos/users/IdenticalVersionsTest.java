@@ -168,6 +168,28 @@ class IdenticalVersionsTest {
     }
 
     @Test
+    void a_short_stall_of_both_that_stable_hardly_meets_ejects_nobody() throws Exception {
+        weight = 9_800;
+        threads = 64;
+        perSecond = 50;
+        counted(2, second -> second > 0.75 && second < 1.005 ? (second - 1.006) * 1_000 : 2);
+
+        assertThat(fallbacks).contains("failed").doesNotContain("ejected");
+    }
+
+    @Test
+    void a_check_waits_for_a_request_that_hangs_and_names_no_user() throws Exception {
+        perSecond = 1;
+        List<Boolean> ready = new ArrayList<>();
+        for (int second : new int[]{5, 11}) {
+            agenda.after(Duration.ofSeconds(second), "a check is due", () -> ready.add(telemetry.due(MODEL, ROLLOUT)));
+        }
+        counted(1, second -> 60_000);
+
+        assertThat(ready).containsExactly(false, true);
+    }
+
+    @Test
     void failures_for_which_stables_queue_outlasts_an_outage_of_both_are_not_the_canarys() throws Exception {
         perSecond = 40;
         counted(12, second -> second < 8 ? -497.3 : 20);
