@@ -362,4 +362,30 @@ class WaitingStoryTest {
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
         assertThat(town.target(Town.AP).words()).isEqualTo("v2");
     }
+
+    @Test
+    void a_region_that_went_back_during_a_vote_gets_all_of_the_time_to_confirm_it() {
+        Town town = Town.serving();
+        RolloutId id = town.rollout(Town.V2);
+        town.promote(id, Town.AP);
+        town.promote(id, Town.US);
+        town.passes(2_000);
+        town.advance(id, Town.EU);
+        while (town.part(id, Town.EU).open()) {
+            town.confirm(Town.EU);
+            town.passes(2_000);
+            town.passed(id, Town.EU, true);
+            town.advance(id, Town.EU);
+        }
+        town.passes(GlobalPolicy.REGION_LOST_AFTER - 10_000);
+        var vote = new RollbackVoteId(town.ulid());
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, vote, id, Town.AP));
+        for (Region region : List.of(Town.US, Town.EU)) {
+            town.does(Town.agent(region), Papers.vote(vote, region, Vote.Choice.KEEP, RegionEvidence.none()));
+        }
+        town.confirm(Town.EU);
+        town.passes(20_000);
+        assertThat(town.rollbackVote(vote).result()).isEqualTo(RollbackVote.Result.KEEP);
+        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.RUNNING);
+    }
 }

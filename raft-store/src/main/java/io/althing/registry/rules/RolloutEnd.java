@@ -133,14 +133,21 @@ public final class RolloutEnd {
         return FeatureLevel.agreed(state) >= FeatureLevel.RULES;
     }
 
-    /** The deadline for reports; a region that has just been told something new gets all of the time. */
+    /** The deadline for reports; a region that has just been told something new, or was told it during a vote, gets all of the time. */
     private static Optional<Event> awaits(RegistryState state, RolloutId id, List<Event> events) {
         long now = state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).agreedMillis();
         return state.get(Table.ROLLOUTS, id.value()).filter(r -> !silent(state, r).isEmpty())
                 .filter(r -> Deadlines.of(state, Deadline.Kind.CONFIRMATION, id.value()).isEmpty()
+                        || settled(state, events, r)
                         || (today(state) && silent(state, r).stream().anyMatch(region -> told(events, r, region))))
                 .map(r -> new Event.ReportsAwaited(id, now + Policies.global(state, r.policySet())
                         .regionLostAfterMillis() + window(state, r)));
+    }
+
+    private static boolean settled(RegistryState state, List<Event> events, Rollout rollout) {
+        return FeatureLevel.agreed(state) >= FeatureLevel.WHOLE_ROLLBACK
+                && events.stream().anyMatch(event -> event instanceof Event.RollbackVoteSettled e
+                        && rollout.rollbackVote().equals(Optional.of(e.rollbackVote())));
     }
 
     private static boolean told(List<Event> events, Rollout rollout, Region region) {
