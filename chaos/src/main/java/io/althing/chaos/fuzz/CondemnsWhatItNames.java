@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** A rollback fails no version to which an earlier rollback had just returned, unless it or something newer was to be rolled out since. */
+/** A rollback fails no version to which an earlier rollback had just returned, unless it or something newer was to be rolled out, or a person stopped the model, since. */
 final class CondemnsWhatItNames implements Promise {
     private final FuzzTargets targets = new FuzzTargets();
     private final Map<String, Set<String>> refuges = new HashMap<>();
@@ -27,6 +27,7 @@ final class CondemnsWhatItNames implements Promise {
                 .ifPresent(r -> refuges.remove(r.model().value())));
         moment.each(Event.RolloutRequested.class, e -> refuges.getOrDefault(e.model().value(), new HashSet<>())
                 .remove(e.version().value()));
+        moment.each(Event.ServingStopped.class, e -> refuges.remove(e.model().value()));
         boolean unnamed = moment.command()
                 .filter(c -> c instanceof Command.RollbackModel back && back.version().isEmpty()).isPresent();
         moment.each(Event.VersionQuarantined.class, e -> {

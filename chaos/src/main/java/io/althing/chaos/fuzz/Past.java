@@ -39,6 +39,7 @@ final class Past {
                 case Event.RegionCannotServe e -> target(moment, e.model(), e.region());
                 case Event.RegionRemoved e -> targets.values().removeIf(target -> target.region().equals(e.region()));
                 case Event.RolloutRequested e -> rollout(moment, e.rollout());
+                case Event.RollbackVoteOpened e -> rollout(moment, e.rollout());
                 case Event.RolloutMoved e -> rollout(moment, e.rollout());
                 case Event.RegionAdvanced e -> rollout(moment, e.rollout());
                 case Event.RegionRolledBack e -> rollout(moment, e.rollout());

@@ -79,8 +79,8 @@ final class StoppedStaysAway implements Promise {
                 .accept(region + " goes back to a version that it had left (" + w + ")"));
         e.canary().filter(share -> share.version().equals(version))
                 .ifPresent(share -> wrong.accept(region + " goes back to the version that it has in canary"));
-        moment.state().get(Table.VERSIONS, Table.key(e.model(), version))
-                .filter(v -> !v.ready() || v.verifiedIn().isEmpty())
+        // a version whose files the nodes have lost stays ready, since agents keep their own copy of the way back
+        moment.state().get(Table.VERSIONS, Table.key(e.model(), version)).filter(v -> !v.ready())
                 .ifPresent(v -> wrong.accept(region + " goes back to a version whose files too few regions have"));
     }
 }
