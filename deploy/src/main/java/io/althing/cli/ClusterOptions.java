@@ -88,13 +88,15 @@ public final class ClusterOptions {
                     .tokenFile());
         }
         Optional<Path> named = target
-                .or(() -> context.isPresent()
-                        ? Optional.empty()
-                        : Optional.ofNullable(System.getenv("ALTHING_TARGET")).filter(file -> !file.isBlank())
-                                .map(Path::of));
+                .or(() -> context.isPresent() ? Optional.empty() : targetOfEnvironment());
         return named.map(file -> new Contexts.Context(file, Optional.empty()))
                 .or(() -> Contexts.read().chosen(context))
                 .orElseGet(() -> new Contexts.Context(Path.of("althing-data", "endpoints.json"), Optional.empty()));
+    }
+
+    /** What {@code ALTHING_TARGET} names; it outweighs the current context. */
+    static Optional<Path> targetOfEnvironment() {
+        return Optional.ofNullable(System.getenv("ALTHING_TARGET")).filter(file -> !file.isBlank()).map(Path::of);
     }
 
     private Tokens tokens() {

@@ -27,6 +27,7 @@ final class ContextCommands {
                             context.tokenFile().map(Path::toString).orElse("tokens.json beside them")));
             table.print(out,
                     "no contexts yet; `althing context set NAME FILE` makes one of a cluster's endpoints.json");
+            ClusterOptions.targetOfEnvironment().ifPresent(target -> out.println(overruledBy(target)));
         });
         return ExitCode.OK;
     }
@@ -51,8 +52,14 @@ final class ContextCommands {
 
     private static int choose(Output output, Contexts contexts, String words) {
         contexts.write();
-        output.print(() -> JsonNodes.tree(contexts), out -> out.println("commands mean " + words));
+        output.print(() -> JsonNodes.tree(contexts), out -> out.println(ClusterOptions.targetOfEnvironment()
+                .map(target -> overruledBy(target) + "; unset it, and they mean " + words)
+                .orElse("commands mean " + words)));
         return ExitCode.OK;
+    }
+
+    private static String overruledBy(Path target) {
+        return "commands mean " + target + " while ALTHING_TARGET is set";
     }
 
     @Command(mixinStandardHelpOptions = true, description = "Forget a name. Nothing happens to the cluster.")

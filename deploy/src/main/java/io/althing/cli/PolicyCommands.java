@@ -197,9 +197,20 @@ final class PolicyCommands {
                         .println("# This text is not what was proposed with it, or another build reads it otherwise."
                                 + " What counts: althing policy show " + region + " -o json");
             }
+            inactive(client, proposed).ifPresent(cluster.out()::println);
         }
         cluster.out().flush();
         return ExitCode.OK;
+    }
+
+    /** A comment for a file that does not count. */
+    private static Optional<String> inactive(ApiClient client, JsonNode file) {
+        if (active(Listing.all(client, "/v1/policy-sets")).contains(Views.text(file, "digest"))) {
+            return Optional.empty();
+        }
+        return Optional.of("# This file is not active: " + (file.has("leftOut")
+                ? "it was refused: " + Views.text(file.path("leftOut"), "why")
+                : "the regions have not agreed on it yet"));
     }
 
     /** Whether the file holds the policy of that digest; who proposes over the API sends both. */

@@ -152,14 +152,16 @@ class AlthingTest {
     }
 
     @Test
-    void contexts_lie_in_the_home_that_the_environment_names() throws Exception {
+    void contexts_lie_in_the_home_that_the_environment_names_and_say_that_its_target_outweighs_them() throws Exception {
         var process = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-cp",
                 System.getProperty("java.class.path"), Althing.class.getName(), "context", "set", "test",
                 target().toString()).redirectErrorStream(true);
         process.environment().remove("XDG_CONFIG_HOME");
         process.environment().put("HOME", dir.toString());
+        process.environment().put("ALTHING_TARGET", "production.json");
         Process running = process.start();
-        assertThat(new String(running.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).isNotNull();
+        assertThat(new String(running.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .contains("commands mean production.json while ALTHING_TARGET is set");
         assertThat(running.waitFor()).isZero();
         assertThat(dir.resolve(".config/althing/contexts.json")).exists();
     }

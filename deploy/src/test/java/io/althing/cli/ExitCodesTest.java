@@ -163,6 +163,7 @@ class ExitCodesTest {
     void a_policy_in_utf_16_is_shown_as_text() {
         us.answer("GET /v1/policies/global", 200, "{\"file\": \"f\"}").answer("GET /v1/blobs/f", 200,
                 new String("kind: GlobalPolicy".getBytes(StandardCharsets.UTF_16LE), StandardCharsets.UTF_8));
+        us.answer("GET /v1/policy-sets", 200, "{}");
         assertThat(run("policy", "show", "global")).isZero();
         assertThat(told.toString()).contains("kind: GlobalPolicy");
     }

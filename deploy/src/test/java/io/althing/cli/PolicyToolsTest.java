@@ -139,7 +139,24 @@ class PolicyToolsTest {
     }
 
     @Test
+    void a_region_s_file_says_so_if_it_was_refused_or_is_only_proposed() throws IOException {
+        RegionPolicy policy = region("us-east");
+        us.answer("GET /v1/blobs/" + "ab".repeat(32), 200, Files.readString(POLICIES.resolve("us-east.yaml")));
+        us.answer("GET /v1/policies/us-east", 200, proposed(policy, "")).answer("GET /v1/policy-sets", 200,
+                "{\"items\": [{\"state\": \"active\", \"files\": {\"us-east\": \"" + policy.digest() + "\"}}]}");
+        assertThat(ask("policy", "show", "us-east")).as(err.toString()).isEqualTo(ExitCode.OK);
+        assertThat(out.toString()).doesNotContain("not active");
+        us.answer("GET /v1/policy-sets", 200, "{\"items\": []}");
+        assertThat(ask("policy", "show", "us-east")).isEqualTo(ExitCode.OK);
+        assertThat(out.toString()).contains("# This file is not active: the regions have not agreed on it yet");
+        us.answer("GET /v1/policies/us-east", 200, proposed(policy, ", \"leftOut\": {\"why\": \"ap-south objects\"}"));
+        assertThat(ask("policy", "show", "us-east", "--effective")).isEqualTo(ExitCode.OK);
+        assertThat(out.toString()).contains("# This file is not active: it was refused: ap-south objects");
+    }
+
+    @Test
     void a_file_that_says_something_else_than_the_policy_it_came_with_is_marked() throws IOException {
+        us.answer("GET /v1/policy-sets", 200, "{}");
         us.answer("GET /v1/policies/us-east", 200, proposed(region("us-east"), ""));
         us.answer("GET /v1/blobs/" + "ab".repeat(32), 200, Files.readString(POLICIES.resolve("us-east.yaml")));
         assertThat(ask("policy", "show", "us-east")).as(err.toString()).isEqualTo(ExitCode.OK);
