@@ -34,6 +34,7 @@ final class Letters {
     private static final Duration CLOCKS_APART = Duration.ofMinutes(1);
     /** PagerDuty refuses more than 1024 characters. */
     private static final int LONGEST_SUMMARY = 1_000;
+    private static final String OF_ROLLOUT = "rollout";
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private final CloudEvents cloudEvents;
@@ -56,7 +57,8 @@ final class Letters {
         this.codec = codec;
         this.subjects = subjects;
         this.present = present;
-        this.rollbacks = new OpenRollbacks(at -> log.apply(at).map(codec::read), this::takenBack, present.served());
+        this.rollbacks = new OpenRollbacks(at -> log.apply(at).map(codec::read), this::takenBack, present.served(),
+                present.lingers());
     }
 
     /**
@@ -89,7 +91,7 @@ final class Letters {
             case SLACK -> chat(webhook, auditIndex, entry).stream().toList();
             case PAGERDUTY ->
                 troubles(auditIndex, entry).flatMap(found -> incidents(found).stream()).toList();
-            case ALERTMANAGER -> troubles(auditIndex, entry).map(Letters::alerts).toList();
+            case ALERTMANAGER -> troubles(auditIndex, entry).map(this::alerts).toList();
             case OPENTELEMETRY -> List.of(spans.of(auditIndex, entry, about(auditIndex, entry).words()));
         };
         return IntStream.range(0, bodies.size()).mapToObj(i -> new Letter(id(auditIndex + "." + i), "application/json",
@@ -161,14 +163,15 @@ final class Letters {
     /** What the entry comes to for each rollout that it moves, and for a version that is taken back without one. */
     private Stream<Trouble> troubles(long auditIndex, byte[] entry) {
         AuditEntryCodec.Entry read = codec.read(entry);
+        List<TakenBack> ended = rollbacks.endedBy(auditIndex, read);
         var last = new LinkedHashMap<RolloutId, Event.RolloutMoved>();
         unrecovered(read.events()).forEach(moved -> last.put(moved.rollout(), moved));
         moves(read.events()).filter(this::matters).forEach(moved -> last.put(moved.rollout(), moved));
-        Stream<Trouble> moved = last.values().stream().map(move -> new Trouble("rollout", move.rollout().value(),
+        rollbacks.abortsConfirmedBy(read).forEach(abort -> last.put(abort.rollout(), abort));
+        Stream<Trouble> moved = last.values().stream().map(move -> new Trouble(OF_ROLLOUT, move.rollout().value(),
                 severity(move.state()), move.why(), read.at().time(),
                 about(move.rollout().value()).orElseGet(() -> new About(Optional.empty(), Optional.empty()))));
         Stream<Trouble> begun = takenBack(read).map(back -> trouble(back, Optional.of("warning"), read)).stream();
-        List<TakenBack> ended = rollbacks.endedBy(auditIndex, read);
         Stream<Trouble> over = Stream.concat(ended.stream(), endedLate(auditIndex, read))
                 .map(back -> trouble(back, Optional.empty(), read));
         return Stream.of(moved, begun, over).flatMap(each -> each);
@@ -231,9 +234,9 @@ final class Letters {
 
     private boolean matters(Event.RolloutMoved moved) {
         return switch (moved.state()) {
-            case ROLLING_BACK, ESCALATED, RECOVERED, ABORTED -> true;
+            case ROLLING_BACK, ESCALATED, RECOVERED -> true;
             case ROLLED_BACK -> present.unwatched().test(moved.rollout());
-            case AWAITING_APPROVAL, RUNNING, PAUSED, MONITORING, SUCCEEDED, SUCCEEDED_PARTLY -> false;
+            case AWAITING_APPROVAL, RUNNING, PAUSED, MONITORING, SUCCEEDED, SUCCEEDED_PARTLY, ABORTED -> false;
         };
     }
 
@@ -249,7 +252,10 @@ final class Letters {
      * are an incident of their own, which ends the first.
      */
     private List<JsonNode> incidents(Trouble trouble) {
-        String incident = trouble.incident();
+        // a rollout that a file starts has the same id in every cluster
+        String incident = trouble.label().equals(OF_ROLLOUT)
+                ? cluster.get() + "/" + trouble.incident()
+                : trouble.incident();
         ObjectNode resolved = event("resolve", incident);
         if (trouble.severity().isEmpty()) {
             return List.of(resolved);
@@ -266,14 +272,14 @@ final class Letters {
         return JSON.createObjectNode().put("event_action", action).put("dedup_key", incident);
     }
 
-    /** Alertmanager's API 2: alerts are the same if their labels are, so the end names each that may have begun. */
-    private static JsonNode alerts(Trouble trouble) {
+    /** Alertmanager's API 2: alerts are the same if their labels are, so a critical one ends the warning. Nothing here ends a critical one. */
+    private JsonNode alerts(Trouble trouble) {
         ArrayNode alerts = JSON.createArrayNode();
-        for (String severity : trouble.severity().filter("warning"::equals).map(List::of)
-                .orElse(List.of("critical", "warning"))) {
+        for (String severity : trouble.escalated() ? List.of("critical", "warning") : List.of("warning")) {
             boolean begins = trouble.severity().equals(Optional.of(severity));
             ObjectNode alert = alerts.addObject();
             alert.putObject("labels").put("alertname", "AlthingRollback").put("severity", severity)
+                    .put("althing_cluster", cluster.get())
                     .put("model", trouble.about().model().orElse(""))
                     .put("version", trouble.about().version().orElse(""))
                     .put(trouble.label(), trouble.incident());

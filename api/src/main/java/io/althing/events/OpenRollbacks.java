@@ -4,6 +4,8 @@ import io.althing.codec.AuditEntryCodec.Entry;
 import io.althing.registry.Event;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
+import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,10 +19,12 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 
 /**
- * The versions that were taken back without a rollout, and the regions that have not confirmed it. A region confirms by reporting the rollback's
- * target or any later one. Follows the audit log entry by entry; after a jump, as under a new leader, it reads the recent entries again. One thread.
+ * The versions that were taken back without a rollout or whose rollout was aborted, until the regions have confirmed it. A region confirms by
+ * reporting the rollback's target or any later one.
+ * Follows the audit log entry by entry; after a jump, as under a new leader, it reads the recent entries again. One thread.
  */
 final class OpenRollbacks {
     private static final int RECENT_ENTRIES = 10_000;
@@ -29,6 +33,8 @@ final class OpenRollbacks {
     private final LongFunction<Optional<Entry>> log;
     private final Function<Entry, Optional<TakenBack>> takenBack;
     private final BiPredicate<ModelName, VersionId> served;
+    private final Predicate<RolloutId> lingers;
+    private final Map<RolloutId, Event.RolloutMoved> aborted = new LinkedHashMap<>();
     private final Map<String, Open> open = new LinkedHashMap<>();
     private long next = -1;
     private long knownFrom = Long.MAX_VALUE;
@@ -43,7 +49,8 @@ final class OpenRollbacks {
     private record Open(TakenBack last, boolean harmful, Map<Region, Long> awaited) {}
 
     OpenRollbacks(LongFunction<Optional<Entry>> log, Function<Entry, Optional<TakenBack>> takenBack,
-            BiPredicate<ModelName, VersionId> served) {
+            BiPredicate<ModelName, VersionId> served, Predicate<RolloutId> lingers) {
+        this.lingers = lingers;
         this.log = log;
         this.takenBack = takenBack;
         this.served = served;
@@ -62,6 +69,22 @@ final class OpenRollbacks {
         List<TakenBack> ended = follow(entry, served);
         next = place + 1;
         return ended;
+    }
+
+    /** The aborts that are confirmed with this entry, its own among them. To be called after {@link #endedBy}, which recalls earlier ones. */
+    List<Event.RolloutMoved> abortsConfirmedBy(Entry entry) {
+        List<Event.RolloutMoved> own = noteAborts(entry);
+        List<Event.RolloutMoved> confirmed = (confirms(entry) ? aborted.values() : own).stream()
+                .filter(abort -> !lingers.test(abort.rollout())).toList();
+        confirmed.forEach(abort -> aborted.remove(abort.rollout()));
+        return confirmed;
+    }
+
+    private List<Event.RolloutMoved> noteAborts(Entry entry) {
+        List<Event.RolloutMoved> aborts = entry.events().stream().filter(Event.RolloutMoved.class::isInstance)
+                .map(Event.RolloutMoved.class::cast).filter(moved -> moved.state() == Rollout.State.ABORTED).toList();
+        aborts.forEach(abort -> aborted.put(abort.rollout(), abort));
+        return aborts;
     }
 
     /** Whether {@link #endedBy} knows of a rollback at this index of the log. */
@@ -86,6 +109,7 @@ final class OpenRollbacks {
                 break;
             }
             knownFrom = earlier.get().at().index();
+            noteAborts(earlier.get());
             earlier.filter(found -> confirms(found) || takenBack.apply(found).isPresent()).ifPresent(recent::addFirst);
         }
         // what was served then is not known: ending an incident twice does no harm

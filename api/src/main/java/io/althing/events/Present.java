@@ -20,9 +20,10 @@ import java.util.function.Predicate;
  * @param unwatched whether a rollout was rolled back for good without a region that watches its users
  * @param followed whether every region has confirmed the target that the entry at an index of the log gave it for a model
  * @param served whether any region is to serve a version, or has not confirmed that it stopped
+ * @param lingers whether a region has yet to confirm that it no longer serves a rollout's version
  */
 record Present(Predicate<RolloutId> unwatched, BiPredicate<ModelName, Long> followed,
-        BiPredicate<ModelName, VersionId> served) {
+        BiPredicate<ModelName, VersionId> served, Predicate<RolloutId> lingers) {
     static Present of(RegistryStore store) {
         return new Present(
                 id -> read(store, state -> state.get(Table.ROLLOUTS, id.value())
@@ -30,7 +31,11 @@ record Present(Predicate<RolloutId> unwatched, BiPredicate<ModelName, Long> foll
                 (model, index) -> targets(store, model).stream()
                         .allMatch(target -> target.index() != index || target.confirmed()),
                 (model, version) -> targets(store, model).stream()
-                        .anyMatch(target -> target.names(version) || target.lingering().contains(version)));
+                        .anyMatch(target -> target.names(version) || target.lingering().contains(version)),
+                id -> read(store, state -> state.get(Table.ROLLOUTS, id.value()))
+                        .filter(rollout -> targets(store, rollout.model()).stream()
+                                .anyMatch(target -> target.lingering().contains(rollout.version())))
+                        .isPresent());
     }
 
     private static List<ServingTarget> targets(RegistryStore store, ModelName model) {

@@ -49,15 +49,21 @@ class LettersTest {
     private final List<byte[]> log = new ArrayList<>();
     private boolean watched = true;
     private boolean served = true;
+    private boolean lingers;
     private Duration elapsed = Duration.ZERO;
     private Letters letters = newLeader();
 
     private Letters newLeader() {
-        return new Letters(() -> "staging", at -> at < log.size() ? Optional.of(log.get((int) at)) : Optional.empty(),
+        return leaderOf("staging");
+    }
+
+    private Letters leaderOf(String cluster) {
+        return new Letters(() -> cluster, at -> at < log.size() ? Optional.of(log.get((int) at)) : Optional.empty(),
                 codec,
                 rollout -> Optional
                         .of(new RolloutSubjects.Subject("digits", rollout.equals(NEXT.value()) ? "v4" : "v3")),
-                new Present(rollout -> !watched, (model, index) -> !served, (model, version) -> served));
+                new Present(rollout -> !watched, (model, index) -> !served, (model, version) -> served,
+                        rollout -> lingers));
     }
 
     private static Webhook webhook(Format format, String... events) {
@@ -269,8 +275,39 @@ class LettersTest {
         List<JsonObject> ended = told(webhook(Format.PAGERDUTY), "stop",
                 new Event.RolloutMoved(ROLLOUT, Rollout.State.ABORTED, "stopped"),
                 new Event.RolloutMoved(NEXT, Rollout.State.ABORTED, "stopped")).stream().map(JsonObject::new).toList();
-        assertThat(ended).extracting(event -> event.getString("dedup_key")).containsExactly(ROLLOUT.value(),
-                NEXT.value());
+        assertThat(ended).extracting(event -> event.getString("dedup_key")).containsExactly("staging/" + ROLLOUT,
+                "staging/" + NEXT);
+    }
+
+    @Test
+    void an_abort_ends_no_incident_until_the_last_region_has_confirmed_the_rollback_also_under_another_leader() {
+        var pager = webhook(Format.PAGERDUTY);
+        for (boolean elected : List.of(true, false)) {
+            lingers = true;
+            assertThat(moved(pager, Rollout.State.ROLLING_BACK)).singleElement().asString().contains("trigger");
+            assertThat(moved(pager, Rollout.State.ABORTED)).isEmpty();
+            assertThat(reported(pager, Town.US, 10)).isEmpty();
+            letters = elected ? newLeader() : letters;
+            lingers = false;
+            assertThat(reported(pager, Town.EU, 10)).singleElement().asString().contains("resolve", ROLLOUT.value());
+            assertThat(reported(pager, Town.EU, 10)).isEmpty();
+        }
+    }
+
+    @Test
+    void two_clusters_that_start_a_rollout_from_the_same_file_do_not_end_each_others_incidents() {
+        List<String> keys = new ArrayList<>();
+        List<JsonObject> labels = new ArrayList<>();
+        for (String cluster : List.of("staging", "production")) {
+            letters = leaderOf(cluster);
+            keys.add(new JsonObject(moved(webhook(Format.PAGERDUTY), Rollout.State.ROLLING_BACK).getFirst())
+                    .getString("dedup_key"));
+            labels.add(new JsonArray(moved(webhook(Format.ALERTMANAGER), Rollout.State.ROLLING_BACK).getFirst())
+                    .getJsonObject(0).getJsonObject("labels"));
+        }
+        assertThat(keys).doesNotHaveDuplicates();
+        assertThat(labels).extracting(each -> each.getString("althing_cluster")).containsExactly("staging",
+                "production");
     }
 
     @Test
@@ -280,7 +317,7 @@ class LettersTest {
         var created = new Event.RolloutMoved(ROLLOUT, Rollout.State.RUNNING, "");
         assertThat(new JsonObject(told(hook, "b", created).getFirst()).getString("source")).isEqualTo("staging");
         var production = new Letters(() -> "production", at -> Optional.empty(), codec, rollout -> Optional.empty(),
-                new Present(rollout -> false, (model, index) -> false, (model, version) -> false));
+                new Present(rollout -> false, (model, index) -> false, (model, version) -> false, rollout -> false));
         assertThat(letters.of(hook, 1, log.getLast()).getFirst().id()).isEqualTo("staging.1.0");
         assertThat(production.of(hook, 1, log.getLast()).getFirst().id()).isEqualTo("production.1.0");
     }
@@ -288,10 +325,10 @@ class LettersTest {
     @Test
     void alerts_end_with_the_labels_they_began_with() {
         var alerts = webhook(Format.ALERTMANAGER);
-        var begun = new JsonArray(moved(alerts, Rollout.State.ESCALATED).getFirst()).getJsonObject(0);
+        var begun = new JsonArray(moved(alerts, Rollout.State.ROLLING_BACK).getFirst()).getJsonObject(0);
         var ended = new JsonArray(moved(alerts, Rollout.State.ABORTED).getFirst());
         assertThat(ended.stream().map(alert -> ((JsonObject) alert).getJsonObject("labels")))
-                .contains(begun.getJsonObject("labels"));
+                .as("a critical one is for people to close").containsExactly(begun.getJsonObject("labels"));
         assertThat(ended.getJsonObject(0).getInstant("endsAt")).as("also by a clock that is behind")
                 .isBefore(NOON.minusSeconds(50));
         assertThat(begun.getInstant("endsAt")).isAfter(NOON.plusSeconds(86_400));
