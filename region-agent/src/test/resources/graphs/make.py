@@ -25,3 +25,7 @@ write("columns", [node("Concat", ["x", "z"], ["y"], axis=1)], [column, tensor("z
 write("echo", [node("Identity", ["x"], ["y"])], [tensor("x", T.STRING, ["n"])], tensor("y", T.STRING, ["n"]))
 write("single", [node("Squeeze", ["x"], ["y"])], [tensor("x", T.FLOAT, [1, 1])], tensor("y", T.FLOAT, []))
 write("shares", [node("Softmax", ["x"], ["y"], axis=0)], [column], tensor("y", T.FLOAT, ["n", 1]))
+write("list-of-ids", [node("Gather", ["table", "x"], ["scores"]), node("Softmax", ["scores"], ["y"], axis=0)],
+      [tensor("x", T.INT64, [1000])], tensor("y", T.FLOAT, [1000]), table=np.array([0.01, 0], "f"))
+write("long-list", [node("Mul", ["x", "weight"], ["scores"]), node("Softmax", ["scores"], ["y"], axis=0)],
+      [tensor("x", T.FLOAT, [1000, 1])], tensor("y", T.FLOAT, [1000, 1]), weight=np.array([0.1], "f"))

@@ -36,10 +36,12 @@ final class FixedBatch implements LoadedModel {
                 : new FixedBatch(model, (int) batch);
     }
 
+    /** Of invented ids only the last row differs from the others, so repeating the first changes little. */
     private static boolean independent(LoadedModel model, Trial.Answered answered, int batch)
             throws InferenceException {
         return answersAlike(model, answered, IntStream.range(0, batch).map(row -> (row + 1) % batch).toArray())
-                && answersAlike(model, answered, new int[batch]);
+                && answersAlike(model, answered, new int[batch])
+                && answersAlike(model, answered, IntStream.range(0, batch).map(row -> batch - 1).toArray());
     }
 
     /** Whether these rows of a request, asked together, get the answers that they had in it. */

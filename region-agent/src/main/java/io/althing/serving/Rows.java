@@ -78,10 +78,16 @@ final class Rows {
     }
 
     private static boolean close(float[] one, float[] other) {
+        float largest = 0;
+        for (float value : one) {
+            largest = Math.abs(value) > largest ? Math.abs(value) : largest;
+        }
+        // scores that share 1 among a long list are all small, and so are their changes
+        float scale = Math.clamp(largest, 0.01f, 1);
         boolean close = one.length == other.length;
         for (int i = 0; close && i < one.length; i++) {
             close = Float.compare(one[i], other[i]) == 0
-                    || Math.abs(one[i] - other[i]) <= 1e-4f * Math.max(1, Math.abs(one[i]));
+                    || Math.abs(one[i] - other[i]) <= 1e-4f * Math.max(scale, Math.abs(one[i]));
         }
         return close;
     }

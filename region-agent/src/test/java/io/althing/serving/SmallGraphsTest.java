@@ -122,6 +122,16 @@ class SmallGraphsTest {
     }
 
     @Test
+    void a_rankers_fixed_list_is_not_filled_up_though_its_scores_are_small() {
+        assertRefused("must have shape [1000, 1]", "long-list", rows("x", 1, 1, 2));
+    }
+
+    @Test
+    void a_rankers_fixed_list_of_ids_is_not_filled_up() {
+        assertRefused("must have shape [1000]", "list-of-ids", new Tensor.Longs("x", new long[]{2}, new long[]{0, 1}));
+    }
+
+    @Test
     void rows_that_depend_on_each_other_stay_together_though_one_row_was_declared() throws Exception {
         var declared = new ModelSchema(List.of(new TensorSpec("x", "FP32", List.of(1L, 1L))), List.of());
         try (var runtime = new OnnxRuntimeModels();
