@@ -141,7 +141,7 @@ public final class Examples {
         try {
             Examples examples = read(file, schema);
             List<InferRequest> requests = new ArrayList<>();
-            for (int rows = Math.min(2, examples.mostAtOnce()); rows > 0; rows--) {
+            for (int rows = 1; rows <= Math.min(2, examples.mostAtOnce()); rows++) {
                 requests.add(examples.question(0, rows));
             }
             return requests;

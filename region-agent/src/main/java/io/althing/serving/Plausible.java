@@ -64,17 +64,17 @@ final class Plausible {
                 .anyMatch(input -> input.name().equals(open.name()) && Rows.of(input) > 1));
     }
 
-    /** The usual sizes, the likeliest first. */
+    /** The usual sizes, the likeliest first. One row goes before two, for which a slow model has no time. */
     List<Size> sizes() {
         boolean rows = leavesRowsOpen();
         long[] lengths = leavesLengthsOpen() ? LENGTHS : new long[]{1};
         List<Size> sizes = new ArrayList<>();
         for (float scale : SCALES) {
             for (long length : lengths) {
+                sizes.add(new Size(1, length, scale));
                 if (rows) {
                     sizes.add(new Size(2, length, scale));
                 }
-                sizes.add(new Size(1, length, scale));
             }
         }
         sizes.removeIf(size -> inputs.stream().anyMatch(input -> values(shape(input, size)) > MOST_VALUES));

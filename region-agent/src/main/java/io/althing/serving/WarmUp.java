@@ -2,9 +2,6 @@ package io.althing.serving;
 
 import io.althing.serving.InferenceException.Fault;
 import java.time.Duration;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Asks a model the same again and again until code and caches are warm. */
 final class WarmUp {
@@ -21,7 +18,7 @@ final class WarmUp {
     static void run(LoadedModel model, ModelSchema declared, Trial.Known known, Duration patience)
             throws InferenceException {
         InferRequest request = model.answered().isPresent()
-                ? fitting(model, model.answered().get())
+                ? model.answered().get()
                 : Trial.ask(model, declared, known, patience).request();
         long began = System.nanoTime();
         long quickest = Long.MAX_VALUE;
@@ -34,25 +31,6 @@ final class WarmUp {
             throw new InferenceException(Fault.LATE,
                     "its quickest answer took " + Duration.ofNanos(quickest).toMillis()
                             + " ms, and callers wait " + patience.toMillis() + " ms");
-        }
-    }
-
-    /** The first row alone if the request is refused: the answer to two rows may be too long for the agent, while that to one is not. */
-    private static InferRequest fitting(LoadedModel model, InferRequest request) throws InferenceException {
-        Set<String> open = model.schema().inputs().stream().filter(Plausible::rowsOpen).map(TensorSpec::name)
-                .collect(Collectors.toSet());
-        Predicate<Tensor> several = input -> open.contains(input.name()) && Rows.of(input) > 1;
-        try {
-            if (request.inputs().stream().anyMatch(several)) {
-                model.infer(request);
-            }
-            return request;
-        } catch (InferenceException e) {
-            if (e.fault() != Fault.REQUEST) {
-                throw e;
-            }
-            return InferRequest.of(request.inputs().stream()
-                    .map(input -> several.test(input) ? Rows.pick(input, 0) : input).toArray(Tensor[]::new));
         }
     }
 }

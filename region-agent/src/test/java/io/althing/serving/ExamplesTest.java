@@ -107,6 +107,18 @@ class ExamplesTest {
     }
 
     @Test
+    void a_model_that_has_time_for_one_row_only_is_tried_and_warmed_with_one() throws Exception {
+        var server = new Echo(0, 6000);
+        Files.writeString(file, "{\"inputs\": [1, 2], \"outputs\": [1, 2]}");
+        var examples = new Trial.Known(Examples.some(file, server.schema()), OnnxFile.Categories.NONE);
+
+        WarmUp.run(server, ModelSchema.UNKNOWN, examples, Duration.ofSeconds(10));
+        WarmUp.run(server, ModelSchema.UNKNOWN, Trial.Known.NOTHING, Duration.ofSeconds(10));
+
+        assertThat(server.asked).containsOnly(1);
+    }
+
+    @Test
     void a_server_to_which_more_rows_make_little_difference_gets_many_examples_at_once() throws Exception {
         assertThat(rowsAsked(new Echo(5, 1))).contains(100).hasSizeLessThan(10);
         assertThat(rowsAsked(new Echo(2000, 1))).contains(100).hasSizeLessThan(10);
