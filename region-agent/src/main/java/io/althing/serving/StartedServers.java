@@ -38,10 +38,14 @@ final class StartedServers {
             left = files.toList();
         }
         for (Path file : left) {
-            Files.readAllLines(file).forEach(StartedServers::end);
-            Files.delete(file);
+            endAll(file);
         }
         return new StartedServers(directory);
+    }
+
+    private static void endAll(Path note) throws IOException {
+        Files.readAllLines(note).forEach(StartedServers::end);
+        Files.delete(note);
     }
 
     private static void end(String line) {
@@ -49,7 +53,7 @@ final class StartedServers {
         if (known.length == 2 && known[0].matches("\\d{1,18}")) {
             ProcessHandle.of(Long.parseLong(known[0])).filter(left -> began(left).equals(Optional.of(known[1])))
                     .ifPresent(left -> {
-                        LOG.info("process {}, a model's server that outlived the agent, is ended", left.pid());
+                        LOG.info("process {}, which is left of a model's server, is ended", left.pid());
                         end(left);
                     });
         }
@@ -73,10 +77,10 @@ final class StartedServers {
         }
     }
 
-    /** The server has ended. */
+    /** The server has ended; so do the workers that were noted with it, which are its descendants no more. */
     void forget(ProcessHandle server) {
         try {
-            Files.deleteIfExists(file(server));
+            endAll(file(server));
         } catch (IOException e) {
             LOG.debug("{} stays until the next start", file(server), e);
         }

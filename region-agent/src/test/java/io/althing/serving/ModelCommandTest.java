@@ -92,15 +92,26 @@ class ModelCommandTest {
     }
 
     @Test
-    void a_process_that_has_the_id_of_an_earlier_server_is_left_alone() throws Exception {
+    void a_process_is_ended_as_the_worker_of_a_dead_server_but_not_for_having_the_id_of_an_earlier_one()
+            throws Exception {
         Path remembered = Files.createDirectory(directory.resolve("servers"));
         Process others = new ProcessBuilder("sleep", "60").start();
         try {
             Files.writeString(remembered.resolve("" + others.pid()), others.pid() + " 2026-01-01T00:00:00Z\ntorn");
 
-            assertThat(StartedServers.open(remembered)).isNotNull();
+            StartedServers started = StartedServers.open(remembered);
 
             assertThat(others.isAlive()).isTrue();
+            assertThat(remembered).isEmptyDirectory();
+
+            // the note of a server of which only a worker is left
+            ProcessHandle server = ProcessHandle.current();
+            started.note(others.toHandle());
+            Files.move(remembered.resolve("" + others.pid()), remembered.resolve("" + server.pid()));
+
+            started.forget(server);
+
+            assertThat(others.waitFor(20, TimeUnit.SECONDS)).isTrue();
             assertThat(remembered).isEmptyDirectory();
         } finally {
             others.destroyForcibly();
