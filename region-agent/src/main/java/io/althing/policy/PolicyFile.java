@@ -4,14 +4,17 @@ import java.util.Iterator;
 import io.althing.registry.Window;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.registry.Blob;
+import io.althing.registry.Boundary;
 import io.althing.registry.GitCommit;
 import io.althing.registry.GlobalPolicy;
+import io.althing.registry.MetricRule;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.Sha256;
 import io.althing.registry.rules.PolicyRules;
 import java.io.IOException;
 import java.io.InputStream;
+import java.math.BigDecimal;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -118,6 +121,11 @@ public final class PolicyFile {
                 case Result.ForRegion good -> {
                     String at = "forModels[" + others.size() + "].";
                     others.add(good.policy());
+                    if (good.policy().selector().equals(RegionPolicy.Selector.ALL)
+                            && !Paths.at(document.tree(), "spec.selector").isMissingNode()) {
+                        faults.add(document.faultAt("spec.selector",
+                                "must name models or tags; only the first policy of a file is for all"));
+                    }
                     good.effective().lines().forEach(line -> lines
                             .add(new EffectivePolicy.Line(at + line.field(), line.value(), line.origin())));
                 }
@@ -165,6 +173,7 @@ public final class PolicyFile {
             for (PolicyRules.Fault fault : PolicyRules.ownFaults(policy)) {
                 faults.add(document.faultAt(written(document, fault.field()), fault.problem()));
             }
+            faults.addAll(ratios(document, policy.analysis().metrics()));
             List<Window> windows = policy.gates().windows();
             for (int i = 0; i < windows.size(); i++) {
                 if (!TimeZones.known(windows.get(i).timeZone())) {
@@ -176,6 +185,23 @@ public final class PolicyFile {
                     ? new Result.ForRegion(policy, policy.digest(), file, effective, Optional.empty())
                     : faulty(faults);
         });
+    }
+
+    /** A ratio on the good side of 1 takes a version that is as good as stable for harmful. */
+    private static List<PolicyFault> ratios(YamlDocument document, List<MetricRule> metrics) {
+        var faults = new ArrayList<PolicyFault>();
+        for (int i = 0; i < metrics.size(); i++) {
+            MetricRule metric = metrics.get(i);
+            boolean more = metric.bad() == MetricRule.Bad.INCREASE;
+            if (metric.mode() != MetricRule.Mode.DRY_RUN
+                    && metric.rollbackBeyond().orElse(null) instanceof Boundary.Ratio ratio
+                    && ratio.value().compareTo(BigDecimal.ONE) == (more ? -1 : 1)) {
+                faults.add(document.faultAt("spec.analysis.metrics[" + i + "].rollbackBeyond.ratio",
+                        "would roll back a version that is as good as stable; it is the canary's value divided by"
+                                + " stable's, so write " + (more ? "1.2 for a fifth more" : "0.8 for a fifth less")));
+            }
+        }
+        return faults;
     }
 
     /** Where the file says what the policy's field holds: strategies are other ways to write steps. */

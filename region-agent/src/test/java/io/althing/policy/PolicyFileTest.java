@@ -188,6 +188,14 @@ class PolicyFileTest {
     }
 
     @Test
+    void only_the_first_policy_is_for_all_models() {
+        String first = SIX_LINES.formatted("standard");
+
+        assertThat(faults(first + "---\n" + first + "  selector: {models: ['*']}\n")).singleElement().asString()
+                .contains("spec.selector", "must name models or tags");
+    }
+
+    @Test
     void windows_know_what_local_clocks_show() {
         RegionPolicy policy = good(SIX_LINES.formatted("standard") + """
                   gates: {windows: [{kind: deny, schedule: "0 18 * * 5", duration: 62h, timeZone: Europe/Dublin}]}
@@ -211,6 +219,8 @@ class PolicyFileTest {
             {name: error_rate, kind: mean, cap: 5, bad: increase} | kind | must be rate
             {name: latency_p95, kind: rate, bad: increase} | kind | must be quantile or mean
             {name: revenue, kind: mean, cap: 500, bad: decrease, promoteWithin: {oddsRatio: 1.2}} | | is for rates
+            {name: error_rate, kind: rate, bad: increase, rollbackBeyond: {ratio: 0.2}} | rollbackBeyond.ratio | 1.2 for a fifth more
+            {name: bought, kind: rate, bad: decrease, rollbackBeyond: {ratio: 1.2}} | rollbackBeyond.ratio | 0.8 for a fifth less
             """)
     void metrics_whose_fields_do_not_fit_each_other_are_refused(String metric, String field, String problem) {
         List<PolicyFault> faults = faults(
