@@ -19,6 +19,7 @@ import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.VersionId;
+import io.althing.registry.rules.ActivePolicies;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -131,8 +132,10 @@ final class PolicyCommands {
         }
         GivenPolicies given = GivenPolicies.read(orEmpty(files));
         ApiClient client = cluster.reader();
+        ActivePolicies active = GivenPolicies.active(client);
+        PolicyDiff.of(active, given).faults().forEach(fault -> cluster.progress("warning: " + fault));
         return PreviewView.of(new PolicyPreview(client, model, version).situation(
-                given.over(GivenPolicies.active(client)), orEmpty(regions), rps, clock.instant())).print(cluster);
+                given.over(active), orEmpty(regions), rps, clock.instant())).print(cluster);
     }
 
     /** picocli gives null for a list without items. */

@@ -98,6 +98,12 @@ class PolicyToolsTest {
     }
 
     @Test
+    void a_preview_warns_of_a_file_whose_region_is_misspelt() throws IOException {
+        assertThat(ask("policy", "preview", "digits", "v2", edited("eu-west.yaml", "eu-west", "eu-wset"))).isZero();
+        assertThat(err.toString()).contains("warning: eu-wset: there is no such region");
+    }
+
+    @Test
     void a_diff_tells_what_is_wrong_with_all_policies_together() throws IOException {
         String later = edited("ap-south.yaml", "approvals: {count: 1}",
                 "approvals: {count: 1}\n    requires: [{region: eu-west}]");
