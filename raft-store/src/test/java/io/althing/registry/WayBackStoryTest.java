@@ -26,6 +26,58 @@ class WayBackStoryTest {
         }
     }
 
+    private static void cannotServe(Town town, Region region, VersionId version) {
+        town.does(Town.agent(region), new Command.ReportUnservable(Town.DIGITS, region, town.target(region).index(),
+                version, "its server does not answer", Town.signed(region)));
+    }
+
+    @Test
+    void a_region_that_is_late_to_confirm_the_rollback_of_its_holdback_keeps_the_newer_version() {
+        Town monitored = Town.serving(p -> p.with(new RegionPolicy.Monitoring(200, 60_000)), g -> g);
+        RolloutId id = monitored.live(Town.V2);
+        monitored.does(Town.OPERATOR, monitored.rollback(Optional.of(Town.V1)));
+        monitored.confirm(Town.AP);
+        monitored.confirm(Town.US);
+        monitored.passes(GlobalPolicy.REGION_LOST_AFTER);
+        assertThat(monitored.target(Town.EU).stable()).contains(Town.V2);
+        assertThat(monitored.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
+        assertThat(monitored.rollout(id).why()).isEqualTo("not confirmed in time by eu-west");
+    }
+
+    @Test
+    void an_outage_during_a_rollout_does_not_cost_a_region_the_only_good_version_that_it_has_served() {
+        RolloutId id = town.rollout(Town.V2);
+        town.promote(id, Town.AP);
+        rollsBack(Town.V1);
+        cannotServe(town, Town.AP, Town.V2);
+        serves(Town.V2, Town.AP);
+        assertThat(town.target(Town.AP).fault()).isPresent();
+    }
+
+    @Test
+    void before_every_node_knows_that_rule_the_region_serves_nothing() {
+        Town mixed = Town.old(p -> p, g -> g);
+        for (int level = FeatureLevel.RULES; level < FeatureLevel.KEEP_SERVING; level++) {
+            mixed.does(Town.node(Town.AP), new Command.RaiseFeatureLevel(level));
+        }
+        mixed.promote(mixed.rollout(Town.V2), Town.AP);
+        mixed.does(Town.OPERATOR, mixed.rollback(Optional.of(Town.V1)));
+        cannotServe(mixed, Town.AP, Town.V2);
+        assertThat(mixed.target(Town.AP).stable()).isEmpty();
+    }
+
+    @Test
+    void an_abort_during_a_rollback_names_the_regions_that_serve_its_version_on() {
+        town.live(Town.V2);
+        town.live(Town.V3);
+        RolloutId id = town.rollout(Town.V2, Town.AP);
+        town.advance(id, Town.AP);
+        rollsBack(Town.V3);
+        town.does(Town.OPERATOR, new Command.AbortRollout(id, "wrong prices"));
+        assertThat(town.rollout(id).why()).contains("ap-south, eu-west, us-east, where it is still served",
+                "althing rollback digits v2");
+    }
+
     @Test
     void nobody_is_sent_to_a_version_whose_rollout_people_aborted_before_it_came_there() {
         town.live(Town.V2);

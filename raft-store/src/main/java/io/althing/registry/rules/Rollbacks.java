@@ -40,7 +40,9 @@ final class Rollbacks {
                     Succession.withdraw(story, rollout, rollout.scope(), why);
                     story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.ABORTED, why + " before "
                             + RolloutEnd.names(RolloutEnd.unconfirmed(asked.state(), rollout))
-                            + " confirmed the rollback; " + rollout.why() + waiting(story.state(), rollout)));
+                            + " confirmed the rollback; " + rollout.why()
+                            + (asked.follows(FeatureLevel.KEEP_SERVING) ? earlier(asked, rollout, List.of()) : "")
+                            + waiting(story.state(), rollout)));
                     yield story.accepted();
                 }
                 case ROLLED_BACK, SUCCEEDED, SUCCEEDED_PARTLY, RECOVERED, ESCALATED,

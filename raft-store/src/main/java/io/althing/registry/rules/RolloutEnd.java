@@ -206,16 +206,20 @@ public final class RolloutEnd {
     }
 
     /**
-     * Ends a rollout that only silent regions hold up: they go back to what they served, or serve their first version when they can.
+     * Ends a rollout that only silent regions hold up: they go back to what they served or, without a way back, serve the version when they can.
      * If that leaves no region with the version, the rollout is rolled back like any other.
      */
     private static List<Event> without(DecisionContext asked, Rollout rollout, List<Region> silent) {
-        String why = "not confirmed in time by " + names(silent) + "; to try again: althing rollout start "
-                + rollout.model() + " " + rollout.version() + " --regions " + names(silent).replace(" ", "");
+        List<Region> again = silent.stream()
+                .filter(region -> !WayBack.keeps(asked.state(), rollout.model(), region, rollout.version())).toList();
+        String why = "not confirmed in time by " + names(silent) + (again.isEmpty()
+                ? ""
+                : "; to try again: althing rollout start " + rollout.model() + " " + rollout.version() + " --regions "
+                        + names(again).replace(" ", ""));
         var story = new Unfolding(asked);
         List<RegionRollout> promoted = Rollbacks.parts(asked.state(), rollout).stream()
                 .filter(RegionRollout::full).toList();
-        promoted.stream().filter(p -> silent.contains(p.region()) && !p.unjudged(rollout.version()))
+        promoted.stream().filter(p -> again.contains(p.region()) && !p.unjudged(rollout.version()))
                 .forEach(p -> story.addAll(
                         WayBack.leave(asked.state(), p, rollout.model(), rollout.version(),
                                 WayBack.Harm.NONE, why)));

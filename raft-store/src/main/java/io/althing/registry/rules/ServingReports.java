@@ -5,6 +5,7 @@ import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Outcome;
 import io.althing.registry.RegionRollout;
+import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
@@ -106,12 +107,19 @@ final class ServingReports {
         Rollbacks.running(asked.state(), command.model())
                 .flatMap(r -> RolloutSteps.place(asked.state(), r.id(), command.region()))
                 .filter(place -> place.part().serves() && place.rollout().version().equals(command.version()))
+                .filter(place -> !outage(asked.state(), target, command.version()))
                 .ifPresentOrElse(place -> failed(story, place, command), () -> {
                     if (asked.follows(FeatureLevel.RULES)) {
                         furtherBack(story, target, command);
                     }
                 });
         return story.accepted();
+    }
+
+    /** Whether the region has answered users with the version and has no other: it serves that again as soon as it can. */
+    private static boolean outage(RegistryState state, ServingTarget target, VersionId version) {
+        return target.actual().filter(actual -> actual.answersWith(version)).isPresent()
+                && WayBack.keeps(state, target.model(), target.region(), version);
     }
 
     /** A region that still serves the version it was to leave, because it cannot serve the one it was sent to, is sent to the next. */

@@ -63,6 +63,13 @@ final class WayBack {
                         .filter(p -> p.phase() == RegionRollout.Phase.MONITORING).isPresent();
     }
 
+    /** Whether the region keeps a version that did no harm, because it would serve nothing without it. */
+    static boolean keeps(RegistryState state, ModelName model, Region region, VersionId version) {
+        return FeatureLevel.agreed(state) >= FeatureLevel.KEEP_SERVING && state
+                .get(Table.TARGETS, Table.key(model, region))
+                .filter(t -> t.names(version) && of(state, t, version).isEmpty()).isPresent();
+    }
+
     /** What a reason ends with if the region has no way back. */
     static String nothing(ModelName model, Region region) {
         return "; " + region + " serves nothing of " + model
