@@ -91,8 +91,20 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
 
     /** Whether a rollout of the version had the file's reason: such a reason overrules no quarantine. */
     boolean reasonIsUsed(ApiClient client) {
-        return rollouts(client).anyMatch(rollout -> Views.text(rollout, "version").equals(asked.version().value())
-                && Views.text(rollout, "reason").equals(asked.reason()));
+        return wordings(client).findAny().isPresent();
+    }
+
+    /** The rollout that the file has started, also while its reason was broken into other lines. */
+    Optional<JsonNode> startedInAnyLayout(ApiClient client) {
+        return started(client).or(() -> wordings(client).distinct()
+                .flatMap(before -> new FileRollout(path, before, file).started(client).stream()).findFirst());
+    }
+
+    /** The file's request with its reason as each rollout of the version had it. */
+    private Stream<RequestedRollout> wordings(ApiClient client) {
+        return rollouts(client).filter(rollout -> Views.text(rollout, "version").equals(asked.version().value()))
+                .map(rollout -> asked.because(Views.text(rollout, "reason")))
+                .filter(before -> before.gist().equals(asked.gist()));
     }
 
     /** What to say if a quarantine keeps the file from starting its rollout. */

@@ -55,7 +55,7 @@ final class PolicyWatch {
     private final Supplier<ApiClient> cluster;
     private final Consumer<String> say;
     private final Map<Path, Watched> files = new TreeMap<>();
-    /** The newest of each, whichever file asked: a file that is renamed or copied asks for nothing new. */
+    /** The newest of each, by its gist, whichever file asked: a file that is renamed or copied asks for nothing new. */
     private final Map<RequestedRollout, Wish> wishes = new HashMap<>();
     /** The quarantine that the version had when a file first gave the reason: the only one that the reason can be meant for. */
     private final Map<Reason, Optional<String>> overruled = new HashMap<>();
@@ -66,6 +66,8 @@ final class PolicyWatch {
     private Set<String> unread = Set.of();
     private boolean begun;
     private long turns;
+    /** The turn of the earliest file that is not at rest at this look. Later ones wait for it, since some files need more looks than others. */
+    private long unfinished;
 
     /** What is new about the rollout that a file asks for, until it has started or was refused for good. */
     private enum News {
@@ -95,6 +97,9 @@ final class PolicyWatch {
     private static final class Watched {
         private final AtRest<Blob> rest = new AtRest<>();
         private boolean first;
+        private Optional<Blob> seen = Optional.empty();
+        /** The turn at which its bytes were first seen. */
+        private long came;
         private Optional<Blob> tried = Optional.empty();
         private Optional<Wish> wish = Optional.empty();
         /** Whether it was missing since it was tried. */
@@ -137,6 +142,7 @@ final class PolicyWatch {
     /** Looks at the files; to be called once a second. */
     void look() {
         client = cluster.get();
+        unfinished = Long.MAX_VALUE;
         var failed = new TreeSet<String>();
         // the checkout may arrive after the start
         boolean first = files.isEmpty();
@@ -169,7 +175,15 @@ final class PolicyWatch {
     }
 
     private Optional<Open> look(Watched its, Path file, byte[] bytes) {
-        Optional<Blob> whole = its.rest.look(Blob.of(bytes), AtRest.looks(bytes));
+        Blob read = Blob.of(bytes);
+        if (!its.seen.equals(Optional.of(read))) {
+            its.seen = Optional.of(read);
+            its.came = ++turns;
+        }
+        Optional<Blob> whole = its.rest.look(read, AtRest.looks(bytes));
+        if (whole.isEmpty()) {
+            unfinished = Math.min(unfinished, its.came);
+        }
         if (whole.isPresent() && (its.left || !whole.equals(its.tried))) {
             its.told = its.left ? "" : its.told;
             its.left = false;
@@ -178,8 +192,8 @@ final class PolicyWatch {
             its.waits = true;
             its.pause = 0;
             if (!(PolicyFile.read(file.toString(), bytes) instanceof PolicyFile.Result.ForRollout now
-                    && its.wish.filter(before -> before.asked.equals(now.rollout())).isPresent())) {
-                its.turn = ++turns;
+                    && its.wish.filter(before -> before.asked.equals(now.rollout().gist())).isPresent())) {
+                its.turn = its.came;
             }
         } else if (whole.isPresent() && its.waits) {
             its.pause--;
@@ -191,7 +205,8 @@ final class PolicyWatch {
 
     /** Before a file is tried, those that have waited longer are: else an older version could follow a newer one. */
     private void takeInTurn(List<Open> open) {
-        open.reversed().stream().dropWhile(later -> later.its().pause > 0).toList().reversed()
+        open.reversed().stream().dropWhile(later -> later.its().turn > unfinished || later.its().pause > 0)
+                .toList().reversed()
                 .forEach(next -> take(next.file(), next.its(), next.content().bytes()));
     }
 
@@ -238,7 +253,7 @@ final class PolicyWatch {
             }
             case PolicyFile.Result.ForRollout rollout -> {
                 var wanted = new FileRollout(path, rollout.rollout(), rollout.file());
-                Wish wish = wish(its, rollout.rollout());
+                Wish wish = wish(its, rollout.rollout().gist());
                 Reason reason = Reason.of(wish.asked);
                 if (!overruled.containsKey(reason)) {
                     // overrules nothing if the cluster cannot be asked now, or if its age is unknown

@@ -57,7 +57,7 @@ final class RolloutCommands {
             ApiClient operator = cluster.client("operator");
             if (file.isPresent() && model.isEmpty() && regions.isEmpty() && reason.isEmpty()) {
                 FileRollout named = FileRollout.read(file.get());
-                Optional<JsonNode> before = named.started(operator);
+                Optional<JsonNode> before = named.startedInAnyLayout(operator);
                 if (before.isPresent() && !cluster.json()) {
                     cluster.progress("nothing was started, since this file has started its rollout before;"
                             + " to start another: " + named.command());
@@ -87,10 +87,23 @@ final class RolloutCommands {
             @Option(names = "--watch", description = "stay and show its progress") boolean watch) {
         JsonNode rollout = request.send(cluster);
         if (watch) {
-            return watch(cluster, new RolloutId(rollout.path("id").asText()));
+            return watchStarted(cluster, new RolloutId(rollout.path("id").asText()));
         }
         cluster.print(rollout, Views::rolloutHead);
         return RolloutWatch.failed(rollout) ? ExitCode.REFUSED : ExitCode.OK;
+    }
+
+    /** The exit code of a cluster that does not answer would say that nothing was changed. */
+    private int watchStarted(ClusterOptions cluster, RolloutId rollout) {
+        try {
+            return watch(cluster, rollout);
+        } catch (UserError e) {
+            if (e.exitCode() != ExitCode.UNREACHABLE) {
+                throw e;
+            }
+            throw new UserError(ExitCode.OUTCOME_UNKNOWN, "rollout " + rollout + " was requested, but no region with a"
+                    + " quorum tells how it goes on; follow it with `althing rollout watch " + rollout + "`", e);
+        }
     }
 
     @Command(description = "Show a rollout's state in each region and what it waits for.")

@@ -119,7 +119,8 @@ class ExitCodesTest {
     void a_file_whose_rollout_was_rejected_starts_nothing_and_fails() throws IOException {
         String file = Files.writeString(dir.resolve("rollout.yaml"), "{apiVersion: althing.io/v1, kind: Rollout,"
                 + " metadata: {name: m}, spec: {model: m, version: v1, reason: better}}").toString();
-        us.answer("POST /v1/rollouts", 201, "{\"state\": \"awaiting-approval\"}");
+        us.answer("POST /v1/rollouts", 201, "{\"state\": \"awaiting-approval\"}")
+                .answer("GET /v1/rollouts?consistency=linearizable&model=m", 200, "{\"items\": []}");
         assertThat(run("rollout", "start", "-f", file)).as(told.toString()).isZero();
         us.answer(us.asked.element().line(), 200, "{\"rollout\": {\"state\": \"aborted\"}}");
         assertThat(run("rollout", "start", "-f", file)).isEqualTo(ExitCode.REFUSED);

@@ -23,6 +23,16 @@ public record RequestedRollout(String name, ModelName model, VersionId version, 
                 new VersionId(spec.text("version")), spec.regions("regions"), spec.text("reason"));
     }
 
+    /** The same with another reason. */
+    public RequestedRollout because(String other) {
+        return new RequestedRollout(name, model, version, regions, other);
+    }
+
+    /** What it asks for, whatever the file is called and however its reason is broken into lines. */
+    public RequestedRollout gist() {
+        return new RequestedRollout("", model, version, regions, reason.replaceAll("(?U)\\s+", " ").strip());
+    }
+
     /** All that the file says, on a line each: the same however it was written, and another as soon as it asks for something else. */
     public String text() {
         return String.join("\n", name, model.value(), version.value(), regions.toString(), reason);

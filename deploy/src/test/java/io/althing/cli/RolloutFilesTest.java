@@ -1,0 +1,175 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.client.ApiClient;
+import io.althing.client.Endpoints;
+import io.althing.client.ExitCode;
+import io.althing.client.JsonNodes;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Files of the kind Rollout as people write, rename and send them. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class RolloutFilesTest {
+    private static final String ID = "01JAAAAAAAAAAAAAAAAAAAAAAA";
+    private static final String ROLLOUTS = "GET /v1/rollouts?consistency=linearizable&model=digits";
+    private static final String FOLDED = ">\n    trained on\n    more data\n";
+    private static final String PLAIN = "trained on more data\n";
+
+    @TempDir
+    Path dir = Path.of("");
+    private final FakeRegion us;
+    private final Endpoints endpoints;
+    private final StringWriter told = new StringWriter();
+
+    RolloutFilesTest() throws IOException {
+        us = new FakeRegion("us-east").answer("POST /v1/rollouts", 201, "{\"id\":\"" + ID + "\"}").answer(ROLLOUTS,
+                200, "{\"items\":[]}");
+        endpoints = new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty());
+    }
+
+    @AfterEach
+    void end() {
+        us.close();
+    }
+
+    private Path write(String name, String version, String reason) throws IOException {
+        return Files.writeString(dir.resolve(name + ".yaml"), """
+                apiVersion: althing.io/v1
+                kind: Rollout
+                metadata: {name: %s}
+                spec:
+                  model: digits
+                  version: %s
+                  reason: %s""".formatted(name, version, reason));
+    }
+
+    private PolicyWatch watch() {
+        ApiClient client = ApiClient.of(endpoints, Optional.of("secret"));
+        return new PolicyWatch(dir, () -> client, told::append);
+    }
+
+    private static void settle(PolicyWatch watch) {
+        for (int i = 0; i < 8; i++) {
+            watch.look();
+        }
+    }
+
+    private int start(String... more) throws IOException {
+        Path target = dir.resolve("endpoints.json");
+        endpoints.write(target);
+        var args = new ArrayList<>(List.of("rollout", "start", "--target", target.toString(), "--token", "secret"));
+        args.addAll(List.of(more));
+        String[] all = args.toArray(String[]::new);
+        var writer = new PrintWriter(told, true);
+        return Althing.commandLine(List.of(), all).setOut(writer).setErr(writer).execute(all);
+    }
+
+    private List<JsonNode> requests() throws IOException {
+        var requests = new ArrayList<JsonNode>();
+        for (FakeRegion.Asked asked : us.asked) {
+            if (asked.line().equals("POST /v1/rollouts")) {
+                requests.add(JsonNodes.mapper().readTree(asked.body()));
+            }
+        }
+        return requests;
+    }
+
+    /** The registry has the rollout that was requested last. */
+    private void recorded() throws IOException {
+        ObjectNode rollout = (ObjectNode) requests().getLast();
+        String id = rollout.path("rollout").asText();
+        rollout.put("id", id);
+        us.answer(ROLLOUTS, 200, "{\"items\":[" + rollout + "]}").answer("GET /v1/rollouts/" + id, 200,
+                "{\"rollout\":" + rollout + "}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "{\"quarantine\":\"wrong answers\"}"})
+    void a_reason_that_is_broken_into_other_lines_does_not_bring_back_a_version(String version) throws IOException {
+        PolicyWatch watch = watch();
+        Path file = write("digits", "v2", PLAIN);
+        settle(watch);
+        recorded();
+        us.answer("GET /v1/models/digits/versions/v2", 200, version);
+
+        write("digits", "v2", FOLDED);
+        settle(watch);
+        start("-f", file.toString());
+
+        assertThat(requests()).hasSize(1);
+        assertThat(told.toString()).contains("starts nothing", "has started its rollout before");
+    }
+
+    @Test
+    void a_used_reason_in_other_lines_overrules_no_quarantine() throws IOException {
+        start("digits", "v2", "--reason", PLAIN.strip());
+        us.answer(ROLLOUTS, 200, "{\"items\":[" + requests().getLast() + "]}")
+                .answer("GET /v1/models/digits/versions/v2", 200, "{\"quarantine\":\"wrong answers\"}");
+
+        assertThat(start("-f", write("digits", "v2", FOLDED).toString())).isEqualTo(ExitCode.REFUSED);
+        assertThat(requests()).hasSize(1);
+    }
+
+    @Test
+    void a_file_that_is_renamed_together_with_its_metadata_starts_nothing() throws IOException {
+        PolicyWatch watch = watch();
+        Path file = write("digits", "v2", PLAIN);
+        settle(watch);
+        recorded();
+
+        Files.delete(file);
+        write("2026-digits", "v2", PLAIN);
+        settle(watch);
+
+        assertThat(requests()).hasSize(1);
+        assertThat(told.toString()).contains("2026-digits.yaml: starts nothing");
+    }
+
+    @Test
+    void files_that_came_together_start_by_name_although_the_last_line_of_the_first_has_no_end() throws IOException {
+        write("digits-v2", "v2", PLAIN.strip());
+        write("digits-v3", "v3", PLAIN);
+
+        settle(watch());
+
+        assertThat(requests()).extracting(request -> request.path("version").asText()).containsExactly("v2", "v3");
+    }
+
+    @Test
+    void a_file_that_never_comes_to_rest_holds_up_no_other() throws IOException {
+        PolicyWatch watch = watch();
+        write("digits", "v2", PLAIN);
+
+        for (int i = 0; i < 3; i++) {
+            Files.writeString(dir.resolve("busy.yaml"), "# " + i);
+            watch.look();
+        }
+
+        assertThat(requests()).hasSize(1);
+    }
+
+    @Test
+    void a_start_that_loses_the_quorum_while_it_watches_does_not_say_that_nothing_was_changed() throws IOException {
+        us.answer("GET /v1/rollouts/" + ID, 503, "{\"title\":\"No quorum\",\"detail\":\"nothing was changed\"}");
+
+        assertThat(start("digits", "v2", "--watch")).isEqualTo(ExitCode.OUTCOME_UNKNOWN);
+        assertThat(told.toString()).contains("althing rollout watch " + ID).doesNotContain("nothing was changed");
+    }
+}
