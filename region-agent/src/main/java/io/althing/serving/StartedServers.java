@@ -95,7 +95,7 @@ final class StartedServers {
         try {
             String stat = Files.readString(Path.of("/proc", "" + process.pid(), "stat"));
             return Optional.of(Files.readString(BOOT).strip() + " "
-                    + stat.substring(stat.lastIndexOf(')') + 2).split(" ")[BEGAN]);
+                    + stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[BEGAN]);
         } catch (IOException e) {
             return process.info().startInstant().map(Object::toString);
         }
