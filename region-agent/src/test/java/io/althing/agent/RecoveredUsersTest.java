@@ -6,6 +6,9 @@ import static io.althing.agent.World.V1;
 import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.Command;
+import java.util.Optional;
+import java.util.List;
 import io.althing.registry.Event;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -55,5 +58,27 @@ class RecoveredUsersTest extends UsersStory {
         rollsOutFor(2);
         users.failing = 0.5;
         recovers();
+    }
+
+    @Test
+    void a_region_without_users_calls_no_person() {
+        policy(QUARTER, BRISK, ERRORS);
+        users.perTick = 0;
+        rollsOutFor(3);
+        world.asks(World.ADMIN, Optional.empty(),
+                new Command.RollbackModel(World.DIGITS, Optional.of(V2), Optional.empty(), List.of(), "harm"));
+        recovers();
+    }
+
+    @Test
+    void users_who_stay_away_after_the_rollback_have_not_recovered() {
+        policy(QUARTER, BRISK, ERRORS);
+        rollsOutFor(3);
+        users.failing = 1;
+        world.until("the rollback", () -> world.weight(AP) == 0);
+        users.perTick = 0;
+        world.passes(10_000);
+
+        assertThat(world.events(Event.RegionRecovery.class)).isEmpty();
     }
 }

@@ -46,6 +46,12 @@ public record Recovery(long since, List<MetricCounts> baseline, ArmWindow seen) 
         return new Recovery(since, baseline, seen.plus(more));
     }
 
+    /** Whether the analysis is known to have counted nobody, and nobody has come since. */
+    boolean idle() {
+        return !baseline.isEmpty() && baseline.stream().allMatch(c -> c.canary().n() + c.stable().n() == 0)
+                && seen.requests() + seen.visits().arrivals() == 0;
+    }
+
     /**
      * Compares each metric with its baseline. A rate is well if it is no worse than the baseline by more than {@code promoteWithin}, or five points
      * without it; a latency or a mean if it is within {@code promoteWithin}, or half again as much.

@@ -10,6 +10,9 @@ import java.util.List;
 
 /** Watching, after going back, whether the users are well again, and saying so. */
 final class RecoveryPlan {
+    /** How long an agent without users leaves the report to the region's other agents, which may have some. */
+    private static final long OTHERS_FIRST_MILLIS = 10_000;
+
     private RecoveryPlan() {}
 
     static List<AgentAction> actions(AgentPlan.Situation now) {
@@ -34,8 +37,13 @@ final class RecoveryPlan {
         if (recovery == null) {
             return List.of(new AgentAction.WatchRecovery(part.rollout().model(), part.rollout().id()));
         }
-        if (now.now().since(recovery.since()).toMillis() < part.policy().rollback().recoveryWindowMillis()) {
+        long window = part.policy().rollback().recoveryWindowMillis();
+        long late = now.now().since(recovery.since()).toMillis() - window;
+        if (late < 0) {
             return List.of();
+        }
+        if (recovery.idle() && late >= Math.min(window, OTHERS_FIRST_MILLIS)) {
+            return tell(now, part, new Recovery.Finding(true, "no request was counted during the rollout or since"));
         }
         return recovery.finding(part.policy()).map(finding -> tell(now, part, finding)).orElseGet(List::of);
     }
