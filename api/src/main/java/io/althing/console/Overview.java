@@ -11,6 +11,7 @@ import io.althing.registry.NodeId;
 import io.althing.registry.PolicySet;
 import io.althing.registry.PolicyState;
 import io.althing.registry.RegionAgents;
+import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
@@ -20,6 +21,7 @@ import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.Leftovers;
+import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.Regions;
 import io.althing.registry.rules.StepGates;
 import java.time.Instant;
@@ -218,13 +220,24 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
     private static List<VersionId> takenBack(RegistryState state, ServingTarget target, Optional<Rollout> latest) {
         Optional<RegionRollout> part = latest.flatMap(
                 r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())));
-        boolean inSteps = part.filter(p -> p.phase() == RegionRollout.Phase.ROLLED_BACK && p.gradual())
-                .flatMap(p -> latest).filter(r -> !r.ended(state)).isPresent();
+        Optional<VersionId> inSteps = latest.filter(r -> part.filter(p -> inSteps(state, r, p)).isPresent())
+                .map(Rollout::version);
         boolean replaced = target.stable().filter(next -> part.filter(RegionRollout::serves).flatMap(p -> latest)
                 .filter(r -> r.version().equals(next)).isPresent()
                 || state.get(Table.SERVED, Table.key(target.model(), target.region(), next)).isEmpty()).isPresent();
         return Regions.lingering(state, target).stream()
-                .filter(v -> !inSteps && (!replaced || failed(state, target, v) || retired(state, target, v))).toList();
+                .filter(v -> !inSteps.equals(Optional.of(v)))
+                .filter(v -> !replaced || failed(state, target, v) || retired(state, target, v)).toList();
+    }
+
+    /** Whether the version leaves the region in steps, and their time is not over: they begin by the deadline of the vote. */
+    private static boolean inSteps(RegistryState state, Rollout rollout, RegionRollout part) {
+        RegionPolicy policy = ModelPolicies.of(state, rollout, part);
+        long steps = policy.analysis().intervalMillis() * policy.rollback().minor().size();
+        long now = state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).agreedMillis();
+        return part.gradual() && !rollout.ended(state) && rollout.rollbackVote()
+                .flatMap(id -> state.get(Table.ROLLBACK_VOTES, id.value()))
+                .filter(vote -> now < vote.deadline() + steps).isPresent();
     }
 
     /** Whether the version was taken back in the region, or the rollout that brought it was aborted. */

@@ -46,6 +46,36 @@ class OverviewTest {
                 "us-east has not confirmed yet that it rolled digits v2 back");
     }
 
+    /** A minor metric of v3 fails in ap-south, and the others keep the version. */
+    private void leavesInSteps() {
+        town.live(Town.V2);
+        RolloutId id = town.rollout(Town.V3);
+        town.advance(id, Town.AP);
+        town.confirmAll();
+        var vote = new RollbackVoteId(town.ulid());
+        Command.OpenRollbackVote failed = Papers.failedAnalysis(town, vote, id, Town.AP);
+        town.does(Town.agent(Town.AP), new Command.OpenRollbackVote(vote, id, Town.AP, failed.evidence(),
+                failed.basis(), true, failed.checkCounts(), failed.journal(), failed.signature()));
+        List.of(Town.US, Town.EU).forEach(region -> town.does(Town.agent(region),
+                Papers.vote(vote, region, Vote.Choice.KEEP, RegionEvidence.none())));
+    }
+
+    @Test
+    void a_region_that_was_to_leave_a_version_in_steps_needs_a_person_once_their_time_is_over() {
+        leavesInSteps();
+        assertThat(needs()).isEmpty();
+        town.passes(31_000);
+        assertThat(needs()).containsExactly("ap-south has not confirmed yet that it rolled digits v3 back");
+    }
+
+    @Test
+    void leaving_one_version_in_steps_does_not_hide_the_rollback_of_another() {
+        leavesInSteps();
+        town.confirmAll();
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2), Town.AP));
+        assertThat(needs()).containsExactly("ap-south has not confirmed yet that it rolled digits v2 back");
+    }
+
     @Test
     void a_region_that_had_nowhere_else_to_go_needs_a_person() {
         town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.EU), "a law"));
