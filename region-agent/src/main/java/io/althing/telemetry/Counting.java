@@ -165,10 +165,10 @@ final class Counting implements TrafficObserver.ArmObserver {
     }
 
     private FeedbackJoin.Prediction prediction(Answered request) {
+        boolean answered = request.counts() && !request.failed();
         return new FeedbackJoin.Prediction(request.requestId(), request.unit(), key.rollout(),
-                key.arm().orElseThrow(),
-                request.counts() && !request.failed() ? request.prediction() : Optional.empty(),
-                request.name(), request.measures().values());
+                key.arm().orElseThrow(), answered ? request.prediction() : Optional.empty(),
+                request.name(), request.measures().values(), answered);
     }
 
     private boolean mirrored() {

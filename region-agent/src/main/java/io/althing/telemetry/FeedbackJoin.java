@@ -57,12 +57,13 @@ public final class FeedbackJoin {
      *
      * @param name what its caller calls it, if anything; several may have the same name
      * @param known business metrics that came with it
+     * @param answered whether its version answered it, with or without a prediction
      */
     public record Prediction(String requestId, String unit, Optional<RolloutId> rollout, Arm arm,
-            Optional<String> value, Optional<String> name, Map<String, Double> known) {
+            Optional<String> value, Optional<String> name, Map<String, Double> known, boolean answered) {
         /** One with a value. */
         public Prediction(String requestId, String unit, Optional<RolloutId> rollout, Arm arm, String value) {
-            this(requestId, unit, rollout, arm, Optional.of(value), Optional.empty(), Map.of());
+            this(requestId, unit, rollout, arm, Optional.of(value), Optional.empty(), Map.of(), true);
         }
     }
 
@@ -179,7 +180,7 @@ public final class FeedbackJoin {
     private boolean sentTwice(Prediction prediction) {
         JoinedRequest last = find(new FeedbackSink.Key.ByRequest(prediction.requestId()));
         return last != null && !last.decided() && last.split == split
-                && last.prediction.unit().equals(prediction.unit())
+                && last.prediction.unit().equals(prediction.unit()) && last.prediction.name().equals(prediction.name())
                 && last.prediction.value().equals(prediction.value())
                 && last.prediction.known().equals(prediction.known());
     }
@@ -187,7 +188,7 @@ public final class FeedbackJoin {
     /** Callers may give many requests one id, such as their session's: it is then no more than a name. */
     private Prediction renamed(Prediction prediction) {
         return new Prediction(prediction.requestId() + "\n" + requests, prediction.unit(), prediction.rollout(),
-                prediction.arm(), prediction.value(), prediction.name(), prediction.known());
+                prediction.arm(), prediction.value(), prediction.name(), prediction.known(), prediction.answered());
     }
 
     /** Its name, and the id that it had before it was renamed. */

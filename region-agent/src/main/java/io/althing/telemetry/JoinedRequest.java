@@ -104,7 +104,7 @@ final class JoinedRequest {
 
     /** Whether its unit sent labels, but only for such requests. */
     boolean onlyRefused() {
-        return refused && label == null && prediction.value().isPresent();
+        return refused && label == null && prediction.answered();
     }
 
     /** Takes values, and says whether any is new. */
@@ -125,8 +125,9 @@ final class JoinedRequest {
         return !prediction.known().containsKey(metric);
     }
 
+    /** None after a failure: users who ask again then are not like those who had an answer. */
     LabelCounts labels() {
-        if (prediction.value().isEmpty()) {
+        if (!prediction.answered()) {
             return LabelCounts.NONE;
         }
         boolean compared = label == LabelMatch.RIGHT || label == LabelMatch.WRONG;

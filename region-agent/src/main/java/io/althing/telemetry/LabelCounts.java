@@ -3,7 +3,7 @@ package io.althing.telemetry;
 /**
  * Requests whose label window has ended, each counted once, with the label they had by then.
  *
- * @param entered requests with a prediction whose window ended
+ * @param entered answered requests whose window ended
  * @param labelled how many of them had a label in time
  * @param correct how many of these were predicted right
  * @param incomparable how many had nothing but labels that cannot be compared with their prediction; they are not among the labelled

@@ -228,7 +228,7 @@ class InterruptedUsersTest {
         var join = new FeedbackJoin(new FeedbackJoin.Settings(Duration.ofNanos(1), 2));
         for (int each = 0; each < 6; each++) {
             join.predicted(new FeedbackJoin.Prediction("session", "ann", Optional.empty(), Arm.STABLE,
-                    Optional.of("" + each), Optional.of("body-" + each).filter(name -> namedInBody), Map.of()),
+                    Optional.of("" + each), Optional.of("body-" + each).filter(name -> namedInBody), Map.of(), true),
                     10L * each);
             assertThat(join.label(new FeedbackSink.Key.ByRequest("session"), "" + each, 10L * each))
                     .isEqualTo(FeedbackSink.Fate.JOINED);

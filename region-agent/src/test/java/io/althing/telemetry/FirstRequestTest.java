@@ -1,0 +1,82 @@
+package io.althing.telemetry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.canary.Arm;
+import io.althing.registry.ModelName;
+import io.althing.registry.RolloutId;
+import io.althing.registry.VersionId;
+import io.althing.serving.Answered;
+import io.althing.serving.ArmKey;
+import io.althing.serving.FeedbackSink.Fate;
+import io.althing.serving.FeedbackSink.Feedback;
+import io.althing.serving.FeedbackSink.Key.ByRequest;
+import io.althing.serving.TrafficSplit.Cause;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+/** A label counts for its user's first request, whichever request it names. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class FirstRequestTest {
+    private static final ModelName SHOP = new ModelName("shop");
+    private static final VersionId V2 = new VersionId("v2");
+    private static final RolloutId ROLLOUT = new RolloutId("01JDQY6M4T3V8Z5K2N7P9R1WXA");
+    private static final ArmKey CANARY = new ArmKey(SHOP, V2, Optional.of(ROLLOUT), Optional.of(Arm.CANARY));
+    private static final Optional<String> SEVEN = Optional.of("7");
+
+    private long now;
+    private final Telemetry telemetry = new Telemetry(new FeedbackJoin.Settings(Duration.ofSeconds(1), 100), () -> now);
+
+    private void ask(String header, String bodyId, boolean failed, Optional<String> prediction) {
+        telemetry.arm(CANARY).answered(new Answered(header, "ann", Cause.BUCKET, failed, 1, Optional.of(V2),
+                prediction, Optional.of(bodyId)));
+    }
+
+    private Fate label(String request) {
+        return telemetry.label(new Feedback(SHOP, new ByRequest(request), "3"));
+    }
+
+    private ArmWindow judged() {
+        now += Duration.ofSeconds(2).toNanos();
+        return telemetry.drain(SHOP, ROLLOUT).canary();
+    }
+
+    @Test
+    void a_label_counts_if_its_user_asked_for_several_rows_first() {
+        ask("r1", "list", false, Optional.empty());
+        ask("r2", "item", false, SEVEN);
+
+        assertThat(label("item")).isEqualTo(Fate.JOINED);
+        assertThat(judged().labels()).isEqualTo(new LabelCounts(1, 1, 0));
+    }
+
+    @Test
+    void who_labels_nothing_but_several_rows_counts_as_one_who_sends_labels() {
+        ask("r1", "list", false, Optional.empty());
+
+        assertThat(label("list")).isEqualTo(Fate.UNKNOWN);
+        ArmWindow canary = judged();
+        assertThat(canary.labels()).isEqualTo(new LabelCounts(1, 0, 0));
+        assertThat(canary.refusedLabels()).isEqualTo(1);
+    }
+
+    @Test
+    void the_label_of_a_retry_after_a_failure_is_no_evidence() {
+        ask("r1", "item", true, Optional.empty());
+        ask("r2", "retry", false, SEVEN);
+        label("retry");
+
+        assertThat(judged().labels()).isEqualTo(LabelCounts.NONE);
+    }
+
+    @Test
+    void requests_of_one_trace_with_the_same_prediction_are_found_by_their_own_ids() {
+        ask("trace", "first", false, SEVEN);
+        ask("trace", "second", false, SEVEN);
+
+        assertThat(label("second")).isEqualTo(Fate.JOINED);
+    }
+}
