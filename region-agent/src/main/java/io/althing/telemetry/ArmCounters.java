@@ -43,12 +43,12 @@ final class ArmCounters {
         returned.increment();
     }
 
-    /** Counts the arrival of a unit that was turned away. */
+    /** Counts the arrival of a unit that was turned away, or has no answer yet. */
     void arrived() {
         others.increment();
     }
 
-    /** One that was turned away is answered now, and counts as every other. */
+    /** One whose arrival was counted alone counts as every other now. */
     void answeredAfterAll() {
         others.decrement();
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,11 @@ final class ArrivalOrder {
             return own;
         });
         return place;
+    }
+
+    /** Those who have a request under way. */
+    Stream<String> units() {
+        return lines.keySet().stream();
     }
 
     /** Passes on the requests before which none is open; gives what remains. */

@@ -62,6 +62,12 @@ final class Counting implements TrafficObserver.ArmObserver {
         }
     }
 
+    /** Counts the arrivals of the units whose requests are under way: if the weight changes now, the slower version would lack more of them. */
+    void countUnderWay() {
+        StepUnits units = telemetry.units(key.model(), key.rollout().orElseThrow());
+        order.units().filter(units::arrivesEarly).forEach(unit -> cohorts.open().counters().arrived());
+    }
+
     @Override
     public void expected(TrafficObserver.Expected request) {
         telemetry.early(key.model()).expect(request);
@@ -86,6 +92,12 @@ final class Counting implements TrafficObserver.ArmObserver {
         telemetry.watchOf(key.model()).ifPresent(watch -> watch.answered(key, request));
         boolean named = key.rollout().isPresent() && !request.unit().equals(request.requestId());
         boolean belated = belated(request);
+        if (key.rollout().isPresent() && !(belated && named)) {
+            boolean known = telemetry.units(key.model(), key.rollout().get()).arrivedEarly(request.unit());
+            if (known && !belated) {
+                counters.answeredAfterAll();
+            }
+        }
         if (!belated && key.rollout().isPresent() && !request.part().refused()) {
             visitors.came(request, replaced(request));
         }

@@ -58,6 +58,8 @@ final class StepUnits {
     private final LongSet turnedAway = new LongSet();
     /** Those among the turned away whom their version did answer: see {@link Delays}. */
     private final LongSet delayed = new LongSet();
+    /** Those whose arrival was counted while their request was under way. */
+    private final LongSet early = new LongSet();
     private final Placement placement = new Placement();
     private final Delays delays = new Delays();
     /** Of requests that name no unit. */
@@ -119,6 +121,21 @@ final class StepUnits {
             halve();
         }
         return arrives;
+    }
+
+    /** A unit's request is under way; whether its arrival is to be counted now. */
+    synchronized boolean arrivesEarly(String unit) {
+        long id = id(unit);
+        if (early.contains(id) || early.size() >= MOST || !awaited(id, unit)) {
+            return false;
+        }
+        early.add(id);
+        return true;
+    }
+
+    /** A unit's request has ended; whether it is an arrival that {@link #arrivesEarly} has had counted. True once only. */
+    synchronized boolean arrivedEarly(String unit) {
+        return early.size() > 0 && early.remove(id(unit)) && awaited(id(unit), unit);
     }
 
     /** Whether the unit has arrived in this step and is not counted yet. */
@@ -190,7 +207,7 @@ final class StepUnits {
     }
 
     private void clearStep() {
-        Stream.of(step, unlabelled, turnedAway, delayed).forEach(LongSet::clear);
+        Stream.of(step, unlabelled, turnedAway, delayed, early).forEach(LongSet::clear);
         delays.clear();
         returns.clear();
     }

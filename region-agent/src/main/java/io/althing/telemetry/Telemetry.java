@@ -216,6 +216,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
         return units.computeIfAbsent(new Trial(model, rollout), trial -> new StepUnits());
     }
 
+    /** Requests that are under way are in it as arrivals. */
     @Override
     public ArmWindows drain(ModelName model, RolloutId rollout) {
         return drain(model, Optional.of(rollout), Cohorts::drain);
@@ -224,8 +225,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
     /** A check is due: says whether the requests that came until then have ended. Ask again until they have, then {@link #drainDue}. */
     public boolean due(ModelName model, RolloutId rollout) {
         long now = nanoClock.getAsLong();
-        return Stream.of(Arm.values()).flatMap(arm -> arms(new Side(model, Optional.of(rollout), arm)))
-                .map(arm -> arm.cohorts.close(now)).reduce(true, Boolean::logicalAnd);
+        return arms(model, rollout).map(arm -> arm.cohorts.close(now)).reduce(true, Boolean::logicalAnd);
     }
 
     /** As {@link #drain}, without the requests that came after the check was {@link #due}. */
@@ -271,6 +271,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
     }
 
     private ArmWindows drain(ModelName model, Optional<RolloutId> rollout, Function<Cohorts, ArmWindow> requests) {
+        rollout.ifPresent(id -> arms(model, id).forEach(Counting::countUnderWay));
         Map<Arm, JudgedRequests.Amount> judged = join(model).take(rollout, nanoClock.getAsLong());
         return new ArmWindows(drain(new Side(model, rollout, Arm.STABLE), judged, requests),
                 drain(new Side(model, rollout, Arm.CANARY), judged, requests));
@@ -283,6 +284,10 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
         ArmWindow sum = new ArmWindow(0, 0, 0, List.of(), later.labels(), later.later(), later.outcomes(),
                 new ArmWindow.Returned(0, later.returnedLabelled(), later.returned()), later.refusedLabels());
         return arms(side).map(arm -> requests.apply(arm.cohorts)).reduce(sum, ArmWindow::plus);
+    }
+
+    private Stream<Counting> arms(ModelName model, RolloutId rollout) {
+        return Stream.of(Arm.values()).flatMap(arm -> arms(new Side(model, Optional.of(rollout), arm)));
     }
 
     private Stream<Counting> arms(Side side) {
