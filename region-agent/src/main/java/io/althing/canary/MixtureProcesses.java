@@ -54,12 +54,17 @@ final class MixtureProcesses {
             Onset onset) {
         Scale scale = scale(metric.kind());
         Margin margin = Margin.of(boundary, metric.bad(), 1);
-        if (aim == Aim.HARM && none(boundary)) {
+        if (aim == Aim.HARM && wholeDistribution(metric)) {
             return WitnessBetProcess.worse(scale, margin, onset);
         }
         boolean above = aim == Aim.HARM == (metric.bad() == HarmDirection.INCREASE);
         return new QuantileBetProcess(new QuantileNull(quantile, scale, margin.ratio(),
                 above ? QuantileNull.Side.ABOVE : QuantileNull.Side.BELOW), scale);
+    }
+
+    /** Whether harm is any part of the metric's distribution that is worse, whatever its quantile does. */
+    static boolean wholeDistribution(MetricSettings metric) {
+        return metric.kind() instanceof MetricKind.Quantile && none(metric.limits().rollbackBeyond());
     }
 
     private static boolean none(Threshold boundary) {

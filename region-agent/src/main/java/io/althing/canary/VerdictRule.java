@@ -73,7 +73,10 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
                 ? counts.canary().bad() + " bad of " + counts.canary().n() + " on the canary, " + counts.stable().bad()
                         + " of " + counts.stable().n() + " on stable"
                 : counts.canary().n() + " values on the canary, " + counts.stable().n() + " on stable";
-        String reason = its.name() + " is worse than allowed (" + seen
+        String scope = MixtureProcesses.wholeDistribution(its)
+                ? "; without rollbackBeyond the whole distribution is compared, not this quantile alone"
+                : "";
+        String reason = its.name() + " is worse than allowed (" + seen + scope
                 + "); were the canary harmless, evidence like this would turn up in fewer than 1 of "
                 + oneIn(evidence.peak()) + " rollouts";
         return new Verdict.Rollback(reason, its.name(), its.standing().role() == Standing.Role.CRITICAL);
