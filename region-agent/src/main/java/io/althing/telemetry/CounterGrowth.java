@@ -18,18 +18,22 @@ import java.util.stream.Collectors;
  * that is behind;
  * <li>one that fell by less is seen through another replica, or is a sum of which a part went away: nothing counts until it is above where
  * it stood, or has stayed below for {@value #LOWER} readings, from which on it counts anew;
+ * <li>one that rose counts from zero if all its requests have restarted;
  * <li>one that was missing goes on from where it stood, or from zero if its process restarted meanwhile;
- * <li>one never seen before counts from where it is first seen, unless the caller knows that it began just now.
+ * <li>one never seen before counts from where it is first seen, unless its requests show that it began just now.
  * </ul>
  *
  * @param growth by labels, not below 0
  * @param standing what the next reading is compared with
  * @param restarted the series that restarted
  * @param behind the series that fell and did not restart
- * @param appeared whether any series was seen for the first time
+ * @param appeared the series that were seen for the first time
  */
 record CounterGrowth(Map<JsonNode, Double> growth, Map<JsonNode, Standing> standing, Set<JsonNode> restarted,
-        Set<JsonNode> behind, boolean appeared) {
+        Set<JsonNode> behind, Set<JsonNode> appeared) {
+    /** Tells nothing of any process. */
+    static final CounterGrowth NOTHING = new CounterGrowth(Map.of(), Map.of(), Set.of(), Set.of(), Set.of());
+
     private static final int LOWER = 3;
     private static final double RESTARTED = 0.1;
     private static final List<String> PROCESS = List.of("job", "instance", "pod");
@@ -42,29 +46,30 @@ record CounterGrowth(Map<JsonNode, Double> growth, Map<JsonNode, Standing> stand
      */
     record Standing(double value, int lower) {}
 
-    /**
-     * What is known of the processes behind the series.
-     *
-     * @param restarted series of those that began anew, so that whatever fell of theirs counts from zero
-     * @param behind series of those whose requests fell a little, so that a deep fall of a small counter is no restart
-     * @param born the most that a series seen for the first time may have and still count as begun since the last reading
-     */
-    record Known(Set<JsonNode> restarted, Set<JsonNode> behind, double born) {
-        static final Known NOTHING = new Known(Set.of(), Set.of(), 0);
+    /** Whether a series of one of these processes began anew, so that whatever fell of it counts from zero. */
+    private boolean beganAnew(JsonNode series) {
+        return among(restarted, series);
+    }
 
-        boolean beganAnew(JsonNode series) {
-            return among(restarted, series);
-        }
+    /** Whether all requests that the series may be part of began anew, and are enough for its value. */
+    private boolean onlyAnew(JsonNode series, double value) {
+        return beganAnew(series) && value <= total() && growth.keySet().stream()
+                .filter(requests -> sameProcess(requests, series)).allMatch(restarted::contains);
+    }
 
-        boolean lags(JsonNode series) {
-            return among(behind, series);
-        }
+    /** Whether a series that is seen for the first time began since the last reading: its process was known, and the new requests suffice. */
+    private boolean born(JsonNode series, double value) {
+        return !among(appeared, series) && value <= total();
     }
 
     /** Whether the series is of one of these series' processes. A label that one of the expressions sums away tells no processes apart. */
     static boolean among(Set<JsonNode> processes, JsonNode series) {
-        return processes.stream().anyMatch(process -> PROCESS.stream().filter(process::has).filter(series::has)
-                .allMatch(label -> process.path(label).equals(series.path(label))));
+        return processes.stream().anyMatch(process -> sameProcess(process, series));
+    }
+
+    private static boolean sameProcess(JsonNode one, JsonNode other) {
+        return PROCESS.stream().filter(one::has).filter(other::has)
+                .allMatch(label -> one.path(label).equals(other.path(label)));
     }
 
     static Map<JsonNode, Standing> begin(Map<JsonNode, Double> first) {
@@ -72,29 +77,32 @@ record CounterGrowth(Map<JsonNode, Double> growth, Map<JsonNode, Standing> stand
                 .collect(Collectors.toMap(Map.Entry::getKey, series -> new Standing(series.getValue(), 0)));
     }
 
-    static CounterGrowth of(Map<JsonNode, Standing> before, Map<JsonNode, Double> now, Known known) {
+    /** @param requests how the requests of the same processes grew; where they fell a little, a deep fall of a small counter is no restart */
+    static CounterGrowth of(Map<JsonNode, Standing> before, Map<JsonNode, Double> now, CounterGrowth requests) {
         Map<JsonNode, Double> growth = new HashMap<>();
         Map<JsonNode, Standing> standing = new HashMap<>(before);
         // a counter by status code is missing after a restart until its first error
         standing.replaceAll(
-                (series, old) -> !now.containsKey(series) && known.beganAnew(series) ? new Standing(0, 0) : old);
+                (series, old) -> !now.containsKey(series) && requests.beganAnew(series) ? new Standing(0, 0) : old);
         Set<JsonNode> behind = new HashSet<>();
         Set<JsonNode> restarted = new HashSet<>();
-        boolean appeared = false;
+        Set<JsonNode> appeared = new HashSet<>();
         for (Map.Entry<JsonNode, Double> series : now.entrySet()) {
             double value = series.getValue();
             Standing old = before.get(series.getKey());
-            appeared |= old == null;
             boolean fell = old != null && value < old.value();
-            boolean anew = fell && old != null && (known.beganAnew(series.getKey())
-                    || (value < RESTARTED * old.value() && !known.lags(series.getKey())));
+            boolean anew = old != null && (fell
+                    ? requests.beganAnew(series.getKey())
+                            || (value < RESTARTED * old.value() && !among(requests.behind(), series.getKey()))
+                    : value > old.value() && requests.onlyAnew(series.getKey(), value));
             if (anew) {
                 restarted.add(series.getKey());
             } else if (fell) {
                 behind.add(series.getKey());
             }
             if (old == null) {
-                growth.put(series.getKey(), value <= known.born() ? value : 0.0);
+                appeared.add(series.getKey());
+                growth.put(series.getKey(), requests.born(series.getKey(), value) ? value : 0.0);
             } else {
                 growth.put(series.getKey(), anew ? value : Math.max(0, value - old.value()));
             }

@@ -269,13 +269,11 @@ public final class PrometheusSource implements MetricSource {
         Map<String, Growth> all = new TreeMap<>();
         for (String arm : arms) {
             CounterGrowth requests = CounterGrowth.of(before.of(arm + REQUESTS),
-                    now.getOrDefault(arm + REQUESTS, Map.of()), CounterGrowth.Known.NOTHING);
-            double born = requests.appeared() ? 0 : requests.total();
+                    now.getOrDefault(arm + REQUESTS, Map.of()), CounterGrowth.NOTHING);
             CounterGrowth errors = CounterGrowth.of(before.of(arm + ERRORS), now.getOrDefault(arm + ERRORS, Map.of()),
-                    new CounterGrowth.Known(requests.restarted(), requests.behind(), born));
+                    requests);
             CounterGrowth latency = CounterGrowth.of(before.of(arm + LATENCY),
-                    now.getOrDefault(arm + LATENCY, Map.of()),
-                    new CounterGrowth.Known(requests.restarted(), requests.behind(), 0));
+                    now.getOrDefault(arm + LATENCY, Map.of()), requests);
             all.put(arm, new Growth(requests, errors, latency));
         }
         return all;
