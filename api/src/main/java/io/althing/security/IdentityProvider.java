@@ -125,7 +125,7 @@ final class IdentityProvider {
     }
 
     private void complain(String why) {
-        if (!complaint.equals(why)) {
+        if (warnings.says("unread") || !complaint.equals(why)) {
             complaint = why;
             LOG.warn("the keys of the identity provider {} cannot be read: {}; tokens that are known hold until they"
                     + " expire", issuer, why);
