@@ -18,14 +18,26 @@ function still() {
 }
 
 function replace(fresh) {
+  const row = details => details.closest('tr')?.querySelector('b')?.textContent;
+  const opened = [...content.querySelectorAll('details[open]')].map(row);
+  for (const details of fresh.querySelectorAll('details')) details.open = opened.includes(row(details));
   if (fresh.innerHTML === content.innerHTML) return;
   const at = document.activeElement?.id || document.activeElement?.getAttribute?.('href');
   content.replaceChildren(...fresh.childNodes);
   if (at) content.querySelector(`#${CSS.escape(at)}, [href="${CSS.escape(at)}"]`)?.focus({preventScroll: true});
 }
 
+// Tabs share the session, so a sign-in in another one changes in whose name these buttons act.
+function name(reader, roles) {
+  const corner = document.querySelector('.who');
+  if (!reader || corner.textContent === `${reader} ${roles}`) return;
+  corner.firstChild.textContent = `${reader} `;
+  corner.querySelector('small').textContent = roles;
+  dialog.close();
+}
+
 async function show() {
-  if (showing || still()) return;
+  if (showing || document.hidden) return;
   showing = true;
   // what agents say of a running analysis is no event, so the page's tag does not tell of it
   const known = ++asked % 2 && content.querySelector('.figures article') ? '' : tag;
@@ -33,13 +45,15 @@ async function show() {
     const answer = await fetch(location.href, {
       headers: {Accept: 'text/html', 'Althing-Part': 'content', ...known && {'If-None-Match': known}}, signal: AbortSignal.timeout(PATIENCE),
     });
-    if (still()) return;
-    if (answer.redirected) { location.href = answer.url; return; }
+    name(answer.headers.get('Althing-Reader'), answer.headers.get('Althing-Reader-Roles'));
+    if (answer.redirected) { if (!still()) location.href = answer.url; return; }
     if (answer.status !== 304) {
       const fresh = new DOMParser().parseFromString(await answer.text(), 'text/html').querySelector('#content');
       if (!fresh) throw new Error(`status ${answer.status}`);
-      replace(fresh);
-      tag = answer.headers.get('ETag') ?? '';
+      if (!still()) {
+        replace(fresh);
+        tag = answer.headers.get('ETag') ?? '';
+      }
     }
     answered = Date.now();
     silence.hidden = true;
@@ -71,6 +85,7 @@ function ask(button) {
   dialog.querySelector('#ask-what').textContent = button.dataset.what ?? '';
   dialog.querySelector('#ask-ok').textContent = button.textContent;
   dialog.querySelector('#ask-ok').className = button.className;
+  dialog.querySelector('#ask-ok').disabled = false;
   dialog.querySelector('#ask-fault').textContent = '';
   const words = dialog.querySelector('#ask-words');
   words.value = '';
@@ -90,33 +105,42 @@ async function send() {
   const body = JSON.stringify({...JSON.parse(pressed.dataset.body), [pressed.dataset.field]: dialog.querySelector('#ask-words').value});
   // the same again after no answer, or after one that does not know the outcome, is the same request, which takes effect once
   if (sent.body !== body) sent = {body, key: newKey()};
+  const request = sent;
   ok.disabled = true;
   fault.textContent = '';
   const answer = await fetch(pressed.dataset.post, {
     method: 'POST', headers: {'Content-Type': 'application/json', 'Idempotency-Key': sent.key, 'If-Match': pressed.dataset.seen ? `"${pressed.dataset.seen}"` : '*'}, body, signal: AbortSignal.timeout(15_000),
   }).catch(() => undefined);
+  const said = await answer?.json().catch(() => ({}));
+  // the dialog may belong to another button by now
+  if (sent !== request) return;
   ok.disabled = false;
   if (answer?.status < 500) sent = {};
   if (answer?.ok) {
     dialog.close();
     document.querySelector('#live').textContent = `${pressed.textContent}: done`;
-    const made = await answer.json().catch(() => ({}));
-    if (pressed.dataset.post === '/v1/rollouts') location.href = `/console/rollouts/${made.id}`; else await show();
+    if (pressed.dataset.post === '/v1/rollouts') location.href = `/console/rollouts/${said.id}`; else await show();
   } else {
-    fault.textContent = answer?.status === 412 ? 'The rollout has moved on since this page showed it. Cancel, and look again' : answer ? (await answer.json().catch(() => ({}))).detail ?? `The node answers ${answer.status}` : 'This node does not answer; try again, or in the console of another region';
+    fault.textContent = answer?.status === 412 ? 'The rollout has moved on since this page showed it. Cancel, and look again' : answer ? said.detail ?? `The node answers ${answer.status}` : 'This node does not answer; try again, or in the console of another region';
   }
+}
+
+async function signOut(button) {
+  content.dataset.still = 'yes';
+  // behind a proxy that changes Host, only the type tells the node that its own page asks
+  const answer = await fetch('/console/signout', {
+    method: 'POST', headers: {'Content-Type': 'application/json'}, signal: AbortSignal.timeout(PATIENCE),
+  }).catch(() => undefined);
+  if (answer?.ok) { location.href = '/console/signin'; return; }
+  delete content.dataset.still;
+  button.textContent = 'Sign out failed; try again';
 }
 
 document.addEventListener('click', async event => {
   const button = event.target.closest('button');
   if (button?.dataset.post) ask(button);
   if (button?.id === 'ask-cancel') dialog.close();
-  if (button && 'signOut' in button.dataset) {
-    content.dataset.still = 'yes';
-    // behind a proxy that changes Host, only the type tells the node that its own page asks
-    await fetch('/console/signout', {method: 'POST', headers: {'Content-Type': 'application/json'}});
-    location.href = '/console/signin';
-  }
+  if (button && 'signOut' in button.dataset) signOut(button);
   if (button?.dataset.verify) {
     content.dataset.still = 'yes';
     (await import(button.dataset.program)).verify(Number(button.dataset.verify), document.querySelector('#verification'));
@@ -129,8 +153,9 @@ dialog?.querySelector('form').addEventListener('submit', event => { event.preven
 const form = document.querySelector('#sign-in');
 
 async function signIn(token) {
-  const answer = await fetch('/console/signin', {method: 'POST', headers: {Authorization: `Bearer ${token}`}});
-  if (answer.ok) location.replace(form.dataset.next); else document.querySelector('#sign-in-fault').textContent = await answer.text();
+  const answer = await fetch('/console/signin', {method: 'POST', headers: {Authorization: `Bearer ${token}`}}).catch(() => undefined);
+  if (answer?.ok) location.replace(form.dataset.next);
+  else document.querySelector('#sign-in-fault').textContent = await answer?.text() ?? 'This node does not answer; try again, or in the console of another region';
 }
 
 if (form) {

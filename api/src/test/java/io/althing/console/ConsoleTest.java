@@ -278,6 +278,40 @@ class ConsoleTest {
         }
     }
 
+    @Test
+    void a_tab_names_whoever_signed_in_at_another_one() throws Exception {
+        signIn(Town.OPERATOR.id());
+        browser.value("fetch('/console/signin', {method: 'POST', headers: {Authorization: 'Bearer anna'}})"
+                + ".then(() => document.dispatchEvent(new Event('visibilitychange')))");
+        browser.await("document.querySelector('.who').textContent === 'anna approver'");
+    }
+
+    @Test
+    void the_answer_to_a_cancelled_dialog_leaves_the_next_one_alone(@TempDir Path data) throws Exception {
+        var slow = new CompletableFuture<Boolean>();
+        try (TestRegion other = TestRegion.closed(data, store -> new ForwardingStore(store) {
+            @Override
+            public CompletableFuture<Receipt> propose(Proposal proposal, Duration deadline) {
+                return slow.thenCompose(over -> super.propose(proposal, deadline));
+            }
+        }, Settings.on("127.0.0.1", 0))) {
+            other.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
+            register(other, Town.V1);
+            signIn(other, Town.OPERATOR.id());
+            browser.open(other.base().resolve("/console/models/digits").toString());
+            browser.press("Roll out");
+            browser.value("document.querySelector('#ask-ok').click()");
+            browser.press("Cancel");
+            browser.press("Emergency rollback");
+            assertThat(browser.value("document.querySelector('#ask-ok').disabled").asBoolean()).isFalse();
+            slow.complete(true);
+            browser.await("performance.getEntriesByType('resource').some(r => r.name.endsWith('/v1/rollouts'))");
+            assertThat(browser.value("document.querySelector('#ask').open").asBoolean()).isTrue();
+            browser.open("about:blank");
+            browser.faults().clear();
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"'', false", "a+1+x, false", "a+1+x c+3+z, true", "a+1+x d+4+w, false"})
     void an_entry_is_verified_once_as_many_regions_signed_as_the_policy_asks_for(String signed, boolean enough)
@@ -299,12 +333,14 @@ class ConsoleTest {
     }
 
     @Test
-    void a_page_whose_node_is_gone_says_since_when(@TempDir Path data) throws Exception {
+    void a_page_whose_node_is_gone_says_since_when_and_that_it_cannot_sign_out(@TempDir Path data) throws Exception {
         try (TestRegion other = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0))) {
             signIn(other, Town.OPERATOR.id());
             assertThat(browser.text()).doesNotContain("has not answered");
         }
         browser.await("document.body.innerText.includes('This node has not answered since')");
+        browser.press("Sign out");
+        browser.await("document.body.innerText.includes('Sign out failed')");
         browser.faults().clear();
     }
 
