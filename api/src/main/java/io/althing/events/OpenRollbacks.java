@@ -123,7 +123,7 @@ final class OpenRollbacks {
         }
         open.values().forEach(each -> entry.events().forEach(event -> confirm(each, event)));
         List<TakenBack> ended = open.values().stream()
-                .filter(each -> each.last().byPerson() && each.awaited().isEmpty()
+                .filter(each -> each.awaited().isEmpty()
                         && !(each.harmful() && stillServed.test(each.last().model(), each.last().version())))
                 .map(Open::last).toList();
         ended.forEach(back -> open.remove(key(back)));

@@ -237,6 +237,17 @@ class LettersTest {
     }
 
     @Test
+    void an_incident_about_harm_ends_when_the_version_has_left_the_last_region_without_a_rollback() {
+        var pager = webhook(Format.PAGERDUTY);
+        told(pager, "harm", new Event.VersionQuarantined(Town.DIGITS, Town.V2, "failed"), backToV1(Town.AP));
+        assertThat(reported(pager, Town.AP, 10)).isEmpty();
+        letters = newLeader();
+        assertThat(reported(pager, Town.EU, 20)).isEmpty();
+        served = false;
+        assertThat(reported(pager, Town.US, 30)).singleElement().asString().contains("resolve", "staging/digits/v2");
+    }
+
+    @Test
     void an_incident_ends_when_a_region_confirms_the_rollback_after_a_month_and_a_change_of_leaders() {
         var pager = webhook(Format.PAGERDUTY);
         long index = rolledBack(pager, Town.EU);
