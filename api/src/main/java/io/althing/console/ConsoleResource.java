@@ -240,7 +240,8 @@ public final class ConsoleResource implements Resource {
     private <T> Future<Void> show(RoutingContext context, Actor actor, Draft<T> draft) {
         boolean whole = context.request().getHeader("Althing-Part") == null;
         Frame frame = frame(draft.title(), draft.section(), actor).with(whole);
-        context.response().putHeader("Althing-Reader", actor.id()).putHeader("Althing-Reader-Roles", frame.roles());
+        context.response().putHeader("Althing-Reader", URLEncoder.encode(actor.id(), StandardCharsets.UTF_8))
+                .putHeader("Althing-Reader-Roles", frame.roles());
         Context loop = context.vertx().getOrCreateContext();
         String key = context.request().uri() + " " + actor.roles() + actor.limits()
                 + frame.silent().map(Duration::toSeconds) + " " + api.store().audit().size() + " "

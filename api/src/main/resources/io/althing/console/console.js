@@ -28,7 +28,8 @@ function replace(fresh) {
 }
 
 // Tabs share the session, so a sign-in in another one changes in whose name these buttons act.
-function name(reader, roles) {
+function name(encoded, roles) {
+  const reader = decodeURIComponent(encoded?.replaceAll('+', ' ') ?? '');
   const corner = document.querySelector('.who');
   if (!reader || corner.textContent === `${reader} ${roles}`) return;
   corner.firstChild.textContent = `${reader} `;
