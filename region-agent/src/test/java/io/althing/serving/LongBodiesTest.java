@@ -165,16 +165,10 @@ class LongBodiesTest {
 
     @Test
     void a_model_is_served_though_its_answer_to_two_rows_is_too_long() throws Exception {
-        InferRequest two = InferRequest.of(new Tensor.Floats("input", new long[]{2, 64}, new float[128]));
         try (LoadedModel model = new LoadedModel() {
             @Override
             public ModelSchema schema() {
                 return FakeModels.SCHEMA;
-            }
-
-            @Override
-            public Optional<InferRequest> answered() {
-                return Optional.of(two);
             }
 
             @Override
