@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -159,7 +158,7 @@ public final class FeedbackJoin {
             return;
         }
         boolean known = byRequest.containsKey(prediction.requestId());
-        if (!known || !sentTwice(prediction)) {
+        if (!known || !sentTwice(prediction, part)) {
             note(known ? renamed(prediction) : prediction, part, new Moment(requests++, now, split));
         }
     }
@@ -177,12 +176,9 @@ public final class FeedbackJoin {
         }
     }
 
-    private boolean sentTwice(Prediction prediction) {
+    private boolean sentTwice(Prediction prediction, Part part) {
         JoinedRequest last = find(new FeedbackSink.Key.ByRequest(prediction.requestId()));
-        return last != null && !last.decided() && last.split == split
-                && last.prediction.unit().equals(prediction.unit()) && last.prediction.name().equals(prediction.name())
-                && last.prediction.value().equals(prediction.value())
-                && last.prediction.known().equals(prediction.known());
+        return last != null && !last.decided() && last.split == split && last.standsFor(prediction, part);
     }
 
     /** Callers may give many requests one id, such as their session's: it is then no more than a name. */
@@ -191,20 +187,13 @@ public final class FeedbackJoin {
                 prediction.arm(), prediction.value(), prediction.name(), prediction.known(), prediction.answered());
     }
 
-    /** Its name, and the id that it had before it was renamed. */
-    private static Stream<String> names(Prediction prediction) {
-        int end = prediction.requestId().lastIndexOf('\n');
-        return Stream.concat(prediction.name().stream(),
-                end < 0 ? Stream.empty() : Stream.of(prediction.requestId().substring(0, end)));
-    }
-
     private void note(Prediction prediction, Part part, Moment moment) {
         boolean first = part.first() && prediction.rollout().isPresent();
         JoinedRequest before = first ? firstOfUnit.get(prediction.unit()) : null;
         var request = new JoinedRequest(prediction, part, moment, before == null || before.decided() ? null : before);
         byRequest.put(prediction.requestId(), request);
         latestOfName.remove(prediction.requestId());
-        names(prediction).forEach(name -> latestOfName.put(name, request));
+        request.names().forEach(name -> latestOfName.put(name, request));
         latestOfUnit.put(prediction.unit(), request);
         undecided.addLast(request);
         if (first) {
@@ -390,7 +379,7 @@ public final class FeedbackJoin {
 
     private void forget(JoinedRequest request) {
         byRequest.remove(request.prediction.requestId());
-        names(request.prediction).forEach(name -> latestOfName.remove(name, request));
+        request.names().forEach(name -> latestOfName.remove(name, request));
         latestOfUnit.remove(request.prediction.unit(), request);
         firstOfUnit.remove(request.prediction.unit(), request);
     }

@@ -5,6 +5,7 @@ import io.althing.serving.LabelMatch;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One request that {@link FeedbackJoin} remembers, and what came of it and of later requests of its unit. */
@@ -34,6 +35,20 @@ final class JoinedRequest {
         this.assignedAt = moment.nanos();
         this.split = moment.split();
         this.before = before;
+    }
+
+    /** Its name, and the id that it had before it was renamed. */
+    Stream<String> names() {
+        int end = prediction.requestId().lastIndexOf('\n');
+        return Stream.concat(prediction.name().stream(),
+                end < 0 ? Stream.empty() : Stream.of(prediction.requestId().substring(0, end)));
+    }
+
+    /** Whether a later request of the same id adds nothing. One by which its unit is judged is no repeat of one that did not count. */
+    boolean standsFor(FeedbackJoin.Prediction later, FeedbackJoin.Part as) {
+        return (part.first() || !as.first()) && prediction.unit().equals(later.unit())
+                && prediction.name().equals(later.name()) && prediction.value().equals(later.value())
+                && prediction.known().equals(later.known());
     }
 
     boolean decided() {

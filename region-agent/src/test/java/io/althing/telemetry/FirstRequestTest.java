@@ -6,13 +6,17 @@ import io.althing.canary.Arm;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
+import io.althing.serving.ActualWeights;
 import io.althing.serving.Answered;
 import io.althing.serving.ArmKey;
+import io.althing.serving.CanaryShare;
 import io.althing.serving.FeedbackSink.Fate;
 import io.althing.serving.FeedbackSink.Feedback;
 import io.althing.serving.FeedbackSink.Key.ByRequest;
+import io.althing.serving.Measures;
 import io.althing.serving.TrafficSplit.Cause;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -70,6 +74,20 @@ class FirstRequestTest {
         label("retry");
 
         assertThat(judged().labels()).isEqualTo(LabelCounts.NONE);
+    }
+
+    @Test
+    void a_user_counts_although_a_request_that_was_no_evidence_had_the_same_session_id_and_prediction() {
+        var share = new CanaryShare(ROLLOUT, V2, 5_000, "salt");
+        telemetry.routed(new ActualWeights(SHOP, 1, Optional.of(new VersionId("v1")), Optional.of(share),
+                Optional.empty()));
+        for (CanaryShare placedBy : List.of(share.at(4_000), share)) {
+            telemetry.arm(CANARY).answered(new Answered("session", "ann", Cause.BUCKET, false, 1, Optional.of(V2),
+                    SEVEN, Optional.empty(), Measures.NONE, new Answered.Part(true, 0, Optional.of(placedBy))));
+        }
+
+        assertThat(label("session")).isEqualTo(Fate.JOINED);
+        assertThat(judged().labels()).isEqualTo(new LabelCounts(1, 1, 0));
     }
 
     @Test
