@@ -59,6 +59,15 @@ public enum LabelMatch {
         }
     }
 
+    /** The beginnings of the two, for people. */
+    public static String words(String prediction, String label) {
+        return "label '" + shown(label) + "' for prediction '" + shown(prediction) + "'";
+    }
+
+    private static String shown(String text) {
+        return text.length() <= BEGINNING ? text : text.substring(0, BEGINNING) + "…";
+    }
+
     /** Compares the two. */
     public static LabelMatch of(String prediction, String label) {
         Optional<BigDecimal> predicted = number(prediction.strip());

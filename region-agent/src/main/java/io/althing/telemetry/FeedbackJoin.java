@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * are labelled sooner does not look worse. Labels after that are counted as late and change nothing.
  *
  * <p>In a rollout a unit is judged by its first request in a step, and by all that came of the unit within the window: a label or value of
- * a later request counts there. Units whom a new weight moves to the other arm meanwhile are left out. What is left out never depends on what came of a request.
+ * a later request counts there. Units whom a new weight moves to the other arm or a new step draws anew meanwhile are left out. What is left out never depends on what came of a request.
  *
  * <p>Bounded: requests of a running rollout push out all others. When it holds as many of them undecided as it may, half of the units are left out,
  * whatever their arm, and so again; once there is room for a window, they come back. Decided requests are remembered while there is room, to
@@ -96,7 +96,6 @@ public final class FeedbackJoin {
      */
     public record Totals(long joined, long late, long duplicate, long unknown, long leftOut) {}
 
-    private static final int SHOWN = 40;
     private static final int ROOMY = 4;
 
     private final Settings settings;
@@ -234,19 +233,30 @@ public final class FeedbackJoin {
 
     /**
      * The weight is another from now on. Undecided units whose places change arms would be judged by what the other version did, so they are
-     * no evidence any more. The place alone decides, not who comes back: those who do may differ from the rest. Nobody is left out if
-     * no request names a unit, or if one version gets everybody: no comparison would remain in which harm could show.
+     * no evidence any more. Nobody is left out if one version gets everybody: no comparison would remain in which harm could show.
      */
     synchronized void newWeight(CanaryShare share, long now) {
         judgeOld(now);
         newSplit();
-        List<JoinedRequest> waiting = undecided.stream().filter(request -> request.live()
-                && request.prediction.rollout().equals(Optional.of(share.rollout()))).toList();
-        boolean named = waiting.stream()
-                .anyMatch(request -> !request.prediction.unit().equals(request.prediction.requestId()));
-        if (named && share.live() > 0 && share.live() < Bucketing.BUCKETS) {
-            waiting.stream().filter(request -> request.prediction.arm() != arm(share, request.prediction.unit()))
-                    .forEach(JoinedRequest::move);
+        if (share.live() > 0 && share.live() < Bucketing.BUCKETS) {
+            withdraw(share.rollout(), request -> request.arm() != arm(share, request.unit()));
+        }
+    }
+
+    /** A step begins. Undecided units that it draws anew are evidence in this step alone: else one label would count in both. */
+    synchronized void newStep(RolloutId rollout, Predicate<String> drawnAnew, long now) {
+        judgeOld(now);
+        newSplit();
+        withdraw(rollout, request -> drawnAnew.test(request.unit()));
+    }
+
+    /** The place alone may decide, not who comes back: those who do may differ from the rest. Nobody comes back if no request names a unit. */
+    private void withdraw(RolloutId rollout, Predicate<Prediction> placed) {
+        List<JoinedRequest> waiting = undecided.stream()
+                .filter(request -> request.live() && request.prediction.rollout().equals(Optional.of(rollout)))
+                .toList();
+        if (waiting.stream().anyMatch(request -> !request.prediction.unit().equals(request.prediction.requestId()))) {
+            waiting.stream().filter(request -> placed.test(request.prediction)).forEach(JoinedRequest::withdraw);
         }
     }
 
@@ -276,7 +286,7 @@ public final class FeedbackJoin {
     private Fate take(JoinedRequest request, String predicted, String label) {
         LabelMatch match = LabelMatch.of(predicted, label);
         if (match != LabelMatch.RIGHT && (unequal.isEmpty() || match == LabelMatch.INCOMPARABLE)) {
-            unequal = Optional.of("label '" + shown(label) + "' for prediction '" + shown(predicted) + "'");
+            unequal = Optional.of(LabelMatch.words(predicted, label));
         }
         Fate fate = request.tell(match);
         List<JoinedRequest> counting = counting(request);
@@ -285,10 +295,6 @@ public final class FeedbackJoin {
                     .forEach(first -> first.lend(match, request.number));
         }
         return fate == Fate.JOINED && counting.isEmpty() ? Fate.LATE : fate;
-    }
-
-    private static String shown(String text) {
-        return text.length() <= SHOWN ? text : text.substring(0, SHOWN) + "…";
     }
 
     /** A label that was not its prediction, for people; one that could not be compared if there was any. */

@@ -24,7 +24,7 @@ final class JoinedRequest {
     private Map<String, Double> values = Map.of();
     private boolean decided;
     private boolean dropped;
-    private boolean moved;
+    private boolean withdrawn;
     private boolean refused;
 
     JoinedRequest(FeedbackJoin.Prediction prediction, FeedbackJoin.Part part, FeedbackJoin.Moment moment,
@@ -64,9 +64,9 @@ final class JoinedRequest {
         dropped = true;
     }
 
-    /** Its unit gets the other version from now on. */
-    void move() {
-        moved = true;
+    /** Its unit gets the other version from now on, or is evidence in a later step. */
+    void withdraw() {
+        withdrawn = true;
     }
 
     /** Whether it is evidence, and its unit got the answer of its own arm. */
@@ -76,7 +76,7 @@ final class JoinedRequest {
 
     /** Whether it counts for the size of a step alone. */
     boolean provesNothing() {
-        return moved || part == FeedbackJoin.Part.RETURNED;
+        return withdrawn || part == FeedbackJoin.Part.RETURNED;
     }
 
     /** Whether a label of that request of its unit speaks of the same version; after a mirrored step users are placed and judged anew. */

@@ -94,6 +94,11 @@ final class StepUnits {
         return !earlier.contains(id) || placement.anew(unit);
     }
 
+    /** Whether a unit of an earlier step is known to be evidence in this one's comparison of two versions, if it comes back. */
+    synchronized boolean drawnAnew(String unit) {
+        return placement.share().isPresent() && placement.anew(unit);
+    }
+
     /** A unit's request was turned away; whether it is the first of a unit that would be evidence. */
     synchronized boolean turnedAway(String unit, Arm arm) {
         boolean arrives = arrives(unit);

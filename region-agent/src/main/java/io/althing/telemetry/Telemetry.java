@@ -178,8 +178,9 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
 
     /** A step begins: each unit counts once more. */
     public void newStep(ModelName model, RolloutId rollout) {
-        units(model, rollout).newStep();
-        join(model).newSplit();
+        StepUnits own = units(model, rollout);
+        own.newStep();
+        join(model).newStep(rollout, own::drawnAnew, nanoClock.getAsLong());
     }
 
     /** Who was counted in a rollout, for {@link #resume} after a restart. */

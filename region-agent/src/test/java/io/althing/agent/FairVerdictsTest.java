@@ -79,6 +79,25 @@ class FairVerdictsTest {
     }
 
     @Test
+    void a_purchase_is_evidence_once_although_its_window_spans_all_steps() {
+        var users = new JudgedUsers(STEPS, REVENUE);
+        List<String> all = newUsers(400);
+        for (int step = 0; step < 3; step++) {
+            users.step(2 * step, 2_500 * (step + 1));
+            all.forEach(users::ask);
+        }
+        all.forEach(user -> users.value(users.ask(user), 20));
+
+        long purchases = 0;
+        for (int step = 0; step < 3; step++) {
+            ArmWindows counted = users.counted();
+            purchases += counted.stable().outcomes().values().getFirst().n()
+                    + counted.canary().outcomes().values().getFirst().n();
+        }
+        assertThat(purchases).isEqualTo(400);
+    }
+
+    @Test
     void labels_of_live_requests_do_not_count_for_a_mirrored_step() {
         var users = new JudgedUsers(STEPS, ACCURACY);
         users.step(0, 5_000, true);
