@@ -32,8 +32,15 @@ public final class ModelCommand implements ModelRuntime {
     private final Duration timeout;
     private final ScheduledThreadPoolExecutor clock;
     private final StartedServers started;
-    /** Completing one ends its server. */
-    private final Set<CompletableFuture<String>> running = ConcurrentHashMap.newKeySet();
+    private final Set<Server> running = ConcurrentHashMap.newKeySet();
+
+    /**
+     * A server that was started.
+     *
+     * @param end completing it ends the server
+     * @param gone completed when its processes have ended or were killed
+     */
+    private record Server(CompletableFuture<String> end, CompletableFuture<Void> gone) {}
 
     /**
      * @param command program and arguments; {@code $port}, {@code $model}, {@code $version}, {@code $directory} (of the version's files) and
@@ -82,15 +89,15 @@ public final class ModelCommand implements ModelRuntime {
                     "the agent's 'command' does not start: " + e.getMessage(), e);
         }
         var end = new CompletableFuture<String>();
-        running.add(end);
-        process.onExit().thenAccept(ended -> end.complete("it ended with exit code " + ended.exitValue()));
-        end.whenComplete((why, none) -> {
-            StartedServers.end(process.toHandle());
-            started.forget(process.toHandle());
-            running.remove(end);
-            server.close();
-        });
         started.note(process.toHandle());
+        var own = new Server(end, end.thenCompose(why -> {
+            server.close();
+            return started.end(process.toHandle());
+        }));
+        running.add(own);
+        var unusedRemoval = own.gone().thenRun(() -> running.remove(own));
+        var unusedExit = process.onExit()
+                .thenAccept(ended -> end.complete("it ended with exit code " + ended.exitValue()));
         if (clock.isShutdown()) {
             end.complete("the agent stops");
         }
@@ -162,6 +169,7 @@ public final class ModelCommand implements ModelRuntime {
     @Override
     public void close() {
         clock.shutdown();
-        running.forEach(end -> end.complete("the agent stops"));
+        running.forEach(server -> server.end().complete("the agent stops"));
+        running.forEach(server -> server.gone().join());
     }
 }

@@ -3,9 +3,12 @@ package io.althing.serving;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +22,7 @@ final class StartedServers {
     private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
     /** The place of the start, in ticks since the machine's, among what {@code /proc/PID/stat} has after the name; see proc_pid_stat(5). */
     private static final int BEGAN = 19;
+    private static final Duration GRACE = Duration.ofSeconds(5);
 
     private final Path directory;
 
@@ -37,31 +41,39 @@ final class StartedServers {
         try (Stream<Path> files = Files.list(directory)) {
             left = files.toList();
         }
+        List<ProcessHandle> outlived = new ArrayList<>();
         for (Path file : left) {
-            endAll(file);
+            outlived.addAll(noted(file));
+        }
+        outlived.forEach(one -> LOG.info("process {}, which is left of a model's server, is ended", one.pid()));
+        endAll(outlived).join();
+        for (Path file : left) {
+            Files.deleteIfExists(file);
         }
         return new StartedServers(directory);
     }
 
-    private static void endAll(Path note) throws IOException {
-        Files.readAllLines(note).forEach(StartedServers::end);
-        Files.delete(note);
+    /** The processes of a note that still run. */
+    private static List<ProcessHandle> noted(Path note) throws IOException {
+        return Files.readAllLines(note).stream().map(line -> line.split(" ", 2))
+                .filter(known -> known.length == 2 && known[0].matches("\\d{1,18}"))
+                .flatMap(known -> ProcessHandle.of(Long.parseLong(known[0]))
+                        .filter(left -> began(left).equals(Optional.of(known[1]))).stream())
+                .toList();
     }
 
-    private static void end(String line) {
-        String[] known = line.split(" ", 2);
-        if (known.length == 2 && known[0].matches("\\d{1,18}")) {
-            ProcessHandle.of(Long.parseLong(known[0])).filter(left -> began(left).equals(Optional.of(known[1])))
-                    .ifPresent(left -> {
-                        LOG.info("process {}, which is left of a model's server, is ended", left.pid());
-                        end(left);
-                    });
-        }
+    /** Asks processes to end before it kills them: one that runs the server elsewhere, as in a container, can pass on only the request. */
+    private static CompletableFuture<Void> endAll(List<ProcessHandle> processes) {
+        List<ProcessHandle> all = withDescendants(processes);
+        all.forEach(ProcessHandle::destroy);
+        return CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
+                .completeOnTimeout(null, GRACE.toMillis(), TimeUnit.MILLISECONDS)
+                .thenRun(() -> withDescendants(all).forEach(ProcessHandle::destroyForcibly));
     }
 
-    static void end(ProcessHandle server) {
-        server.descendants().forEach(ProcessHandle::destroyForcibly);
-        server.destroyForcibly();
+    private static List<ProcessHandle> withDescendants(List<ProcessHandle> processes) {
+        return processes.stream().filter(ProcessHandle::isAlive)
+                .flatMap(one -> Stream.concat(Stream.of(one), one.descendants())).distinct().toList();
     }
 
     /** Takes note of a server and of what it has started by now. */
@@ -77,10 +89,20 @@ final class StartedServers {
         }
     }
 
-    /** The server has ended; so do the workers that were noted with it, which are its descendants no more. */
-    void forget(ProcessHandle server) {
+    /** Ends a server, and the workers that were noted with it: if it has died, they are its descendants no more. */
+    CompletableFuture<Void> end(ProcessHandle server) {
+        List<ProcessHandle> known = List.of();
         try {
-            endAll(file(server));
+            known = noted(file(server));
+        } catch (IOException e) {
+            LOG.debug("{} cannot be read", file(server), e);
+        }
+        return endAll(known.isEmpty() ? List.of(server) : known).thenRun(() -> forget(server));
+    }
+
+    private void forget(ProcessHandle server) {
+        try {
+            Files.deleteIfExists(file(server));
         } catch (IOException e) {
             LOG.debug("{} stays until the next start", file(server), e);
         }

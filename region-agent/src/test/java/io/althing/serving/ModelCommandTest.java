@@ -92,7 +92,7 @@ class ModelCommandTest {
     }
 
     @Test
-    void a_process_is_ended_as_the_worker_of_a_dead_server_but_not_for_having_the_id_of_an_earlier_one()
+    void a_process_is_asked_to_end_as_the_worker_of_a_dead_server_but_not_for_having_the_id_of_an_earlier_one()
             throws Exception {
         Path remembered = Files.createDirectory(directory.resolve("servers"));
         Process others = new ProcessBuilder("sleep", "60").start();
@@ -109,9 +109,10 @@ class ModelCommandTest {
             started.note(others.toHandle());
             Files.move(remembered.resolve("" + others.pid()), remembered.resolve("" + server.pid()));
 
-            started.forget(server);
+            started.end(server).get(20, TimeUnit.SECONDS);
 
             assertThat(others.waitFor(20, TimeUnit.SECONDS)).isTrue();
+            assertThat(others.exitValue()).as("ended by SIGTERM, which a wrapper can pass on").isEqualTo(128 + 15);
             assertThat(remembered).isEmptyDirectory();
         } finally {
             others.destroyForcibly();
