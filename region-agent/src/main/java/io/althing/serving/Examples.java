@@ -1,13 +1,7 @@
 package io.althing.serving;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,21 +29,20 @@ public final class Examples {
     /** More rows than the one or two that models are exported with. */
     private static final int FEW = 3;
     private static final Duration BRIEF = Duration.ofMillis(500);
-    private static final int DEEPEST = 16;
     private static final long LARGEST = 16L << 20;
-    private static final JsonMapper JSON = JsonMapper.builder().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
-            .disable(JsonWriteFeature.WRITE_NAN_AS_STRINGS)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
 
-    private final Map<String, JsonNode> inputs;
-    private final Map<String, JsonNode> outputs;
+    private final Map<String, ExampleRows> inputs;
+    private final Map<String, ExampleRows> outputs;
     private final int rows;
+    private final int mostAtOnce;
     private final ModelSchema schema;
 
-    private Examples(Map<String, JsonNode> inputs, Map<String, JsonNode> outputs, int rows, ModelSchema schema) {
+    private Examples(Map<String, ExampleRows> inputs, Map<String, ExampleRows> outputs, int rows, ModelSchema schema)
+            throws IOException {
         this.inputs = inputs;
         this.outputs = outputs;
         this.rows = rows;
+        this.mostAtOnce = even(inputs) && even(outputs) ? Math.min(rows, AT_ONCE) : 1;
         this.schema = schema;
     }
 
@@ -85,7 +78,7 @@ public final class Examples {
     /** Whether a model of the agent's own is right when it gets many examples at once: a ranker needs its whole list, and some take no single row. */
     private boolean rightTogether(LoadedModel model, LongSupplier nanoClock) throws IOException {
         try {
-            return !(model instanceof UpstreamRelay) && mostAtOnce() > FEW
+            return !(model instanceof UpstreamRelay) && mostAtOnce > FEW
                     && compare(model, AT_ONCE, nanoClock).isEmpty();
         } catch (InferenceException e) {
             return false;
@@ -100,7 +93,7 @@ public final class Examples {
             throws IOException, InferenceException {
         int different = 0;
         Optional<String> first = Optional.empty();
-        int most = Math.min(limit, mostAtOnce());
+        int most = Math.min(limit, mostAtOnce);
         int atOnce = model instanceof UpstreamRelay ? 1 : most;
         long quick = BRIEF.toNanos();
         int from = 0;
@@ -141,7 +134,7 @@ public final class Examples {
         try {
             Examples examples = read(file, schema);
             List<InferRequest> requests = new ArrayList<>();
-            for (int rows = 1; rows <= Math.min(2, examples.mostAtOnce()); rows++) {
+            for (int rows = 1; rows <= Math.min(2, examples.mostAtOnce); rows++) {
                 requests.add(examples.question(0, rows));
             }
             return requests;
@@ -151,18 +144,13 @@ public final class Examples {
     }
 
     /** Rows of different lengths, such as sentences, fit into no one tensor. */
-    private int mostAtOnce() {
-        boolean even = inputs.values().stream()
-                .allMatch(given -> given.valueStream().map(Examples::lengths).distinct().count() == 1);
-        return even ? Math.min(rows, AT_ONCE) : 1;
-    }
-
-    private static List<Integer> lengths(JsonNode row) {
-        List<Integer> lengths = new ArrayList<>();
-        for (JsonNode part = row; part.isArray() && lengths.size() + 1 < DEEPEST; part = part.path(0)) {
-            lengths.add(part.size());
+    private static boolean even(Map<String, ExampleRows> tensors) throws IOException {
+        for (ExampleRows tensor : tensors.values()) {
+            if (!tensor.even()) {
+                return false;
+            }
         }
-        return lengths;
+        return true;
     }
 
     private static Examples read(Path file, ModelSchema schema) throws IOException {
@@ -170,11 +158,11 @@ public final class Examples {
             throw new IllegalArgumentException("the examples are larger than " + LARGEST + " bytes; write fewer rows");
         }
         try {
-            JsonNode json = JSON.readTree(Files.readAllBytes(file));
-            Map<String, JsonNode> inputs = byName(json, "inputs", schema.inputs());
+            Map<String, Map<String, ExampleRows>> json = ExampleRows.of(file);
+            Map<String, ExampleRows> inputs = byName(json, "inputs", schema.inputs());
             int rows = inputs.values().iterator().next().size();
-            Map<String, JsonNode> outputs = byName(json, "outputs", schema.outputs());
-            for (Map<String, JsonNode> side : List.of(inputs, outputs)) {
+            Map<String, ExampleRows> outputs = byName(json, "outputs", schema.outputs());
+            for (Map<String, ExampleRows> side : List.of(inputs, outputs)) {
                 side.forEach((name, values) -> {
                     if (values.size() != rows || rows == 0) {
                         throw new IllegalArgumentException("the examples have " + rows + " rows of inputs, and "
@@ -188,58 +176,47 @@ public final class Examples {
         }
     }
 
-    private static Map<String, JsonNode> byName(JsonNode json, String side, List<TensorSpec> tensors) {
+    private static Map<String, ExampleRows> byName(Map<String, Map<String, ExampleRows>> json, String side,
+            List<TensorSpec> tensors) {
         if (tensors.isEmpty()) {
             throw new IllegalArgumentException(
                     "the model's server does not name its " + side + "; register the version with an ioSchema");
         }
-        JsonNode given = json.path(side);
-        Map<String, JsonNode> found = new TreeMap<>();
-        if (given.isArray()) {
-            found.put(tensors.getFirst().name(), given);
-        } else {
-            given.properties().forEach(each -> found.put(each.getKey(), each.getValue()));
-        }
+        Map<String, ExampleRows> found = new TreeMap<>();
+        json.getOrDefault(side, Map.of()).forEach(
+                (name, given) -> found.put(name.equals(ExampleRows.UNNAMED) ? tensors.getFirst().name() : name, given));
         List<String> known = tensors.stream().map(TensorSpec::name).toList();
-        if (found.isEmpty() || !known.containsAll(found.keySet())
-                || found.values().stream().anyMatch(values -> !values.isArray())) {
+        if (found.isEmpty() || !known.containsAll(found.keySet())) {
             throw new IllegalArgumentException("the examples need '" + side
                     + "': an array with a row an example, or an object with such an array for each of " + known);
         }
         return found;
     }
 
-    private InferRequest question(int from, int to) throws IOException, InferenceException {
-        ObjectNode body = JSON.createObjectNode();
-        ArrayNode tensors = body.putArray("inputs");
-        for (TensorSpec spec : schema.inputs()) {
-            JsonNode given = Optional.ofNullable(inputs.get(spec.name())).orElseThrow(
-                    () -> new IllegalArgumentException("the examples have no values for input '" + spec.name() + "'"));
-            ObjectNode tensor = tensors.addObject().put("name", spec.name()).put("datatype", spec.datatype());
-            ArrayNode shape = tensor.putArray("shape").add(to - from);
-            lengths(given.get(from)).forEach(shape::add);
-            while (shape.size() < spec.shape().size()) {
-                shape.add(1);
+    private InferRequest question(int from, int to) throws InferenceException {
+        return OipReader.request(OipMessage.json(OipWriter.object(json -> {
+            json.writeArrayFieldStart("inputs");
+            for (TensorSpec spec : schema.inputs()) {
+                ExampleRows given = Optional.ofNullable(inputs.get(spec.name())).orElseThrow(
+                        () -> new IllegalArgumentException(
+                                "the examples have no values for input '" + spec.name() + "'"));
+                given.write(json, spec, from, to);
             }
-            ArrayNode data = tensor.putArray("data");
-            for (int row = from; row < to; row++) {
-                data.add(given.get(row));
-            }
-        }
-        return OipReader.request(OipMessage.json(JSON.writeValueAsBytes(body))).question();
+            json.writeEndArray();
+        }))).question();
     }
 
     /** What one example's answer should have been, a clause. */
-    private Optional<String> difference(Map<String, Tensor> answer, int row, int place, int asked) {
-        for (Map.Entry<String, JsonNode> output : outputs.entrySet()) {
+    private Optional<String> difference(Map<String, Tensor> answer, int row, int place, int asked)
+            throws IOException {
+        for (Map.Entry<String, ExampleRows> output : outputs.entrySet()) {
             Tensor tensor = Optional.ofNullable(answer.get(output.getKey())).orElseThrow(
                     () -> new IllegalArgumentException("the model gave no output '" + output.getKey() + "'"));
-            List<JsonNode> expected = new ArrayList<>();
-            flatten(output.getValue().get(row), expected);
+            List<JsonNode> expected = output.getValue().values(row);
             int width = tensor.size() / asked;
             if (width != expected.size()) {
-                throw new IllegalArgumentException("output '" + output.getKey() + "' has " + width
-                        + " values for each example, and the examples have " + expected.size());
+                return Optional.of("in example " + (row + 1) + " '" + output.getKey() + "' has " + width
+                        + " values, not " + expected.size());
             }
             for (int i = 0; i < width; i++) {
                 Object value = value(tensor, place * width + i);
@@ -250,14 +227,6 @@ public final class Examples {
             }
         }
         return Optional.empty();
-    }
-
-    private static void flatten(JsonNode value, List<JsonNode> into) {
-        if (value.isArray()) {
-            value.forEach(each -> flatten(each, into));
-        } else {
-            into.add(value);
-        }
     }
 
     private static Object value(Tensor tensor, int at) {

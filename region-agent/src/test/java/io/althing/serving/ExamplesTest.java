@@ -3,9 +3,12 @@ package io.althing.serving;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -156,6 +159,27 @@ class ExamplesTest {
     }
 
     @Test
+    void examples_of_grey_pictures_take_little_more_memory_than_their_file() throws Exception {
+        ModelSchema schema = new Echo(0, 0).schema();
+        String picture = "[" + "[0], ".repeat(783) + "[0]]";
+        Files.writeString(file, "{\"inputs\": [" + (picture + ", ").repeat(199) + picture + "], \"outputs\": ["
+                + "0, ".repeat(199) + "0]}");
+        assertThat(Examples.some(file, schema)).hasSize(2);
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+
+        Examples.some(file, schema);
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(8 * Files.size(file));
+    }
+
+    @Test
+    void examples_may_be_written_in_utf_16() throws Exception {
+        Files.writeString(file, "{\"inputs\": [1, 2], \"outputs\": [1, 2]}", StandardCharsets.UTF_16);
+        assertThat(Examples.difference(new Echo(0, 0), file, () -> 0)).isEmpty();
+    }
+
+    @Test
     void the_examples_of_a_ranker_are_one_list() throws Exception {
         register("ranker", "{\"inputs\": [[1], [1], [1], [1]], \"outputs\": [0.25, 0.25, 0.25, 0.25]}");
     }
@@ -199,6 +223,8 @@ class ExamplesTest {
         assertThat(refusal("{\"inputs\": {\"age\": [1]}, \"outputs\": [0]}")).contains("need 'inputs'");
         assertThat(refusal("{\"inputs\": [], \"outputs\": []}")).contains("0 rows");
         assertThat(refusal("inputs")).contains("no JSON");
+        assertThat(refusal("{" + ROWS + ", \"outputs\": [0, ")).contains("no JSON");
+        assertThat(refusal("{" + ROWS + ", \"outputs\": [0, 1]} {}")).contains("no JSON");
     }
 
     @Test
