@@ -29,3 +29,10 @@ write("list-of-ids", [node("Gather", ["table", "x"], ["scores"]), node("Softmax"
       [tensor("x", T.INT64, [1000])], tensor("y", T.FLOAT, [1000]), table=np.array([0.01, 0], "f"))
 write("long-list", [node("Mul", ["x", "weight"], ["scores"]), node("Softmax", ["scores"], ["y"], axis=0)],
       [tensor("x", T.FLOAT, [1000, 1])], tensor("y", T.FLOAT, [1000, 1]), weight=np.array([0.1], "f"))
+write("nonzero", [node("NonZero", ["x"], ["places"]), node("Gather", ["places", "second"], ["y"])],
+      [tensor("x", T.FLOAT, ["n", 2])], tensor("y", T.INT64, ["found"]), second=np.array(1))
+write("user-and-items", [node("Shape", ["z"], ["times"]), node("Tile", ["x", "times"], ["users"]),
+                         node("Concat", ["users", "z"], ["y"], axis=1)],
+      [column, tensor("z", T.FLOAT, ["items", 1])], tensor("y", T.FLOAT, ["items", 2]))
+write("best-three", [node("TopK", ["x", "k"], ["y", "places"], axis=0)], [column], tensor("y", T.FLOAT, [3, 1]),
+      k=np.array([3]))

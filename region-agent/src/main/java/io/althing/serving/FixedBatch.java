@@ -76,6 +76,10 @@ final class FixedBatch implements LoadedModel {
         check.require(request);
         int rows = Math.toIntExact(Rows.of(request.inputs().getFirst()));
         if (request.inputs().stream().anyMatch(tensor -> Rows.of(tensor) != rows)) {
+            // it may take one row of one input and many of another, as a ranker takes a user and items
+            if (model.schema().inputs().stream().anyMatch(Plausible::rowsOpen)) {
+                return model.infer(request, patience);
+            }
             throw new InferenceException(Fault.REQUEST, "the inputs have different numbers of rows: "
                     + request.inputs().stream().map(tensor -> tensor.name() + " " + Rows.of(tensor)).toList());
         }

@@ -12,7 +12,10 @@ final class Plausible {
     static final long[] LENGTHS = {32, 224, 16, 2, 1, 64, 128, 256, 299, 384, 512, 640};
     /** Some models read small numbers only, others have nothing to say about them. */
     private static final float[] SCALES = {1, 1000};
+    /** Tried last as the number of rows: some models need a list, such as those that pick its best ten. */
+    private static final long[] LISTS = {32, 224};
     private static final long MOST_VALUES = 8 << 20;
+    private static final long MOST_VALUES_OF_A_LIST = 1 << 18;
     private static final int STEPS = 17;
 
     private final List<TensorSpec> inputs;
@@ -77,8 +80,14 @@ final class Plausible {
                 }
             }
         }
-        sizes.removeIf(size -> inputs.stream().anyMatch(input -> values(shape(input, size)) > MOST_VALUES));
+        sizes.removeIf(size -> !within(size, MOST_VALUES));
+        Arrays.stream(LISTS).mapToObj(list -> new Size(list, lengths[0], SCALES[0]))
+                .filter(size -> rows && within(size, MOST_VALUES_OF_A_LIST)).forEach(sizes::add);
         return sizes;
+    }
+
+    private boolean within(Size size, long most) {
+        return inputs.stream().allMatch(input -> values(shape(input, size)) <= most);
     }
 
     private static long[] shape(TensorSpec input, Size size) {

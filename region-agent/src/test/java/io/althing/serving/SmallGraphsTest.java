@@ -111,6 +111,29 @@ class SmallGraphsTest {
     }
 
     @Test
+    void examples_whose_answers_differ_in_length_are_asked_one_by_one(@TempDir Path directory) throws Exception {
+        register("nonzero", directory, "[[1, 0], [1, 1], [0, 0]]", "[[0], [0, 1], []]");
+    }
+
+    @Test
+    void one_example_of_hundred_may_have_an_answer_of_another_length(@TempDir Path directory) throws Exception {
+        register("nonzero", directory, "[[1, 1]" + ", [1, 0]".repeat(99) + "]", "[[0]" + ", [0]".repeat(99) + "]");
+        assertThatThrownBy(() -> register("nonzero", directory, "[[1, 1]]", "[[0]]"))
+                .hasMessageContaining("in example 1 'y' has 2 values, not 1");
+    }
+
+    @Test
+    void a_ranker_takes_one_user_with_many_items() throws Exception {
+        assertThat(((Tensor.Floats) answer("user-and-items", rows("x", 1, 7), rows("z", 1, 1, 2, 3))).values())
+                .containsExactly(7, 1, 7, 2, 7, 3);
+    }
+
+    @Test
+    void a_model_that_needs_a_list_of_more_than_two_rows_is_served() throws Exception {
+        assertThat(((Tensor.Floats) answer("best-three", rows("x", 1, 1, 4, 9, 2))).values()).containsExactly(9, 4, 2);
+    }
+
+    @Test
     void invented_rows_differ_whatever_their_width_so_that_they_show_a_dependence() {
         for (long width = 1; width <= 100; width++) {
             var ranker = new ModelSchema(List.of(new TensorSpec("x", "FP32", List.of(10L, width))), List.of());
