@@ -112,6 +112,7 @@ public final class FeedbackJoin {
     private long sampledAt;
     private long requests;
     private int split;
+    private int stepBegan;
     private long leftOut;
     private boolean unevenReturns;
     private Optional<String> unequal = Optional.empty();
@@ -247,6 +248,7 @@ public final class FeedbackJoin {
     synchronized void newStep(RolloutId rollout, Predicate<String> drawnAnew, long now) {
         judgeOld(now);
         newSplit();
+        stepBegan = split;
         withdraw(rollout, request -> drawnAnew.test(request.unit()));
     }
 
@@ -343,11 +345,11 @@ public final class FeedbackJoin {
         return judged.take(rollout);
     }
 
-    /** The units of a rollout that are evidence under the present split and not judged yet. */
+    /** The units of a rollout that are evidence in this step, under whichever of its weights, and not judged yet. */
     synchronized List<String> awaited(RolloutId rollout) {
         return undecided.stream()
                 .filter(request -> (request.live() || request.part == Part.MIRRORED)
-                        && request.split == split
+                        && request.split >= stepBegan
                         && request.prediction.rollout().equals(Optional.of(rollout)))
                 .map(request -> request.prediction.unit()).toList();
     }

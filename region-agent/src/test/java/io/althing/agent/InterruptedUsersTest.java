@@ -203,6 +203,21 @@ class InterruptedUsersTest {
     }
 
     @Test
+    void after_a_restart_labels_count_of_users_who_came_under_an_earlier_weight_of_a_bandit() {
+        var users = new JudgedUsers("{bandit: {metric: error_rate, duration: 1h}}",
+                ERRORS + ", {name: accuracy, kind: rate, bad: decrease, labelWindow: 1m}");
+        users.step(0, 5_000);
+        List<String> all = newUsers(100);
+        all.forEach(users::ask);
+        users.route(5_500);
+        users.restart(5_500);
+        all.forEach(user -> users.label(users.ask(user), true));
+
+        ArmWindows counted = users.counted();
+        assertThat(counted.stable().labels().labelled() + counted.canary().labels().labelled()).isEqualTo(100);
+    }
+
+    @Test
     void a_canary_with_few_users_in_each_check_passes_no_step_while_it_turns_many_away() {
         JudgedUsers users = atQuarter(ERRORS);
         for (int check = 0; check < 40; check++) {
