@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -91,20 +92,32 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
 
     /** Whether a rollout of the version had the file's reason: such a reason overrules no quarantine. */
     boolean reasonIsUsed(ApiClient client) {
-        return wordings(client).findAny().isPresent();
+        return alike(client).findAny().isPresent();
     }
 
-    /** The rollout that the file has started, also while its reason was broken into other lines. */
-    Optional<JsonNode> startedInAnyLayout(ApiClient client) {
-        return started(client).or(() -> wordings(client).distinct()
-                .flatMap(before -> new FileRollout(path, before, file).started(client).stream()).findFirst());
+    /**
+     * The rollout that the file has started, also while its reason was broken into other lines. The name that the file had then is not recorded, so
+     * any rollout with its version, reason and regions counts.
+     *
+     * @param all the cluster's regions
+     */
+    Optional<JsonNode> startedInAnyLayout(ApiClient client, List<Region> all) {
+        Set<Region> regions = Set.copyOf(asked.regions().isEmpty() ? all : asked.regions());
+        return started(client)
+                .or(() -> alike(client).map(rollout -> asked.because(Views.text(rollout, "reason"))).distinct()
+                        .flatMap(before -> new FileRollout(path, before, file).started(client).stream()).findFirst())
+                .or(() -> alike(client).filter(rollout -> scope(rollout).equals(regions)).findFirst());
     }
 
-    /** The file's request with its reason as each rollout of the version had it. */
-    private Stream<RequestedRollout> wordings(ApiClient client) {
+    private static Set<Region> scope(JsonNode rollout) {
+        return rollout.path("scope").valueStream().map(region -> new Region(region.asText()))
+                .collect(Collectors.toSet());
+    }
+
+    /** The rollouts with the file's version and reason. */
+    private Stream<JsonNode> alike(ApiClient client) {
         return rollouts(client).filter(rollout -> Views.text(rollout, "version").equals(asked.version().value()))
-                .map(rollout -> asked.because(Views.text(rollout, "reason")))
-                .filter(before -> before.gist().equals(asked.gist()));
+                .filter(rollout -> asked.because(Views.text(rollout, "reason")).gist().equals(asked.gist()));
     }
 
     /** What to say if a quarantine keeps the file from starting its rollout. */

@@ -61,6 +61,8 @@ final class PolicyWatch {
     private final Map<Reason, Optional<String>> overruled = new HashMap<>();
     /** The same for the regions in which the model was stopped. */
     private final Map<Reason, Map<String, Long>> knownStops = new HashMap<>();
+    /** What the files asked for at the look before, each with its earliest turn. */
+    private Map<RequestedRollout, Long> standing = Map.of();
     private ApiClient client;
     private List<Path> listed = List.of();
     private Set<String> unread = Set.of();
@@ -100,6 +102,8 @@ final class PolicyWatch {
         private Optional<Blob> seen = Optional.empty();
         /** The turn at which its bytes were first seen. */
         private long came;
+        /** What stood in the directory until then: the file may only have taken the place of another. */
+        private Map<RequestedRollout, Long> found = Map.of();
         private Optional<Blob> tried = Optional.empty();
         private Optional<Wish> wish = Optional.empty();
         /** Whether it was missing since it was tried. */
@@ -113,6 +117,10 @@ final class PolicyWatch {
         /** @param first whether it says what it said at the start */
         private Watched(boolean first) {
             this.first = first;
+        }
+
+        private long turnOf(RequestedRollout now) {
+            return wish.filter(before -> before.asked.equals(now)).isPresent() ? turn : found.getOrDefault(now, came);
         }
     }
 
@@ -143,6 +151,7 @@ final class PolicyWatch {
     void look() {
         client = cluster.get();
         unfinished = Long.MAX_VALUE;
+        standing = standing();
         var failed = new TreeSet<String>();
         // the checkout may arrive after the start
         boolean first = files.isEmpty();
@@ -163,6 +172,13 @@ final class PolicyWatch {
         unread = failed;
     }
 
+    private Map<RequestedRollout, Long> standing() {
+        Map<RequestedRollout, Long> asked = new HashMap<>();
+        files.values().stream().filter(its -> !its.left)
+                .forEach(its -> its.wish.ifPresent(wish -> asked.merge(wish.asked, its.turn, Math::min)));
+        return asked;
+    }
+
     private Optional<Open> look(Path file, boolean first, Set<String> failed) {
         try {
             return look(files.computeIfAbsent(file, added -> new Watched(first)), file, Files.readAllBytes(file));
@@ -179,6 +195,7 @@ final class PolicyWatch {
         if (!its.seen.equals(Optional.of(read))) {
             its.seen = Optional.of(read);
             its.came = ++turns;
+            its.found = standing;
         }
         Optional<Blob> whole = its.rest.look(read, AtRest.looks(bytes));
         if (whole.isEmpty()) {
@@ -191,10 +208,9 @@ final class PolicyWatch {
             its.tried = whole;
             its.waits = true;
             its.pause = 0;
-            if (!(PolicyFile.read(file.toString(), bytes) instanceof PolicyFile.Result.ForRollout now
-                    && its.wish.filter(before -> before.asked.equals(now.rollout().gist())).isPresent())) {
-                its.turn = its.came;
-            }
+            its.turn = PolicyFile.read(file.toString(), bytes) instanceof PolicyFile.Result.ForRollout now
+                    ? its.turnOf(now.rollout().gist())
+                    : its.came;
         } else if (whole.isPresent() && its.waits) {
             its.pause--;
         } else {
@@ -276,7 +292,7 @@ final class PolicyWatch {
     }
 
     private Wish wish(Watched its, RequestedRollout now) {
-        if (its.wish.filter(before -> !before.asked.equals(now)).isPresent()) {
+        if (its.wish.filter(before -> !before.asked.equals(now)).isPresent() && !its.found.containsKey(now)) {
             wishes.put(now, new Wish(now, News.CHANGED));
         }
         Wish wish = wishes.computeIfAbsent(now, added -> new Wish(now, its.first ? News.NONE : News.ADDED));

@@ -57,7 +57,7 @@ final class RolloutCommands {
             ApiClient operator = cluster.client("operator");
             if (file.isPresent() && model.isEmpty() && regions.isEmpty() && reason.isEmpty()) {
                 FileRollout named = FileRollout.read(file.get());
-                Optional<JsonNode> before = named.startedInAnyLayout(operator);
+                Optional<JsonNode> before = named.startedInAnyLayout(operator, cluster.endpoints().names());
                 if (before.isPresent() && !cluster.json()) {
                     cluster.progress("nothing was started, since this file has started its rollout before;"
                             + " to start another: " + named.command());

@@ -13,6 +13,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files of the kind Rollout as people write, rename and send them. */
@@ -140,6 +142,61 @@ class RolloutFilesTest {
 
         assertThat(requests()).hasSize(1);
         assertThat(told.toString()).contains("2026-digits.yaml: starts nothing");
+    }
+
+    /** The file of the release before is kept under another name. */
+    private void release(String version) throws IOException {
+        Files.move(dir.resolve("current.yaml"), dir.resolve("previous.yaml"), StandardCopyOption.REPLACE_EXISTING);
+        write("current", version, PLAIN);
+    }
+
+    private List<String> versions() throws IOException {
+        return requests().stream().map(request -> request.path("version").asText()).toList();
+    }
+
+    @Test
+    void a_file_that_is_renamed_onto_another_starts_nothing() throws IOException {
+        write("previous", "v2", PLAIN);
+        write("current", "v3", PLAIN);
+        us.answer(ROLLOUTS, 200, "{\"items\":[{\"version\":\"v3\"},{\"version\":\"v2\"}]}");
+        PolicyWatch watch = watch();
+        settle(watch);
+
+        release("v4");
+        settle(watch);
+        assertThat(versions()).containsExactly("v4");
+
+        write("current", "v2", PLAIN);
+        settle(watch);
+        assertThat(versions()).containsExactly("v4", "v2");
+    }
+
+    @Test
+    void a_file_that_is_renamed_while_it_waits_keeps_its_place() throws IOException {
+        us.answer("POST /v1/rollouts", 409, "{\"rule\":\"rollout-in-flight\"}");
+        write("current", "v3", PLAIN);
+        PolicyWatch watch = watch();
+        settle(watch);
+
+        us.answer("POST /v1/rollouts", 201, "{\"id\":\"" + ID + "\"}");
+        release("v4");
+        settle(watch);
+
+        assertThat(versions()).containsExactly("v3", "v3", "v4");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"us-east, 1", "eu-west, 2"})
+    void a_file_that_is_sent_under_another_name_starts_a_rollout_only_for_other_regions(String had, int rollouts)
+            throws IOException {
+        start("-f", write("digits", "v2", PLAIN).toString());
+        ObjectNode rollout = (ObjectNode) requests().getLast();
+        rollout.putArray("scope").add(had);
+        us.answer(ROLLOUTS, 200, "{\"items\":[" + rollout + "]}");
+
+        start("-f", write("2026-digits", "v2", PLAIN).toString());
+
+        assertThat(requests()).hasSize(rollouts);
     }
 
     @Test
