@@ -7,6 +7,7 @@ import io.althing.registry.Blob;
 import io.althing.registry.Boundary;
 import io.althing.registry.GitCommit;
 import io.althing.registry.GlobalPolicy;
+import io.althing.registry.MetricNames;
 import io.althing.registry.MetricRule;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
@@ -173,6 +174,7 @@ public final class PolicyFile {
             for (PolicyRules.Fault fault : PolicyRules.ownFaults(policy)) {
                 faults.add(document.faultAt(written(document, fault.field()), fault.problem()));
             }
+            faults.addAll(directions(document, policy.analysis().metrics()));
             faults.addAll(ratios(document, policy.analysis().metrics()));
             List<Window> windows = policy.gates().windows();
             for (int i = 0; i < windows.size(); i++) {
@@ -185,6 +187,21 @@ public final class PolicyFile {
                     ? new Result.ForRegion(policy, policy.digest(), file, effective, Optional.empty())
                     : faulty(faults);
         });
+    }
+
+    private static List<PolicyFault> directions(YamlDocument document, List<MetricRule> metrics) {
+        var faults = new ArrayList<PolicyFault>();
+        for (int i = 0; i < metrics.size(); i++) {
+            MetricRule metric = metrics.get(i);
+            boolean more = metric.bad() == MetricRule.Bad.INCREASE;
+            if (metric.mode() != MetricRule.Mode.DRY_RUN
+                    && MetricNames.source(metric) == (more ? MetricNames.Source.LABELS : MetricNames.Source.REQUESTS)) {
+                faults.add(document.faultAt("spec.analysis.metrics[" + i + "].bad", "would roll back a version whose "
+                        + metric.name() + " is better, and let a worse one pass; write "
+                        + (more ? "decrease" : "increase")));
+            }
+        }
+        return faults;
     }
 
     /** A ratio on the good side of 1 takes a version that is as good as stable for harmful. */

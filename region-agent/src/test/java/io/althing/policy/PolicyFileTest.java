@@ -221,6 +221,8 @@ class PolicyFileTest {
             {name: revenue, kind: mean, cap: 500, bad: decrease, promoteWithin: {oddsRatio: 1.2}} | | is for rates
             {name: error_rate, kind: rate, bad: increase, rollbackBeyond: {ratio: 0.2}} | rollbackBeyond.ratio | 1.2 for a fifth more
             {name: bought, kind: rate, bad: decrease, rollbackBeyond: {ratio: 1.2}} | rollbackBeyond.ratio | 0.8 for a fifth less
+            {name: accuracy, kind: rate, bad: increase, labelWindow: 1m} | bad | write decrease
+            {name: error_rate, kind: rate, bad: decrease} | bad | write increase
             """)
     void metrics_whose_fields_do_not_fit_each_other_are_refused(String metric, String field, String problem) {
         List<PolicyFault> faults = faults(
