@@ -164,7 +164,7 @@ record PreviewView(String approval, List<Row> regions, List<Metric> metrics, Str
         regions.forEach(row -> table.row(row.wave(), row.region(), row.starts(), row.steps(), row.everybody()));
         table.print(out, "no regions");
         if (metrics.isEmpty()) {
-            out.println("how long the analysis takes is not known without traffic; --rps N assumes some");
+            out.println("how long the analysis takes is told only for a canary with traffic; --rps N assumes some");
         } else {
             TextTable analysis = new TextTable("REGION", "METRIC", "USERS/S", "A GOOD VERSION PASSES AFTER",
                     "A BAD ONE FAILS AFTER");

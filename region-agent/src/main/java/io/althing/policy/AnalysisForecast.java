@@ -26,7 +26,7 @@ import java.util.OptionalInt;
  *
  * @param steps how long the canary stays at each step that gives it traffic, by the step's number; a step without an entry is not left within
  *        ninety days
- * @param metrics those that have a say in promotion; none where the traffic is unknown
+ * @param metrics those that have a say in promotion; none where the traffic is unknown, or everybody gets the version at once
  */
 public record AnalysisForecast(Map<Integer, Duration> steps, List<Metric> metrics) {
     private static final Duration LONGEST = Duration.ofDays(90);
@@ -59,7 +59,9 @@ public record AnalysisForecast(Map<Integer, Duration> steps, List<Metric> metric
 
     /** @param usersPerSecond new ones, above 0: each user counts once in a step */
     public static AnalysisForecast of(RegionPolicy policy, double usersPerSecond) {
-        if (!AnalysisSettings.judges(policy)) {
+        boolean canary = Policies.nextWeightStep(policy, -1).stream()
+                .anyMatch(first -> Policies.weightAt(policy, first) < StepStart.FULL);
+        if (!canary || !AnalysisSettings.judges(policy)) {
             return ofPauses(policy);
         }
         var sound = new Run(policy, usersPerSecond, Optional.empty());

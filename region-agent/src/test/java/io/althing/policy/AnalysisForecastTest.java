@@ -44,6 +44,15 @@ class AnalysisForecastTest {
         assertThat(forecast.fails().orElseThrow()).isBetween(middle(0.02).dividedBy(2), middle(0.02).multipliedBy(2));
     }
 
+    @Test
+    void a_switch_of_everybody_at_once_waits_for_no_analysis() {
+        RegionPolicy policy = policy("eu-west", "{strategy: {blueGreen: {}}}");
+        AnalysisForecast forecast = AnalysisForecast.of(policy, 100);
+
+        assertThat(forecast.metrics()).isEmpty();
+        assertThat(forecast.warnings(policy)).isEmpty();
+    }
+
     /** The median time until a canary with this error rate passes or fails, of rollouts with random users. */
     private static Duration middle(double errors) {
         return IntStream.range(0, 25).mapToObj(seed -> decided(errors, new Random(seed))).sorted().toList().get(12);
