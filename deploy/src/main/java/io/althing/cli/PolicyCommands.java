@@ -12,16 +12,13 @@ import io.althing.client.UserError;
 import io.althing.files.EditedText;
 import io.althing.local.GlobalPolicyProposal;
 import io.althing.policy.EffectivePolicy;
+import io.althing.policy.PolicyDoubts;
 import io.althing.policy.PolicyFile;
-import io.althing.registry.Boundary;
-import io.althing.registry.MetricRule;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.ActivePolicies;
 import java.io.PrintWriter;
-import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -60,7 +57,7 @@ final class PolicyCommands {
             PolicyFile.Result read = PolicyFile.read(file);
             good &= check(file, read, effective, out);
             if (read instanceof PolicyFile.Result.ForRegion region) {
-                unreachable(region.policy())
+                PolicyDoubts.of(region.policy())
                         .forEach(doubt -> spec.commandLine().getErr().println(file + ": warning: " + doubt));
             }
             if (!(read instanceof PolicyFile.Result.ForRollout)) {
@@ -76,19 +73,6 @@ final class PolicyCommands {
         }
         out.flush();
         return good ? ExitCode.OK : ExitCode.REFUSED;
-    }
-
-    /** Bounds that are allowed and have no effect, most likely since percent was meant. */
-    private static Stream<String> unreachable(RegionPolicy policy) {
-        return Stream.concat(Stream.of(policy), policy.forModels().stream())
-                .flatMap(each -> each.analysis().metrics().stream()).filter(rule -> rule.kind() == MetricRule.Kind.RATE)
-                .flatMap(rule -> Stream.of(rule.rollbackBeyond(), rule.promoteWithin()).flatMap(Optional::stream)
-                        .filter(bound -> bound instanceof Boundary.Absolute
-                                && bound.value().compareTo(BigDecimal.ONE) >= 0)
-                        .map(bound -> rule.name() + " is a rate from 0 to 1 and cannot get worse by more than "
-                                + bound.value().toPlainString() + "; for that many points write {absolute: "
-                                + bound.value().movePointLeft(2).toPlainString() + "}"))
-                .distinct();
     }
 
     private static boolean check(Path file, PolicyFile.Result read, boolean effective, PrintWriter out) {

@@ -33,8 +33,11 @@ class PolicyPagesTest {
                 .map(found -> found.group(1) == null ? found.group(2) : found.group(1)).toList();
         assertThat(examples).isNotEmpty().allSatisfy(example -> {
             String text = example.startsWith("apiVersion") ? example : HEAD + example;
-            assertThat(PolicyFile.read("example", text.getBytes(StandardCharsets.UTF_8)))
-                    .isNotInstanceOf(PolicyFile.Result.Faulty.class);
+            PolicyFile.Result read = PolicyFile.read("example", text.getBytes(StandardCharsets.UTF_8));
+            assertThat(read).isNotInstanceOf(PolicyFile.Result.Faulty.class);
+            if (read instanceof PolicyFile.Result.ForRegion region) {
+                assertThat(PolicyDoubts.of(region.policy())).isEmpty();
+            }
         });
     }
 

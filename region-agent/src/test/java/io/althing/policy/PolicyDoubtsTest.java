@@ -1,0 +1,45 @@
+package io.althing.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class PolicyDoubtsTest {
+    private static List<String> doubts(String spec) {
+        return PolicyDoubts.of(AnalysisForecastTest.policy("eu-west", spec));
+    }
+
+    private static String further(String selector) {
+        return "\n---\napiVersion: althing.io/v1\nkind: RegionPolicy\nmetadata: {region: eu-west}\nspec: {selector: "
+                + selector + "}";
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {name: error_rate, kind: rate, bad: increase, rollbackBeyond: {absolute: 2}} | write {absolute: 0.02}
+            {name: error_rate, kind: rate, bad: increase, slo: 0.999} | write slo: 0.001
+            {name: latency_p95, kind: quantile, quantile: 0.95, bad: decrease} | write bad: increase
+            {name: bought, kind: rate, bad: decrease, promoteWithin: {relative: 0.02}, labelWindow: 24h} | make maxDuration longer
+            """)
+    void a_metric_that_cannot_do_what_is_meant_gets_a_warning(String metric, String advice) {
+        assertThat(doubts("{analysis: {metrics: [" + metric + "]}}")).singleElement().asString().endsWith(advice);
+    }
+
+    @Test
+    void a_model_that_two_policies_name_gets_a_warning() {
+        assertThat(doubts("{}" + further("{models: [fraud, churn]}") + further("{models: [fraud]}"))).singleElement()
+                .asString().contains("fraud in selector.models");
+    }
+
+    @Test
+    void policies_for_different_tags_get_none() {
+        assertThat(doubts("{profile: pattern}" + further("{tags: [tier=gold]}") + further("{tags: [tier=silver]}")))
+                .isEmpty();
+    }
+}
