@@ -1,5 +1,6 @@
 package io.althing.serving;
 
+import java.nio.charset.CharacterCodingException;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
@@ -71,6 +72,8 @@ public record Rehearsal(long requests, long errors, long labelled, long right, l
             }
         } catch (UncheckedIOException e) {
             throw e.getCause();
+        } catch (CharacterCodingException e) {
+            throw new IllegalArgumentException("the recorded requests are not UTF-8 text; save them in UTF-8", e);
         }
         Collections.sort(micros);
         return new Rehearsal(micros.size(), errors, labelled, right, incomparable, micros);

@@ -132,6 +132,12 @@ class RehearsalTest {
         assertThat(seen.right()).isEqualTo(2);
     }
 
+    @Test
+    void a_recording_in_a_code_page_is_refused_with_the_remedy() {
+        assertThatThrownBy(() -> rehearse(labelled("\"kündigt\""), StandardCharsets.ISO_8859_1))
+                .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("save them in UTF-8");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {"inputs": []} {"inputs": []}                     | line 2 of the recorded requests is no JSON
