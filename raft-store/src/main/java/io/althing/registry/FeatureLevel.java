@@ -30,7 +30,10 @@ public final class FeatureLevel {
     /** From this level on, a rollback waits for regions outside its rollout, too, and a way back that a region could not serve is remembered. */
     public static final int WHOLE_ROLLBACK = 5;
 
-    /** From this level on, a late confirmation or an outage takes no version from a region that has no other, and every abort names who serves its version on. */
+    /**
+     * From this level on, a late confirmation or an outage takes no version from a region that has no other, every abort names who serves its version
+     * on, and a long reason is shortened in the events of each region.
+     */
     public static final int KEEP_SERVING = 6;
 
     private static final int OF_BUILD = Math.max(KEEP_SERVING, CommandRules.newest(Command.class));

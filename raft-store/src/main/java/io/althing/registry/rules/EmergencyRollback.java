@@ -263,11 +263,12 @@ final class EmergencyRollback {
     private static Outcome takenBack(DecisionContext asked, Command.RollbackModel command, VersionId version,
             Reach reach) {
         ModelName model = command.model();
-        String why = "rolled back: " + RolloutSteps.why(asked, command.reason());
+        String why = "rolled back: " + RolloutSteps.why(asked, Reasons.repeated(asked, command.reason()));
         var story = new Unfolding(asked);
         boolean everywhere = command.regions().isEmpty();
         if (everywhere) {
-            story.add(new Event.VersionQuarantined(model, version, why));
+            story.add(new Event.VersionQuarantined(model, version,
+                    "rolled back: " + RolloutSteps.why(asked, command.reason())));
         }
         List<Region> rid = Stream
                 .of(reach.regions().stream(), lingering(asked, command, version),

@@ -30,15 +30,15 @@ final class Rollbacks {
             if (stale.isPresent()) {
                 return stale.get();
             }
-            String why = "aborted by " + asked.actor().id()
-                    + (command.reason().isBlank() ? "" : ": " + command.reason());
+            String whole = abortedBy(asked, command.reason());
+            String why = abortedBy(asked, Reasons.repeated(asked, command.reason()));
             return switch (rollout.state()) {
-                case AWAITING_APPROVAL, RUNNING, PAUSED, MONITORING -> aborted(asked, rollout, why);
+                case AWAITING_APPROVAL, RUNNING, PAUSED, MONITORING -> aborted(asked, rollout, why, whole);
                 case ROLLING_BACK -> {
                     var story = new Unfolding(asked);
                     hurry(asked, story, rollout, why);
                     Succession.withdraw(story, rollout, rollout.scope(), why);
-                    story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.ABORTED, why + " before "
+                    story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.ABORTED, whole + " before "
                             + RolloutEnd.names(RolloutEnd.unconfirmed(asked.state(), rollout))
                             + " confirmed the rollback; " + rollout.why()
                             + (asked.follows(FeatureLevel.KEEP_SERVING) ? earlier(asked, rollout, List.of()) : "")
@@ -55,6 +55,10 @@ final class Rollbacks {
                                                     + command(rollout.model(), rollout.version())));
             };
         });
+    }
+
+    private static String abortedBy(DecisionContext asked, String reason) {
+        return "aborted by " + asked.actor().id() + (reason.isBlank() ? "" : ": " + reason);
     }
 
     static String command(ModelName model, VersionId version) {
@@ -80,7 +84,7 @@ final class Rollbacks {
         return state.all(Table.TARGETS, rollout.model() + "/").stream().anyMatch(t -> t.names(rollout.version()));
     }
 
-    private static Outcome aborted(DecisionContext asked, Rollout rollout, String why) {
+    private static Outcome aborted(DecisionContext asked, Rollout rollout, String why, String whole) {
         var story = new Unfolding(asked);
         closeRollbackVote(asked.state(), rollout, why).ifPresent(story::add);
         hurry(asked, story, rollout, why);
@@ -100,7 +104,7 @@ final class Rollbacks {
         }
         Succession.withdraw(story, rollout, rollout.scope(), why);
         story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.ABORTED,
-                (stuck.isEmpty() ? why : why + "; " + keeping(rollout, stuck))
+                (stuck.isEmpty() ? whole : whole + "; " + keeping(rollout, stuck))
                         + earlier(asked.in(story.state()), rollout, stuck) + waiting(story.state(), rollout)));
         return story.accepted();
     }

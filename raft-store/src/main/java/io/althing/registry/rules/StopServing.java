@@ -48,7 +48,7 @@ final class StopServing {
                     + (command.regions().isEmpty() ? "" : "of " + RolloutEnd.names(command.regions()) + " ")
                     + "is meant to serve " + command.model()));
         }
-        String why = "stopped: " + RolloutSteps.why(asked, command.reason());
+        String why = "stopped: " + RolloutSteps.why(asked, Reasons.repeated(asked, command.reason()));
         var story = new Unfolding(asked);
         story.add(new Event.ServingStopped(command.model(), regions, command.reason()));
         running.ifPresent(r -> EmergencyRollback.leave(story, r, command.regions(), List.of(), why));

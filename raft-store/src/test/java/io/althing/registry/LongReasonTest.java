@@ -1,0 +1,91 @@
+package io.althing.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.audit.EntryBundle;
+import io.althing.codec.AuditEntryCodec;
+import io.althing.codec.Codecs;
+import io.althing.registry.rules.EntryLinks;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+/** The way back fits into an audit entry with as many regions and as long a reason as are allowed. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class LongReasonTest {
+    private static final AuditEntryCodec ENTRIES = Codecs.create().entries();
+    private static final String REASON = "障\"\u0001😀".repeat(200);
+
+    private final Town town = Town.withModel();
+
+    /** 32 regions are to serve v1, and have not confirmed it. */
+    private RolloutId everywhere() {
+        IntStream.range(Town.REGIONS.size(), 32).mapToObj(i -> new Region("r".repeat(46) + i)).forEach(region -> {
+            town.does(Town.ADMIN, new Command.AddRegion(region, "key of " + region, ""));
+            town.does(Town.agent(region), new Command.SendHeartbeat(region));
+            town.does(Town.OPERATOR, new Command.ReleaseRegion(region, ""));
+        });
+        RolloutId id = town.rollout(Town.V1);
+        town.rollout(id).scope().forEach(region -> town.advance(id, region));
+        return id;
+    }
+
+    /** The same for v2 after them. */
+    private RolloutId replaced() {
+        List<Region> regions = town.rollout(everywhere()).scope();
+        regions.forEach(town::confirm);
+        GlobalPolicy usual = Papers.global().policy();
+        town.does(Town.ADMIN, new Command.ProposeGlobalPolicy(
+                new GlobalPolicy(List.of(regions), usual.barrier(), 0, 1, GlobalPolicy.QuorumRule.MAJORITY,
+                        usual.rollbackVote()),
+                Blob.of(new byte[1])));
+        regions.forEach(r -> town.does(Town.agent(r), Papers.policy(Papers.approvedBy(0, Papers.regionPolicy(r)))));
+        town.does(Town.CONTROLLER, new Command.AssembleCandidate(1, 600_000));
+        regions.forEach(r -> town.does(Town.agent(r), Papers.accept(r, 1, 1)));
+        RolloutId id = town.rollout(Town.V2);
+        regions.forEach(region -> town.advance(id, region));
+        return id;
+    }
+
+    private List<Event> fits(Command command) {
+        List<Event> events = town.does(Town.OPERATOR, command);
+        Sha256 digest = Blob.of(new byte[1]).digest();
+        byte[] entry = ENTRIES.entry(town.asked().getLast(), new Applied(1, Town.NOON, Town.NOON),
+                new Outcome.Accepted(events),
+                () -> new AuditEntryCodec.Change(digest, digest, new EntryLinks(List.of(), List.of()))).orElseThrow();
+        assertThat(entry.length).isLessThan(EntryBundle.MAX_ENTRY_BYTES - 2_000);
+        assertThat(events).filteredOn(Event.TargetChanged.class::isInstance).hasSize(32);
+        return events;
+    }
+
+    @Test
+    void a_rollback_fits_and_keeps_its_reason() {
+        replaced();
+        fits(new Command.RollbackModel(Town.DIGITS, Optional.of(Town.V2), Optional.empty(), List.of(), REASON));
+        assertThat(town.stored(Town.V2).quarantine()).contains("rolled back: " + REASON + " (by olga)");
+    }
+
+    @Test
+    void an_abort_fits_and_keeps_its_reason() {
+        RolloutId id = replaced();
+        fits(new Command.AbortRollout(id, REASON));
+        assertThat(town.rollout(id).why()).isEqualTo("aborted by olga: " + REASON);
+    }
+
+    @Test
+    void a_stop_fits_and_keeps_its_reason() {
+        RolloutId id = everywhere();
+        assertThat(fits(new Command.StopServing(Town.DIGITS, List.of(), REASON)))
+                .contains(new Event.ServingStopped(Town.DIGITS, town.rollout(id).scope(), REASON));
+    }
+
+    @Test
+    void each_of_few_regions_has_the_whole_reason() {
+        RolloutId id = town.rollout(Town.V1);
+        town.does(Town.OPERATOR, new Command.AbortRollout(id, "x".repeat(1000)));
+        assertThat(town.part(id, Town.AP).why()).endsWith("x".repeat(1000));
+    }
+}
