@@ -15,6 +15,7 @@ import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
+import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
@@ -230,13 +231,17 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
                 .filter(v -> !replaced || failed(state, target, v) || retired(state, target, v)).toList();
     }
 
-    /** Whether the version leaves the region in steps, and their time is not over: they begin by the deadline of the vote. */
+    /**
+     * Whether the version leaves the region in steps, and their time is not over: they begin by the deadline of the vote. After the vote, agreed
+     * time may stand still while the rollout is paused.
+     */
     private static boolean inSteps(RegistryState state, Rollout rollout, RegionRollout part) {
         RegionPolicy policy = ModelPolicies.of(state, rollout, part);
         long steps = policy.analysis().intervalMillis() * policy.rollback().minor().size();
         long now = state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).agreedMillis();
         return part.gradual() && !rollout.ended(state) && rollout.rollbackVote()
                 .flatMap(id -> state.get(Table.ROLLBACK_VOTES, id.value()))
+                .filter(vote -> vote.result() == RollbackVote.Result.OPEN || rollout.state() != Rollout.State.PAUSED)
                 .filter(vote -> now < vote.deadline() + steps).isPresent();
     }
 

@@ -47,7 +47,7 @@ class OverviewTest {
     }
 
     /** A minor metric of v3 fails in ap-south, and the others keep the version. */
-    private void leavesInSteps() {
+    private RolloutId leavesInSteps() {
         town.live(Town.V2);
         RolloutId id = town.rollout(Town.V3);
         town.advance(id, Town.AP);
@@ -58,6 +58,13 @@ class OverviewTest {
                 failed.basis(), true, failed.checkCounts(), failed.journal(), failed.signature()));
         List.of(Town.US, Town.EU).forEach(region -> town.does(Town.agent(region),
                 Papers.vote(vote, region, Vote.Choice.KEEP, RegionEvidence.none())));
+        return id;
+    }
+
+    @Test
+    void a_pause_in_which_no_time_passes_does_not_hide_a_region_that_is_to_leave_a_version_in_steps() {
+        town.does(Town.OPERATOR, new Command.PauseRollout(leavesInSteps(), "let me look"));
+        assertThat(needs()).contains("ap-south has not confirmed yet that it rolled digits v3 back");
     }
 
     @Test
