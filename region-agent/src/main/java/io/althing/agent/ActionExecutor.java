@@ -242,8 +242,12 @@ final class ActionExecutor {
                 });
     }
 
-    /** A router that applies something else than it was asked for says why. */
+    /** A router that applies something else than it was asked for says why. A node without a quorum may have an old target. */
     private void refused(RouteTarget target, ActualWeights result, AgentTime now) {
+        if (result.refusal().isPresent() && target.index() < result.index()
+                && !desk.contacts().contact().linearizable()) {
+            return;
+        }
         Optional<VersionId> asked = target.canary().map(CanaryShare::version).or(target::stable);
         asked.map(v -> new LocalState.Hosted(target.model(), v)).ifPresent(version -> result.refusal().ifPresentOrElse(
                 why -> installations.failed(version, why, parts.router().capabilities()

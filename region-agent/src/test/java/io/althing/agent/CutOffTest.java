@@ -14,6 +14,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
 import io.althing.serving.ActualWeights;
+import io.althing.serving.RouteTarget;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -79,5 +80,21 @@ class CutOffTest {
     private static void promote(World world, RolloutId rollout) {
         world.asks(World.ADMIN, Optional.of(world.rollout(rollout).revision()),
                 new Command.PromoteRollout(rollout, "go"));
+    }
+
+    @Test
+    void a_target_that_is_older_than_the_fence_is_not_held_against_its_version(@TempDir Path directory) {
+        try (World world = new World(directory)) {
+            World.Station station = world.serving().station(AP);
+            station.link.now(FakeLink.Trouble.CUT);
+            station.router.apply(new RouteTarget(DIGITS, 1_000, Optional.empty(), Optional.empty()));
+            station.restart();
+            world.passes(1_000);
+            assertThat(station.status().troubles()).isEmpty();
+
+            station.link.now(FakeLink.Trouble.NONE);
+            world.passes(3_000);
+            assertThat(station.status().troubles()).containsExactly("digits v1 cannot be served here: too old");
+        }
     }
 }
