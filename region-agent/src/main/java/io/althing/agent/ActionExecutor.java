@@ -291,8 +291,9 @@ final class ActionExecutor {
                         .map(part -> part.rollout().version()).filter(version -> !stable.equals(Optional.of(version)))
                         .findFirst());
         parts.observations().outsideRollouts(watch.model());
+        boolean unused = desk.analyses().find(watch.rollout()).filter(a -> a.hindrances().nobodyCame()).isPresent();
         desk.recovering().put(watch.rollout(), new Recovery(now.nanos(),
-                desk.analyses().totals(watch.rollout()), ArmWindow.EMPTY));
+                desk.analyses().totals(watch.rollout()), unused, ArmWindow.EMPTY));
     }
 
     private void tell(AgentAction.Tell tell, RegionView view) {

@@ -14,6 +14,7 @@ import io.althing.canary.Arm;
 import io.althing.telemetry.ArmWindow;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What keeps a canary from going forward although no harm is proven: numbers that are missing, no room, labels that say nothing. Not thread-safe. */
 final class Hindrances {
@@ -32,6 +33,8 @@ final class Hindrances {
     private Optional<String> missing = Optional.empty();
     private Optional<String> unequal = Optional.empty();
     private Optional<Duration> lastBucket = Optional.empty();
+    private boolean used;
+    private boolean counted;
 
     Hindrances(RolloutAnalysis.Matter matter, LabelTrust labels) {
         this.matter = matter;
@@ -53,6 +56,13 @@ final class Hindrances {
         noteLatencies(Arm.CANARY, windows.canary());
         missing = lacking.or(this::withoutLatencies).or(this::hiddenFailures).or(room::lacking).or(this::replaced);
         labels = labels.plus(windows);
+        used |= Stream.of(windows.stable(), windows.canary()).anyMatch(arm -> arm.arrivals() + arm.requests() > 0);
+        counted = lacking.isEmpty();
+    }
+
+    /** Whether no check saw a request, and the last one had all numbers. */
+    boolean nobodyCame() {
+        return counted && !used;
     }
 
     void newStep() {

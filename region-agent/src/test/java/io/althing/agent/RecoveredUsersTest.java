@@ -81,4 +81,32 @@ class RecoveredUsersTest extends UsersStory {
 
         assertThat(world.events(Event.RegionRecovery.class)).isEmpty();
     }
+
+    private void rolledBackWithoutAWord() {
+        world.asks(World.ADMIN, Optional.empty(),
+                new Command.RollbackModel(World.DIGITS, Optional.of(V2), Optional.empty(), List.of(), "harm"));
+        world.passes(10_000);
+
+        assertThat(world.events(Event.RegionRecovery.class)).isEmpty();
+    }
+
+    @Test
+    void users_who_stay_away_have_not_recovered_though_none_of_their_labels_was_due() {
+        policy(QUARTER, BRISK, ACCURACY);
+        rollsOutFor(2);
+        users.perTick = 0;
+        rolledBackWithoutAWord();
+    }
+
+    @Test
+    void a_region_whose_requests_cannot_be_read_is_not_taken_for_one_without_users() {
+        try (var prometheus = new ScrapedGateways()) {
+            users.perTick = 0;
+            users.prometheus = Optional.of(prometheus);
+            world.station(AP).restart();
+        }
+        policy(QUARTER, BRISK, ERRORS);
+        rollsOutFor(3);
+        rolledBackWithoutAWord();
+    }
 }

@@ -26,9 +26,10 @@ import java.util.Optional;
  *
  * @param since monotonic nanoseconds at which the watch began
  * @param baseline both arms' counts of the analysis; only stable's are used; empty if nobody remembers them
+ * @param unused whether the analysis could count requests, and saw none since the agent started
  * @param seen stable since then
  */
-public record Recovery(long since, List<MetricCounts> baseline, ArmWindow seen) {
+public record Recovery(long since, List<MetricCounts> baseline, boolean unused, ArmWindow seen) {
     private static final double DEFAULT_TOLERANCE = 0.05;
     private static final double STANDARD_ERRORS = 3;
     private static final long ENOUGH = 50;
@@ -39,16 +40,21 @@ public record Recovery(long since, List<MetricCounts> baseline, ArmWindow seen) 
         baseline = List.copyOf(baseline);
     }
 
+    /** Of a region that had users. */
+    public Recovery(long since, List<MetricCounts> baseline, ArmWindow seen) {
+        this(since, baseline, false, seen);
+    }
+
     /** Whether the users are well again, and by what that was decided. */
     public record Finding(boolean recovered, String basis) {}
 
     public Recovery plus(ArmWindow more) {
-        return new Recovery(since, baseline, seen.plus(more));
+        return new Recovery(since, baseline, unused, seen.plus(more));
     }
 
     /** Whether the analysis is known to have counted nobody, and nobody has come since. */
     boolean idle() {
-        return !baseline.isEmpty() && baseline.stream().allMatch(c -> c.canary().n() + c.stable().n() == 0)
+        return unused && baseline.stream().allMatch(c -> c.canary().n() + c.stable().n() == 0)
                 && seen.requests() + seen.visits().arrivals() == 0;
     }
 
