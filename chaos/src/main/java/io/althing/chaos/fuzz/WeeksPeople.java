@@ -1,5 +1,9 @@
 package io.althing.chaos.fuzz;
 
+import io.althing.registry.rules.ModelPolicies;
+import io.althing.registry.rules.Policies;
+import io.althing.registry.RegionRollout;
+import java.time.Duration;
 import io.althing.chaos.sim.time.Dice;
 import io.althing.registry.Actor;
 import io.althing.registry.Command;
@@ -21,6 +25,7 @@ import java.util.stream.Stream;
 /** What people ask for: new versions one after the other, and whatever comes to their minds while these are on their way. One thread. */
 final class WeeksPeople {
     private static final int VERSIONS = 7;
+    private static final long LONGEST_PAUSE = Duration.ofDays(1).toMillis();
 
     private final Dice dice;
     private final Theme theme;
@@ -101,8 +106,12 @@ final class WeeksPeople {
         return Optional.empty();
     }
 
-    /** What the rollout asks people to do where a region cannot serve what it should. */
+    /** What the rollout asks people to do where a region cannot serve what it should, or pauses for longer than a life lasts. */
     private static Optional<Command> without(RegistryState state, Rollout rollout) {
+        if (RolloutPolicies.parts(state, rollout).stream().anyMatch(part -> part.phase() == RegionRollout.Phase.CANARY
+                && Policies.pauseAfter(ModelPolicies.of(state, rollout, part), part.step()) > LONGEST_PAUSE)) {
+            return Optional.of(new Command.AbortRollout(rollout.id(), "nobody waits for weeks"));
+        }
         return rollout.scope().stream()
                 .filter(region -> state.get(Table.TARGETS, Table.key(rollout.model(), region))
                         .filter(t -> t.names(rollout.version()) && !t.confirmed() && t.fault().isPresent()).isPresent())
