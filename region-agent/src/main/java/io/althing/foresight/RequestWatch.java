@@ -129,7 +129,7 @@ public final class RequestWatch {
 
     /** Compares one request; gives back its features if they are stable's and to be learned. */
     private Optional<double[]> compare(Sighting sighting) {
-        double[] row = sighting.sight().features().stream().mapToDouble(Double::doubleValue).toArray();
+        double[] row = sighting.sight().features().clone();
         if (witness.isEmpty()) {
             features = row.length;
             witness = Optional.of(new AnomalyWitness(features, seed));

@@ -1,12 +1,9 @@
 package io.althing.serving;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 
 /**
  * What a request says beyond how it went.
@@ -29,54 +26,45 @@ public record Measures(Map<String, Double> values, Optional<Sight> sight) {
      * One row of input and its score.
      *
      * @param input the input's name
-     * @param features its numbers
+     * @param features its numbers, not to be changed
      * @param score the largest number of the first output, if that holds fractions
      */
-    public record Sight(String input, List<Double> features, OptionalDouble score) {
-        /** Takes a copy of the list. */
-        public Sight {
-            features = List.copyOf(features);
-        }
-    }
+    public record Sight(String input, double[] features, OptionalDouble score) {}
 
     static Optional<Sight> sight(List<Tensor> inputs, List<Tensor> outputs) {
         if (inputs.isEmpty() || inputs.getFirst().size() > MOST_FEATURES || inputs.getFirst().size() == 0) {
             return Optional.empty();
         }
         Tensor first = inputs.getFirst();
-        boolean oneRow = first.shape().length < 2 || first.shape()[0] == 1;
-        List<Double> numbers = oneRow ? numbers(first) : List.of();
-        return numbers.isEmpty() || !numbers.stream().allMatch(Double::isFinite)
-                ? Optional.empty()
-                : Optional.of(new Sight(first.name(), numbers, score(outputs)));
-    }
-
-    private static OptionalDouble score(List<Tensor> outputs) {
-        return outputs.isEmpty()
-                ? OptionalDouble.empty()
-                : fractions(outputs.getFirst()).filter(Double::isFinite).max();
-    }
-
-    /** One after the other: a picture has millions. */
-    private static DoubleStream fractions(Tensor tensor) {
-        return switch (tensor) {
-            case Tensor.Floats floats -> IntStream.range(0, floats.size()).mapToDouble(i -> floats.values()[i]);
-            case Tensor.Doubles doubles -> Arrays.stream(doubles.values());
-            case Tensor.Longs whole -> DoubleStream.empty();
-            case Tensor.Texts texts -> DoubleStream.empty();
-        };
-    }
-
-    private static List<Double> numbers(Tensor tensor) {
-        Double[] numbers = new Double[tensor.size()];
-        switch (tensor) {
-            case Tensor.Floats floats -> Arrays.setAll(numbers, i -> (double) floats.values()[i]);
-            case Tensor.Doubles doubles -> Arrays.setAll(numbers, i -> doubles.values()[i]);
-            case Tensor.Longs whole -> Arrays.setAll(numbers, i -> (double) whole.at(i));
-            case Tensor.Texts texts -> {
-                return List.of();
+        if (first.shape().length > 1 && first.shape()[0] != 1) {
+            return Optional.empty();
+        }
+        double[] features = new double[first.size()];
+        for (int i = 0; i < features.length; i++) {
+            features[i] = number(first, i);
+            if (!Double.isFinite(features[i])) {
+                return Optional.empty();
             }
         }
-        return List.of(numbers);
+        return Optional.of(new Sight(first.name(), features,
+                outputs.isEmpty() ? OptionalDouble.empty() : score(outputs.getFirst())));
+    }
+
+    private static OptionalDouble score(Tensor output) {
+        double largest = Double.NEGATIVE_INFINITY;
+        for (int i = 0; !(output instanceof Tensor.Longs) && i < output.size(); i++) {
+            double value = number(output, i);
+            largest = Double.isFinite(value) ? Math.max(largest, value) : largest;
+        }
+        return Double.isFinite(largest) ? OptionalDouble.of(largest) : OptionalDouble.empty();
+    }
+
+    private static double number(Tensor tensor, int at) {
+        return switch (tensor) {
+            case Tensor.Floats floats -> floats.values()[at];
+            case Tensor.Doubles doubles -> doubles.values()[at];
+            case Tensor.Longs whole -> (double) whole.at(at);
+            case Tensor.Texts texts -> Double.NaN;
+        };
     }
 }

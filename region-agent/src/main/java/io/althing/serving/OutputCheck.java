@@ -1,5 +1,6 @@
 package io.althing.serving;
 
+import java.util.ArrayList;
 import io.althing.serving.InferenceException.Fault;
 import java.util.Arrays;
 import java.util.List;
@@ -23,7 +24,8 @@ final class OutputCheck {
     /** @throws InferenceException with the caller's fault too if the answer is NaN where values of the request are missing */
     void require(InferRequest question, List<Tensor> outputs) throws InferenceException {
         List<String> wanted = question.outputs();
-        List<String> names = outputs.stream().map(Tensor::name).toList();
+        List<String> names = new ArrayList<>(outputs.size());
+        outputs.forEach(output -> names.add(output.name()));
         for (String name : wanted) {
             if (!names.contains(name) && spec(name).isEmpty()) {
                 throw new InferenceException(Fault.REQUEST,
@@ -65,7 +67,8 @@ final class OutputCheck {
         if (!wanted.isEmpty()) {
             return wanted;
         }
-        List<String> announced = schema.outputs().stream().map(TensorSpec::name).toList();
+        List<String> announced = new ArrayList<>(schema.outputs().size());
+        schema.outputs().forEach(spec -> announced.add(spec.name()));
         if (fault != Fault.UPSTREAM) {
             return announced;
         }

@@ -2,7 +2,6 @@ package io.althing.serving;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.regex.Pattern;
@@ -16,6 +15,7 @@ import java.util.regex.Pattern;
 final class Prediction {
     /** A fraction as {@link Double#toString} writes it. */
     private static final Pattern SCORE = Pattern.compile("-?\\d+\\.\\d+(E-?\\d+)?");
+    private static final Pattern CLASSES = Pattern.compile("(?i)label|class");
 
     private Prediction() {}
 
@@ -30,23 +30,29 @@ final class Prediction {
                         .map(t -> new TensorSpec(t.name(), t.datatype(), Arrays.stream(t.shape()).boxed().toList()))
                         .toList()
                 : schema.outputs();
-        return decisive(known).flatMap(
-                spec -> outputs.stream().filter(tensor -> tensor.name().equals(spec.name())).findFirst())
-                .filter(tensor -> oneRow(tensor, inputs)).flatMap(Prediction::read);
+        String name = known.isEmpty() ? null : decisive(known).name();
+        for (Tensor tensor : outputs) {
+            if (tensor.name().equals(name)) {
+                return oneRow(tensor, inputs) ? read(tensor) : Optional.empty();
+            }
+        }
+        return Optional.empty();
     }
 
-    private static Optional<TensorSpec> decisive(List<TensorSpec> outputs) {
-        Optional<TensorSpec> first = outputs.stream().findFirst();
-        return first.filter(Prediction::holdsClasses).or(() -> outputs.stream()
-                .filter(spec -> holdsClasses(spec) && spec.name().toLowerCase(Locale.ROOT).matches(".*(label|class).*"))
-                .findFirst()).or(() -> first);
+    private static TensorSpec decisive(List<TensorSpec> outputs) {
+        for (int i = 0; i < outputs.size(); i++) {
+            TensorSpec spec = outputs.get(i);
+            if (holdsClasses(spec) && (i == 0 || CLASSES.matcher(spec.name()).find())) {
+                return spec;
+            }
+        }
+        return outputs.getFirst();
     }
 
     private static boolean holdsClasses(TensorSpec spec) {
         List<Long> shape = spec.shape();
-        boolean several = shape.stream().anyMatch(length -> length > 1) || shape.lastIndexOf(-1L) > 0;
-        return !spec.datatype().startsWith("FP") && !spec.datatype().startsWith("BF")
-                && !(quantized(spec.datatype()) && several);
+        return !spec.datatype().startsWith("FP") && !spec.datatype().startsWith("BF") && !(quantized(spec.datatype())
+                && (shape.stream().anyMatch(length -> length > 1) || shape.lastIndexOf(-1L) > 0));
     }
 
     /** Quantized models give their scores in 8 bits. Several wider numbers are ids, such as those of the best classes. */

@@ -48,7 +48,7 @@ class OutlookTest {
     private void check(long bad, String... units) {
         checks.add(new CheckCounts(checks.size() + 1, 0, 500, List.of(
                 new MetricCounts("error_rate", ArmCounts.rate(100, bad), ArmCounts.rate(1_900, 19)))));
-        var sight = new Measures.Sight("x", List.of(1.0, 2.0), OptionalDouble.of(0.5));
+        var sight = new Measures.Sight("x", new double[]{1, 2}, OptionalDouble.of(0.5));
         outlook.check(new Trace(checks, Collections.nCopies(checks.size(), LogWealth.ONE)),
                 List.of(units).stream().map(unit -> new Sighting(unit, Arm.CANARY, sight)).toList(), Optional::empty,
                 Instant.EPOCH);

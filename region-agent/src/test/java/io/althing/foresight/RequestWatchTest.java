@@ -94,7 +94,8 @@ class RequestWatchTest {
             for (int i = 0; i < 150; i++) {
                 List<Double> row = random.doubles(256).boxed().toList();
                 seen.add(new Sighting(check + "/" + i, i % 3 == 0 ? Arm.CANARY : Arm.STABLE,
-                        new Measures.Sight("x", row, OptionalDouble.of(random.nextDouble()))));
+                        new Measures.Sight("x", row.stream().mapToDouble(x -> x).toArray(),
+                                OptionalDouble.of(random.nextDouble()))));
             }
             watch.check(seen, Instant.EPOCH.plusSeconds(check));
         }
@@ -156,7 +157,7 @@ class RequestWatchTest {
         double common = random.nextGaussian();
         double second = shift.torn() ? random.nextGaussian() : common + 0.05 * random.nextGaussian();
         double score = Math.min(1, Math.max(0, 0.5 + shift.score() + 0.15 * random.nextGaussian()));
-        return new Sighting(unit, arm, new Measures.Sight("x", List.of(common + shift.feature(), second),
+        return new Sighting(unit, arm, new Measures.Sight("x", new double[]{common + shift.feature(), second},
                 OptionalDouble.of(score)));
     }
 }

@@ -172,7 +172,8 @@ class CanaryFilesTest {
         List<Sighting> seen = new ArrayList<>();
         for (int i = 0; i < 500; i++) {
             seen.add(new Sighting("u" + i, Arm.CANARY, new Measures.Sight("x",
-                    List.of(1 + random.nextGaussian(), random.nextDouble()), OptionalDouble.of(random.nextDouble()))));
+                    new double[]{1 + random.nextGaussian(), random.nextDouble()},
+                    OptionalDouble.of(random.nextDouble()))));
         }
         watch.check(seen, Instant.EPOCH);
         assertThat(watch.findings(1)).last()
@@ -192,7 +193,8 @@ class CanaryFilesTest {
             List<Double> row = i % 2 == 0
                     ? List.of((double) 0.1f, (double) 0.7f)
                     : List.of((double) 0.2f, (double) 0.9f);
-            seen.add(new Sighting("u" + i, Arm.CANARY, new Measures.Sight("x", row, OptionalDouble.empty())));
+            seen.add(new Sighting("u" + i, Arm.CANARY,
+                    new Measures.Sight("x", row.stream().mapToDouble(x -> x).toArray(), OptionalDouble.empty())));
         }
         watch.check(seen, Instant.EPOCH);
         assertThat(watch.findings(1)).noneMatch(finding -> finding.logEvidence() > 1);
