@@ -14,6 +14,7 @@ import io.althing.page.Words;
 import io.althing.registry.Event;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import io.althing.registry.Sha256;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -34,6 +35,8 @@ final class Letters {
     private static final Duration CLOCKS_APART = Duration.ofMinutes(1);
     /** PagerDuty refuses more than 1024 characters. */
     private static final int LONGEST_SUMMARY = 1_000;
+    /** Of PagerDuty's {@code dedup_key}. */
+    private static final int LONGEST_KEY = 255;
     private static final String OF_ROLLOUT = "rollout";
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -171,7 +174,10 @@ final class Letters {
         Stream<Trouble> moved = last.values().stream().map(move -> new Trouble(OF_ROLLOUT, move.rollout().value(),
                 severity(move.state()), move.why(), read.at().time(),
                 about(move.rollout().value()).orElseGet(() -> new About(Optional.empty(), Optional.empty()))));
-        Stream<Trouble> begun = takenBack(read).map(back -> trouble(back, Optional.of("warning"), read)).stream();
+        Stream<Trouble> begun = takenBack(read)
+                .filter(back -> has(read, Event.TargetChanged.class)
+                        || present.served().test(back.model(), back.version()))
+                .map(back -> trouble(back, Optional.of("warning"), read)).stream();
         Stream<Trouble> over = Stream.concat(ended.stream(), endedLate(auditIndex, read))
                 .map(back -> trouble(back, Optional.empty(), read));
         return Stream.of(moved, begun, over).flatMap(each -> each);
@@ -211,9 +217,16 @@ final class Letters {
                 entry.at().time(), new About(Optional.of(back.model().value()), Optional.of(back.version().value())));
     }
 
-    /** The version that regions are to serve no more, unless its rollout goes back with that. */
+    private static boolean has(AuditEntryCodec.Entry entry, Class<? extends Event> kind) {
+        return entry.events().stream().anyMatch(kind::isInstance);
+    }
+
+    /**
+     * The version that regions are to serve no more, unless its rollout goes back with that. Harm counts even if no target changes: the region that
+     * found it may have been sent back while it was cut off.
+     */
     private Optional<TakenBack> takenBack(AuditEntryCodec.Entry entry) {
-        if (entry.events().stream().noneMatch(Event.TargetChanged.class::isInstance)) {
+        if (has(entry, Event.ModelRolledBack.class) && !has(entry, Event.TargetChanged.class)) {
             return Optional.empty();
         }
         Stream<TakenBack> named = entry.events().stream().filter(Event.ModelRolledBack.class::isInstance)
@@ -244,7 +257,9 @@ final class Letters {
         String whole = trouble.about().words() + (trouble.escalated()
                 ? " needs a person: "
                 : " is rolled back: ") + trouble.why();
-        return whole.length() <= LONGEST_SUMMARY ? whole : whole.substring(0, LONGEST_SUMMARY);
+        return whole.length() <= LONGEST_SUMMARY
+                ? whole
+                : whole.substring(0, whole.offsetByCodePoints(LONGEST_SUMMARY + 1, -1));
     }
 
     /**
@@ -269,7 +284,10 @@ final class Letters {
     }
 
     private static ObjectNode event(String action, String incident) {
-        return JSON.createObjectNode().put("event_action", action).put("dedup_key", incident);
+        String digest = Sha256.of(incident).value();
+        return JSON.createObjectNode().put("event_action", action).put("dedup_key", incident.length() <= LONGEST_KEY
+                ? incident
+                : incident.substring(0, LONGEST_KEY - digest.length()) + digest);
     }
 
     /** Alertmanager's API 2: alerts are the same if their labels are, so a critical one ends the warning. Nothing here ends a critical one. */

@@ -43,7 +43,7 @@ final class OpenRollbacks {
     record TakenBack(ModelName model, VersionId version, String why, boolean byPerson) {}
 
     /**
-     * @param harmful whether a region found harm, so that the version must leave all regions
+     * @param harmful whether a region found harm, so that the version must leave all regions or be cleared
      * @param awaited the index of the log that each region has yet to report
      */
     private record Open(TakenBack last, boolean harmful, Map<Region, Long> awaited) {}
@@ -94,7 +94,8 @@ final class OpenRollbacks {
 
     private static boolean confirms(Entry entry) {
         return entry.events().stream()
-                .anyMatch(event -> event instanceof Event.ActualReported || event instanceof Event.RegionRemoved);
+                .anyMatch(event -> event instanceof Event.ActualReported || event instanceof Event.RegionRemoved
+                        || event instanceof Event.VersionCleared);
     }
 
     private void recall(long place, Entry entry) {
@@ -121,7 +122,13 @@ final class OpenRollbacks {
         if (!confirms(entry)) {
             return List.of();
         }
-        open.values().forEach(each -> entry.events().forEach(event -> confirm(each, event)));
+        for (Event event : entry.events()) {
+            open.values().forEach(each -> confirm(each, event));
+            if (event instanceof Event.VersionCleared cleared) {
+                open.computeIfPresent(key(cleared.model(), cleared.version()),
+                        (key, each) -> new Open(each.last(), false, each.awaited()));
+            }
+        }
         List<TakenBack> ended = open.values().stream()
                 .filter(each -> each.awaited().isEmpty()
                         && !(each.harmful() && stillServed.test(each.last().model(), each.last().version())))
@@ -150,6 +157,10 @@ final class OpenRollbacks {
     }
 
     private static String key(TakenBack back) {
-        return back.model() + "/" + back.version();
+        return key(back.model(), back.version());
+    }
+
+    private static String key(ModelName model, VersionId version) {
+        return model + "/" + version;
     }
 }

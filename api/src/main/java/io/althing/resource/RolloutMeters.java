@@ -57,7 +57,8 @@ final class RolloutMeters {
     }
 
     private void applied(RegistryStore.AppliedNotice notice) {
-        if (Stream.of(Table.ROLLOUTS, Table.REGION_ROLLOUTS, Table.TARGETS).anyMatch(notice.changed()::contains)
+        if (Stream.of(Table.ROLLOUTS, Table.REGION_ROLLOUTS, Table.TARGETS, Table.REPORTED_JOURNALS)
+                .anyMatch(notice.changed()::contains)
                 && notice.auditSize() - told < MOST) {
             remember(new Span(told, notice.auditSize()));
         }
@@ -88,7 +89,7 @@ final class RolloutMeters {
                     .map(event -> ((Json.JObject) event).fields()).toList();
             all.stream().filter(event -> is(event, "rollout-moved")).forEach(this::moved);
             failedRecoveries.increment((double) all.stream().filter(RolloutMeters::unrecovered).count());
-            if (all.stream().anyMatch(event -> is(event, "target-changed"))
+            if (all.stream().anyMatch(event -> is(event, "target-changed") || is(event, "local-rollback-reported"))
                     && all.stream().anyMatch(RolloutMeters::harmed)) {
                 rollbacks.increment();
             }
@@ -103,8 +104,8 @@ final class RolloutMeters {
 
     private static boolean harmed(SortedMap<String, Json> event) {
         return is(event, "model-rolled-back") || is(event, "version-quarantined")
-                || is(event, "region-rolled-back") && event.get("watching") instanceof Json.JBool watching
-                        && watching.value();
+                || (is(event, "region-rolled-back") && event.get("watching") instanceof Json.JBool watching
+                        && watching.value());
     }
 
     /** Without a signature it is no report of the region: the next rollout has ended the watch. */

@@ -61,6 +61,19 @@ class RolloutMetersTest {
     }
 
     @Test
+    void a_region_reports_harm_that_it_found_while_the_rollout_ended_without_it(@TempDir Path data) {
+        RolloutId rollout = town.rollout(Town.V2);
+        town.advance(rollout, Town.AP);
+        town.confirmAll();
+        town.absent(Town.AP);
+        town.promote(rollout, Town.US);
+        town.passes(1_000);
+        town.promote(rollout, Town.EU);
+        town.does(Town.agent(Town.AP), Papers.alone(Town.AP, rollout, 1, true));
+        counted(data, "1.0", "0.0");
+    }
+
+    @Test
     void a_rollout_that_harms_nobody_is_no_rollback(@TempDir Path data) {
         town.live(Town.V2);
         counted(data, "0.0", "0.0");

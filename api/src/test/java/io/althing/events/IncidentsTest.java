@@ -1,0 +1,154 @@
+package io.althing.events;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.audit.entry.RolloutSubjects;
+import io.althing.codec.AuditEntryCodec;
+import io.althing.codec.RecordJson;
+import io.althing.registry.Applied;
+import io.althing.registry.Command;
+import io.althing.registry.Event;
+import io.althing.registry.ModelName;
+import io.althing.registry.Outcome;
+import io.althing.registry.Papers;
+import io.althing.registry.RollbackVoteId;
+import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Sha256;
+import io.althing.registry.Town;
+import io.althing.registry.VersionId;
+import io.althing.registry.rules.EntryLinks;
+import io.althing.web.SharedSecret;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What PagerDuty is told of a town's stories. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class IncidentsTest {
+    private static final Sha256 ANY = new Sha256("ab".repeat(32));
+    private static final Webhook PAGER = new Webhook("ops", URI.create("https://ops.example.com/x"), Format.PAGERDUTY,
+            List.of(), Optional.of(SharedSecret.of("key")), false);
+
+    private final AuditEntryCodec codec = new AuditEntryCodec(new RecordJson());
+    private final Town town = Town.serving();
+    private final List<byte[]> log = new ArrayList<>();
+    private final List<JsonObject> told = new ArrayList<>();
+    private Letters letters = leaderOf("town");
+
+    private Letters leaderOf(String cluster) {
+        return new Letters(() -> cluster, at -> Optional.of(log.get((int) at)), codec,
+                rollout -> Optional.of(new RolloutSubjects.Subject("digits", "v2")),
+                new Present(rollout -> false, (model, index) -> false,
+                        (model, version) -> Town.REGIONS.stream().map(town::target)
+                                .anyMatch(target -> target.names(version) || target.lingering().contains(version)),
+                        rollout -> false));
+    }
+
+    private void listen() {
+        Town.WITNESS.set((command, events) -> {
+            if (!(command instanceof Command.Tick)) {
+                tell(events);
+            }
+        });
+    }
+
+    @AfterEach
+    void listenNoMore() {
+        Town.WITNESS.remove();
+    }
+
+    private void tell(List<Event> events) {
+        codec.entry(town.asked().getLast(), new Applied(town.asked().size(), Town.NOON, Town.NOON),
+                new Outcome.Accepted(events),
+                () -> new AuditEntryCodec.Change(ANY, ANY, new EntryLinks(List.of(), List.of()))).ifPresent(entry -> {
+                    log.add(entry);
+                    letters.of(PAGER, log.size() - 1, entry)
+                            .forEach(letter -> told.add(new JsonObject(Buffer.buffer(letter.body()))));
+                });
+    }
+
+    private Stream<String> actions() {
+        return told.stream().map(event -> event.getString("event_action") + " " + event.getString("dedup_key"));
+    }
+
+    private RolloutId endedWithoutEu() {
+        RolloutId rollout = town.rollout(Town.V2);
+        town.promote(rollout, Town.AP);
+        town.promote(rollout, Town.US);
+        town.passes(1_000);
+        town.advance(rollout, Town.EU);
+        town.confirm(Town.EU);
+        town.absent(Town.EU);
+        return rollout;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void harm_that_a_region_found_while_it_was_cut_off_calls_people_until_no_region_serves_the_version(
+            boolean elected) {
+        RolloutId rollout = endedWithoutEu();
+        listen();
+        town.does(Town.agent(Town.EU), Papers.alone(Town.EU, rollout, 1, true));
+        town.confirmAll();
+        assertThat(actions()).containsExactly("trigger town/digits/v2");
+
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "enough"));
+        town.confirm(Town.AP);
+        letters = elected ? leaderOf("town") : letters;
+        town.confirmAll();
+        assertThat(actions()).containsExactly("trigger town/digits/v2", "resolve town/digits/v2");
+    }
+
+    @Test
+    void nobody_is_called_about_harm_of_a_version_that_no_region_serves_any_more() {
+        RolloutId rollout = endedWithoutEu();
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2), Town.AP, Town.US));
+        town.confirmAll();
+        listen();
+        town.does(Town.agent(Town.EU), Papers.alone(Town.EU, rollout, 1, true));
+        assertThat(town.stored(Town.V2).quarantine()).isPresent();
+        assertThat(told).isEmpty();
+    }
+
+    @Test
+    void an_incident_about_harm_ends_when_a_new_rollout_has_cleared_the_version() {
+        RolloutId ended = town.live(Town.V2);
+        listen();
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), ended, Town.AP));
+        town.confirmAll();
+        town.live(Town.V2);
+        assertThat(actions()).containsExactly("trigger town/digits/v2", "resolve town/digits/v2");
+    }
+
+    @Test
+    void the_longest_names_give_keys_that_PagerDuty_takes_and_that_differ() {
+        letters = leaderOf("c".repeat(64));
+        var model = new ModelName("m".repeat(128));
+        for (String last : List.of("1", "2")) {
+            tell(List.of(new Event.ModelRolledBack(model, new VersionId("v".repeat(63) + last), List.of(), "harm"),
+                    new Event.TargetChanged(model, Town.EU, Optional.of(Town.V1), Optional.empty(), "back")));
+        }
+        assertThat(told).extracting(event -> event.getString("dedup_key")).hasSize(2).doesNotHaveDuplicates()
+                .allMatch(key -> key.length() <= 255);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "x"})
+    void a_long_summary_is_cut_between_characters(String before) {
+        String fire = Character.toString(0x1F525);
+        tell(List.of(new Event.RolloutMoved(new RolloutId(town.ulid()), Rollout.State.ROLLING_BACK,
+                before + fire.repeat(499))));
+        assertThat(told.getFirst().getJsonObject("payload").getString("summary")).endsWith(fire);
+    }
+}
