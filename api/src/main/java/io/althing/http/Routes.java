@@ -186,6 +186,13 @@ public final class Routes {
         return serving.sessions();
     }
 
+    /** Offered Basic, a browser keeps the answer from a page's script and opens its own password dialog. */
+    private static List<String> challenges(HttpServerRequest request) {
+        return request.getHeader("X-Requested-With") == null
+                ? List.of("Bearer", "Basic realm=\"Althing\", charset=\"UTF-8\"")
+                : List.of("Bearer");
+    }
+
     /** A browser sends passwords along whoever made the page, but says so (W3C Fetch Metadata). */
     private static boolean fromAnotherSite(HttpServerRequest request) {
         String site = request.getHeader("Sec-Fetch-Site");
@@ -257,8 +264,7 @@ public final class Routes {
         }
         problem.headers().forEach(response::putHeader);
         switch (problem.status()) {
-            case 401 -> response.putHeader("WWW-Authenticate",
-                    List.<String>of("Bearer", "Basic realm=\"Althing\", charset=\"UTF-8\""));
+            case 401 -> response.putHeader("WWW-Authenticate", challenges(context.request()));
             case 429, 503 -> response.putHeader("Retry-After", "1");
             default -> {
             }

@@ -21,7 +21,10 @@ import java.util.stream.Collectors;
  * for twelve hours. Each request is judged by the token, so that a revoked one ends its sessions. Any thread.
  */
 public final class Sessions {
-    /** Node and port follow: browsers share cookies among all ports of a host, and several nodes may run on one or be forwarded to it. */
+    /**
+     * The node, its port and the one that the browser asked for follow: browsers share cookies among all ports of a host, and several nodes may run on
+     * one or be forwarded to it.
+     */
     private static final String NAME = "althing-session-";
     private static final Duration UNUSED = Duration.ofHours(12);
     private static final int MOST = 10_000;
@@ -94,7 +97,8 @@ public final class Sessions {
     }
 
     private String name(HttpServerRequest request) {
-        return NAME + node + "-" + request.localAddress().port();
+        return NAME + node + "-" + request.localAddress().port() + Optional.ofNullable(request.authority())
+                .filter(asked -> asked.port() > 0).map(asked -> "-" + asked.port()).orElse("");
     }
 
     /** Links on other sites lead to pages as for whoever is signed in; what those sites send by themselves comes without the session. */

@@ -76,6 +76,10 @@ if (content) {
 
 // ---- buttons ----
 
+const REFUSALS = {
+  401: 'Your sign-in has ended. Sign in again in another tab and press the button once more, or cancel',
+  412: 'The rollout has moved on since this page showed it. Cancel, and look again',
+};
 let pressed;
 let sent = {};
 
@@ -110,7 +114,7 @@ async function send() {
   ok.disabled = true;
   fault.textContent = '';
   const answer = await fetch(pressed.dataset.post, {
-    method: 'POST', headers: {'Content-Type': 'application/json', 'Idempotency-Key': sent.key, 'If-Match': pressed.dataset.seen ? `"${pressed.dataset.seen}"` : '*'}, body, signal: AbortSignal.timeout(15_000),
+    method: 'POST', headers: {'Content-Type': 'application/json', 'X-Requested-With': 'console', 'Idempotency-Key': sent.key, 'If-Match': pressed.dataset.seen ? `"${pressed.dataset.seen}"` : '*'}, body, signal: AbortSignal.timeout(15_000),
   }).catch(() => undefined);
   const said = await answer?.json().catch(() => ({}));
   // the dialog may belong to another button by now
@@ -122,7 +126,7 @@ async function send() {
     document.querySelector('#live').textContent = `${pressed.textContent}: done`;
     if (pressed.dataset.post === '/v1/rollouts') location.href = `/console/rollouts/${said.id}`; else await show();
   } else {
-    fault.textContent = answer?.status === 412 ? 'The rollout has moved on since this page showed it. Cancel, and look again' : answer ? said.detail ?? `The node answers ${answer.status}` : 'This node does not answer; try again, or in the console of another region';
+    fault.textContent = answer ? REFUSALS[answer.status] ?? said.detail ?? `The node answers ${answer.status}` : 'This node does not answer; try again, or in the console of another region';
   }
 }
 

@@ -4,7 +4,7 @@ const base64 = bytes => btoa(String.fromCharCode(...bytes));
 const joined = (...parts) => Uint8Array.from(parts.flatMap(part => [...part]));
 const sha = async bytes => new Uint8Array(await crypto.subtle.digest('SHA-256', bytes));
 const text = async path => {
-  const answer = await fetch(path);
+  const answer = await fetch(path, {headers: {'X-Requested-With': 'console'}});
   if (!answer.ok) throw new Error((await answer.json().catch(() => ({}))).detail ?? `${path} answers ${answer.status}`);
   return answer.text();
 };

@@ -287,6 +287,20 @@ class ConsoleTest {
     }
 
     @Test
+    void a_button_that_is_pressed_after_another_tab_signed_out_asks_to_sign_in(@TempDir Path data) throws Exception {
+        try (TestRegion other = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0))) {
+            other.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
+            register(other, Town.V1);
+            signIn(other, Town.OPERATOR.id());
+            browser.open(other.base().resolve("/console/models/digits").toString());
+            browser.press("Roll out");
+            browser.forgetCookies();
+            browser.value("document.querySelector('#ask-ok').click()");
+            browser.await("document.querySelector('#ask-fault').textContent.includes('Sign in again')");
+        }
+    }
+
+    @Test
     void the_answer_to_a_cancelled_dialog_leaves_the_next_one_alone(@TempDir Path data) throws Exception {
         var slow = new CompletableFuture<Boolean>();
         try (TestRegion other = TestRegion.closed(data, store -> new ForwardingStore(store) {

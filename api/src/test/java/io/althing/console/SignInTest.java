@@ -36,7 +36,7 @@ class SignInTest {
             String token = region.as(Town.OPERATOR).headers().getLast();
 
             assertThat(answer(region, "POST /console/signin", "Authorization: " + token + "\r\n"))
-                    .contains("althing-session-" + TestRegion.NODE + "-" + region.base().getPort() + "=");
+                    .contains("althing-session-" + TestRegion.NODE + "-" + region.base().getPort() + "-8001=");
         }
     }
 
@@ -71,6 +71,15 @@ class SignInTest {
 
             assertThat(answer(region, "GET /healthz", session)).startsWith("HTTP/1.1 200");
             assertThat(answer(region, "GET /v1/cluster", session)).startsWith("HTTP/1.1 401").contains("bad-token");
+        }
+    }
+
+    @Test
+    void a_browser_asks_for_a_password_unless_the_request_is_a_scripts(@TempDir Path data) throws IOException {
+        try (TestRegion region = closed(data)) {
+            assertThat(answer(region, "GET /v1/cluster", "")).contains("Basic realm");
+            assertThat(answer(region, "GET /v1/cluster", "X-Requested-With: console\r\n")).startsWith("HTTP/1.1 401")
+                    .doesNotContain("Basic realm");
         }
     }
 
