@@ -67,6 +67,7 @@ final class PolicyWatch {
     private List<Path> listed = List.of();
     private Set<String> unread = Set.of();
     private boolean begun;
+    private long looks;
     private long turns;
     /** The turn of the earliest file that is not at rest at this look. Later ones wait for it, since some files need more looks than others. */
     private long unfinished;
@@ -104,6 +105,9 @@ final class PolicyWatch {
         private long came;
         /** What stood in the directory until then: the file may only have taken the place of another. */
         private Map<RequestedRollout, Long> found = Map.of();
+        /** The gist of the rollout that these bytes ask for, and the look since which the file has asked for it. */
+        private Optional<RequestedRollout> asks = Optional.empty();
+        private long since;
         private Optional<Blob> tried = Optional.empty();
         private Optional<Wish> wish = Optional.empty();
         /** Whether it was missing since it was tried. */
@@ -150,6 +154,7 @@ final class PolicyWatch {
     /** Looks at the files; to be called once a second. */
     void look() {
         client = cluster.get();
+        looks++;
         unfinished = Long.MAX_VALUE;
         standing = standing();
         var failed = new TreeSet<String>();
@@ -196,6 +201,12 @@ final class PolicyWatch {
             its.seen = Optional.of(read);
             its.came = ++turns;
             its.found = standing;
+            Optional<RequestedRollout> now = PolicyFile.read(file.toString(),
+                    bytes) instanceof PolicyFile.Result.ForRollout one
+                            ? Optional.of(one.rollout().gist())
+                            : Optional.empty();
+            its.since = now.equals(its.asks) && !its.left ? its.since : looks;
+            its.asks = now;
         }
         Optional<Blob> whole = its.rest.look(read, AtRest.looks(bytes));
         if (whole.isEmpty()) {
@@ -208,9 +219,7 @@ final class PolicyWatch {
             its.tried = whole;
             its.waits = true;
             its.pause = 0;
-            its.turn = PolicyFile.read(file.toString(), bytes) instanceof PolicyFile.Result.ForRollout now
-                    ? its.turnOf(now.rollout().gist())
-                    : its.came;
+            its.turn = its.asks.map(its::turnOf).orElse(its.came);
         } else if (whole.isPresent() && its.waits) {
             its.pause--;
         } else {
@@ -292,9 +301,18 @@ final class PolicyWatch {
     }
 
     private Wish wish(Watched its, RequestedRollout now) {
-        if (its.wish.filter(before -> !before.asked.equals(now)).isPresent() && !its.found.containsKey(now)) {
-            wishes.put(now, new Wish(now, News.CHANGED));
-        }
+        its.wish.filter(before -> !before.asked.equals(now)).ifPresent(before -> {
+            List<Watched> others = listed.stream().filter(files::containsKey).map(files::get)
+                    .filter(other -> other.asks.equals(Optional.of(before.asked))).toList();
+            // a look may fall between two writes of one commit
+            boolean renamed = others.stream().anyMatch(other -> other.since >= its.since - 1);
+            if (!renamed && !its.found.containsKey(now)) {
+                wishes.put(now, new Wish(now, News.CHANGED));
+            }
+            if (others.isEmpty() && before.news == News.CHANGED) {
+                before.news = News.ADDED;
+            }
+        });
         Wish wish = wishes.computeIfAbsent(now, added -> new Wish(now, its.first ? News.NONE : News.ADDED));
         its.wish = Optional.of(wish);
         return wish;

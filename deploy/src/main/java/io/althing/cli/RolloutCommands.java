@@ -93,16 +93,20 @@ final class RolloutCommands {
         return RolloutWatch.failed(rollout) ? ExitCode.REFUSED : ExitCode.OK;
     }
 
-    /** The exit code of a cluster that does not answer would say that nothing was changed. */
+    /** The usual exit codes would say that nothing was changed, or that the rollout has failed. */
     private int watchStarted(ClusterOptions cluster, RolloutId rollout) {
         try {
             return watch(cluster, rollout);
         } catch (UserError e) {
-            if (e.exitCode() != ExitCode.UNREACHABLE) {
+            boolean unreachable = e.exitCode() == ExitCode.UNREACHABLE;
+            if (!unreachable && !(e instanceof ApiProblemException)) {
                 throw e;
             }
-            throw new UserError(ExitCode.OUTCOME_UNKNOWN, "rollout " + rollout + " was requested, but no region with a"
-                    + " quorum tells how it goes on; follow it with `althing rollout watch " + rollout + "`", e);
+            throw new UserError(ExitCode.OUTCOME_UNKNOWN, "rollout " + rollout + " was requested, but "
+                    + (unreachable
+                            ? "no region with a quorum tells how it goes on"
+                            : "the cluster does not tell how it goes on (" + e.text() + ")")
+                    + "; follow it with `althing rollout watch " + rollout + "`", e);
         }
     }
 

@@ -3,6 +3,7 @@ package io.althing.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.client.ApiClient;
 import io.althing.client.Endpoints;
@@ -171,6 +172,75 @@ class RolloutFilesTest {
         assertThat(versions()).containsExactly("v4", "v2");
     }
 
+    /** Lets the watch do what the files say; the registry has every rollout that it starts. */
+    private void commit(PolicyWatch watch, ArrayNode newestFirst) throws IOException {
+        int before = requests().size();
+        settle(watch);
+        requests().stream().skip(before).map(ObjectNode.class::cast)
+                .forEach(rollout -> newestFirst.insert(0, rollout.put("id", rollout.path("rollout").asText())));
+        us.answer(ROLLOUTS, 200, "{\"items\":" + newestFirst + "}");
+        newestFirst.forEach(rollout -> us.answer("GET /v1/rollouts/" + rollout.path("id").asText(), 200,
+                "{\"rollout\":" + rollout + "}"));
+    }
+
+    @Test
+    void a_reverted_release_does_not_start_the_version_of_the_file_that_comes_back() throws IOException {
+        ArrayNode rollouts = JsonNodes.mapper().createArrayNode();
+        write("current", "v2", PLAIN);
+        PolicyWatch watch = watch();
+        commit(watch, rollouts);
+        for (String version : List.of("v3", "v4")) {
+            release(version);
+            commit(watch, rollouts);
+        }
+
+        Files.move(dir.resolve("previous.yaml"), dir.resolve("current.yaml"), StandardCopyOption.REPLACE_EXISTING);
+        Files.writeString(dir.resolve("previous.yaml"),
+                Files.readString(dir.resolve("current.yaml")).replace("v3", "v2"));
+        settle(watch);
+
+        assertThat(versions()).containsExactly("v2", "v3", "v4");
+        assertThat(told.toString()).contains("althing rollout start digits v3");
+    }
+
+    @Test
+    void a_file_of_which_there_is_an_older_copy_can_be_reverted() throws IOException {
+        ArrayNode rollouts = JsonNodes.mapper().createArrayNode();
+        write("digits", "v2", PLAIN);
+        PolicyWatch watch = watch();
+        commit(watch, rollouts);
+        Path file = write("digits", "v3", PLAIN);
+        commit(watch, rollouts);
+        Files.copy(file, dir.resolve("copy.yaml"));
+        settle(watch);
+
+        write("digits", "v2", PLAIN);
+        settle(watch);
+
+        assertThat(versions()).containsExactly("v2", "v3", "v2");
+    }
+
+    @Test
+    void a_revert_that_was_replaced_while_it_waited_does_not_start_by_a_later_copy() throws IOException {
+        ArrayNode rollouts = JsonNodes.mapper().createArrayNode();
+        PolicyWatch watch = watch();
+        for (String version : List.of("v2", "v3")) {
+            write("digits", version, PLAIN);
+            commit(watch, rollouts);
+        }
+        us.answer("POST /v1/rollouts", 409, "{\"rule\":\"rollout-in-flight\"}");
+        String reverted = Files.readString(write("digits", "v2", PLAIN));
+        settle(watch);
+        us.answer("POST /v1/rollouts", 201, "{\"id\":\"" + ID + "\"}");
+        write("digits", "v4", PLAIN);
+        commit(watch, rollouts);
+
+        Files.writeString(dir.resolve("old.yaml"), reverted);
+        settle(watch);
+
+        assertThat(versions()).endsWith("v4");
+    }
+
     @Test
     void a_file_that_is_renamed_while_it_waits_keeps_its_place() throws IOException {
         us.answer("POST /v1/rollouts", 409, "{\"rule\":\"rollout-in-flight\"}");
@@ -220,6 +290,14 @@ class RolloutFilesTest {
         }
 
         assertThat(requests()).hasSize(1);
+    }
+
+    @Test
+    void a_start_whose_token_ends_while_it_watches_does_not_say_that_the_rollout_failed() throws IOException {
+        us.answer("GET /v1/rollouts/" + ID, 401, "{\"title\":\"Bad token\"}");
+
+        assertThat(start("digits", "v2", "--watch")).isEqualTo(ExitCode.OUTCOME_UNKNOWN);
+        assertThat(told.toString()).contains("althing rollout watch " + ID, "Bad token");
     }
 
     @Test
