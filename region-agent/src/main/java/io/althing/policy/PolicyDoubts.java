@@ -10,22 +10,57 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What a region's file may say, but most likely does not mean. */
 public final class PolicyDoubts {
     private static final BigDecimal HALF = new BigDecimal("0.5");
+    private static final Pattern PERCENTILE = Pattern.compile("latency_p([1-9][0-9]|99[0-9]{1,2})");
 
     private PolicyDoubts() {}
 
     /** A sentence for each, with what to write instead. */
     public static List<String> of(RegionPolicy file) {
-        Stream<String> metrics = Stream.concat(Stream.of(file), file.forModels().stream())
+        List<RegionPolicy> policies = Stream.concat(Stream.of(file), file.forModels().stream()).toList();
+        Stream<String> required = policies.stream().flatMap(policy -> policy.validation().stream())
+                .flatMap(validation -> validation.require().stream()).flatMap(PolicyDoubts::wrongWay);
+        Stream<String> metrics = policies.stream()
                 .flatMap(policy -> policy.analysis().metrics().stream().flatMap(rule -> Stream
-                        .of(percent(rule), availability(rule), latency(rule), tooLate(policy.analysis(), rule))
+                        .of(percent(rule), availability(rule), latency(rule), percentile(rule), noMargin(rule),
+                                tooLate(policy.analysis(), rule))
                         .flatMap(Function.identity())));
-        return Stream.of(metrics, twice(file, "models", RegionPolicy.Selector::models),
+        return Stream.of(required, metrics, twice(file, "models", RegionPolicy.Selector::models),
                 twice(file, "tags", RegionPolicy.Selector::tags)).flatMap(Function.identity()).distinct().toList();
+    }
+
+    private static Stream<String> wrongWay(RegionPolicy.Requirement need) {
+        return need.least() == need.metric().equals("accuracy")
+                ? Stream.empty()
+                : Stream.of("validation.require refuses a version whose " + need.metric()
+                        + " is better, and lets a worse one pass; write " + (need.least() ? "<=" : ">="));
+    }
+
+    private static Stream<String> percentile(MetricRule rule) {
+        Matcher name = PERCENTILE.matcher(rule.name());
+        return rule.quantile().stream()
+                .filter(quantile -> name.matches() && quantile.compareTo(new BigDecimal("0." + name.group(1))) != 0)
+                .map(quantile -> rule.name() + " judges the quantile " + quantile.toPlainString()
+                        + ", whatever its name says; rename it, or write quantile: 0." + name.group(1));
+    }
+
+    private static Stream<String> noMargin(MetricRule rule) {
+        boolean more = rule.bad() == MetricRule.Bad.INCREASE;
+        return rule.promoteWithin().stream().filter(bound -> rule.mode() != MetricRule.Mode.DRY_RUN)
+                .filter(bound -> switch (bound) {
+                    case Boundary.Ratio ratio -> ratio.value().compareTo(BigDecimal.ONE) != (more ? 1 : -1);
+                    case Boundary.OddsRatio odds -> odds.value().compareTo(BigDecimal.ONE) == 0;
+                    case Boundary.Absolute absolute -> absolute.value().signum() == 0;
+                    case Boundary.Relative relative -> relative.value().signum() == 0;
+                }).map(bound -> "the promoteWithin of " + rule.name() + " lets no version pass that is only as good as"
+                        + " stable; to allow a fifth "
+                        + (more ? "more write {ratio: 1.2}" : "less write {ratio: 0.8}"));
     }
 
     private static Stream<String> percent(MetricRule rule) {

@@ -155,7 +155,10 @@ final class YamlDocument {
         if (tag.equals(Tag.NULL)) {
             return JSON.nullNode();
         }
-        if (tag.getValue().startsWith("!")) {
+        if (tag.equals(Tag.ENV_TAG)) {
+            fault(line(scalar), path, text,
+                    "is a variable, and none is filled in here; write its value, or put it in quotes");
+        } else if (tag.getValue().startsWith("!")) {
             fault(line(scalar), path, tag.getValue() + " " + text,
                     "begins with !, which YAML takes for a mark; put the value in quotes");
         }

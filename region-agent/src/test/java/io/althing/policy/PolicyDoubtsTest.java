@@ -25,10 +25,23 @@ class PolicyDoubtsTest {
             {name: error_rate, kind: rate, bad: increase, rollbackBeyond: {absolute: 2}} | write {absolute: 0.02}
             {name: error_rate, kind: rate, bad: increase, slo: 0.999} | write slo: 0.001
             {name: latency_p95, kind: quantile, quantile: 0.95, bad: decrease} | write bad: increase
+            {name: latency_p99, kind: quantile, quantile: 0.95, bad: increase} | write quantile: 0.99
+            {name: latency_p999, kind: quantile, quantile: 0.999, bad: increase, promoteWithin: {ratio: 0.2}} | write {ratio: 1.2}
+            {name: bought, kind: rate, bad: decrease, promoteWithin: {relative: 0}} | write {ratio: 0.8}
             {name: bought, kind: rate, bad: decrease, promoteWithin: {relative: 0.02}, labelWindow: 24h} | make maxDuration longer
             """)
     void a_metric_that_cannot_do_what_is_meant_gets_a_warning(String metric, String advice) {
         assertThat(doubts("{analysis: {metrics: [" + metric + "]}}")).singleElement().asString().endsWith(advice);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {accuracy: "<= 0.9", error_rate: "<= 0.01"} | write >=
+            {accuracy: ">= 0.9", latency_p95: ">= 50ms"} | write <=
+            """)
+    void a_requirement_that_points_the_wrong_way_gets_a_warning(String require, String advice) {
+        assertThat(doubts("{validation: {dataset: " + "a".repeat(64) + ", require: " + require + "}}")).singleElement()
+                .asString().endsWith(advice);
     }
 
     @Test
