@@ -39,7 +39,10 @@ final class OutputCheck {
         }
         if (fault == Fault.UPSTREAM) {
             for (Tensor output : outputs) {
-                requireAnnounced(output);
+                Optional<String> otherwise = otherwise(output);
+                if (otherwise.isPresent()) {
+                    throw new InferenceException(fault, otherwise.get());
+                }
             }
         }
         try {
@@ -83,18 +86,25 @@ final class OutputCheck {
         }
     }
 
+    /** For a trial: fails if another server gives each output otherwise than announced, so that no request could be answered. */
+    void requireSomeAsAnnounced(List<Tensor> outputs) throws InferenceException {
+        List<String> others = outputs.stream().flatMap(output -> otherwise(output).stream()).toList();
+        if (fault == Fault.UPSTREAM && !others.isEmpty() && others.size() == schema.outputs().size()) {
+            throw new InferenceException(fault, String.join("; ", others)
+                    + "; correct the server's metadata, or register the version with the outputs that it gives");
+        }
+    }
+
     private Optional<TensorSpec> spec(String name) {
         return schema.outputs().stream().filter(spec -> spec.name().equals(name)).findFirst();
     }
 
-    private void requireAnnounced(Tensor output) throws InferenceException {
-        Optional<TensorSpec> announced = spec(output.name());
-        if (announced.isPresent() && !(announced.get().datatype().equals(output.datatype())
-                && fits(announced.get().shape(), output.shape()))) {
-            throw new InferenceException(fault, "output '" + output.name() + "' is " + output.datatype()
-                    + Arrays.toString(output.shape()) + ", but the model announces " + announced.get().datatype()
-                    + announced.get().shape());
-        }
+    /** How an output differs from what was announced, a clause. */
+    private Optional<String> otherwise(Tensor output) {
+        return spec(output.name())
+                .filter(spec -> !spec.datatype().equals(output.datatype()) || !fits(spec.shape(), output.shape()))
+                .map(spec -> "output '" + output.name() + "' is " + output.datatype() + Arrays.toString(output.shape())
+                        + ", but the model announces " + spec.datatype() + spec.shape());
     }
 
     private static boolean fits(List<Long> announced, long[] shape) {

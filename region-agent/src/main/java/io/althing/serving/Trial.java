@@ -82,6 +82,7 @@ final class Trial {
             try {
                 List<Tensor> answer = model.infer(request, left);
                 requireNumbers(answer);
+                new OutputCheck(model.schema(), model.blame()).requireSomeAsAnnounced(answer);
                 return new Answered(request, answer, plausible.anyRows(request));
             } catch (InferenceException e) {
                 first = first.isPresent() ? first : Optional.of(e);

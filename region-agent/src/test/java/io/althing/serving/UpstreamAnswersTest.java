@@ -265,6 +265,19 @@ class UpstreamAnswersTest {
     }
 
     @Test
+    void a_version_whose_every_answer_would_fail_for_its_schema_gets_no_traffic() throws Exception {
+        List<TensorSpec> inputs = List.of(new TensorSpec("x", "FP32", List.of(-1L, 1L)));
+        var list = new TensorSpec("output-1", "INT64", List.of(-1L));
+        assertThatThrownBy(() -> gateway.install(DIGITS, V1, FILE, new ModelSchema(inputs, List.of(list))))
+                .hasMessageContaining("'output-1' is INT64[1, 1], but the model announces INT64[-1]");
+
+        // callers may ask for the other output alone
+        gateway.install(DIGITS, V1, FILE,
+                new ModelSchema(inputs, List.of(list, new TensorSpec("predict_proba", "FP64", List.of(-1L, 2L)))));
+        assertThat(gateway.installed(DIGITS)).containsExactly(V1);
+    }
+
+    @Test
     void a_long_body_reaches_the_server_whole() throws Exception {
         needed = "x".repeat(80_000) + "\"}";
 
