@@ -36,3 +36,6 @@ write("user-and-items", [node("Shape", ["z"], ["times"]), node("Tile", ["x", "ti
       [column, tensor("z", T.FLOAT, ["items", 1])], tensor("y", T.FLOAT, ["items", 2]))
 write("best-three", [node("TopK", ["x", "k"], ["y", "places"], axis=0)], [column], tensor("y", T.FLOAT, [3, 1]),
       k=np.array([3]))
+write("two-targets", [node("Shape", ["x"], ["times"], end=1), node("Concat", ["times", "two"], ["shape"], axis=0),
+                      node("Abs", ["shape"], ["unknown"]), node("Expand", ["x", "unknown"], ["y"])],
+      [column], tensor("y", T.FLOAT, ["n", "targets"]), two=np.array([2]))

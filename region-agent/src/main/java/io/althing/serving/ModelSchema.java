@@ -28,8 +28,8 @@ public record ModelSchema(List<TensorSpec> inputs, List<TensorSpec> outputs) {
 
     /**
      * Why a candidate cannot stand in for this, the stable version: every request that stable answers the candidate must answer
-     * with the same outputs. The order of tensors does not matter, and the candidate may leave open a length that stable fixes,
-     * on its inputs only. Where one of them does not tell what it reads, or writes, there is nothing to compare.
+     * with the same outputs. The order of tensors does not matter, and the candidate may leave open a length of an input that stable fixes,
+     * and fix one of an output that stable leaves open. Where one of them does not tell what it reads, or writes, there is nothing to compare.
      *
      * @return one sentence a fault, in the order inputs then outputs; empty if the two are compatible
      */
@@ -108,7 +108,7 @@ public record ModelSchema(List<TensorSpec> inputs, List<TensorSpec> outputs) {
             return false;
         }
         for (int i = 0; i < stable.shape().size(); i++) {
-            boolean mayVary = side.equals("input") && candidate.shape().get(i) == -1;
+            boolean mayVary = (side.equals("input") ? candidate : stable).shape().get(i) == -1;
             if (!mayVary && !stable.shape().get(i).equals(candidate.shape().get(i))) {
                 return false;
             }
@@ -116,7 +116,7 @@ public record ModelSchema(List<TensorSpec> inputs, List<TensorSpec> outputs) {
         return true;
     }
 
-    private static Optional<TensorSpec> named(String name, List<TensorSpec> tensors) {
+    static Optional<TensorSpec> named(String name, List<TensorSpec> tensors) {
         return tensors.stream().filter(tensor -> tensor.name().equals(name)).findFirst();
     }
 

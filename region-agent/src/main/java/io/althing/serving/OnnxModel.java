@@ -44,8 +44,8 @@ final class OnnxModel implements LoadedModel {
     }
 
     /** The same session, about which more is known. */
-    OnnxModel with(Trial.Answered trial) throws OrtException {
-        return new OnnxModel(shared, session, trial.seen(schema, tables()), Optional.of(trial.request()));
+    OnnxModel with(Trial.Answered trial, ModelSchema declared) throws OrtException {
+        return new OnnxModel(shared, session, trial.seen(schema, declared, tables()), Optional.of(trial.request()));
     }
 
     /** The outputs that come as maps and leave as tables, which therefore have as many columns each time. */

@@ -33,26 +33,31 @@ final class Trial {
         /**
          * What the model reads and writes, its outputs as they came: files often say something else of them.
          *
+         * @param declared tells lengths that the file leaves open or has wrong; they count where they came so
          * @param tables the outputs that always have as many columns
          */
-        ModelSchema seen(ModelSchema told, Set<String> tables) {
+        ModelSchema seen(ModelSchema told, ModelSchema declared, Set<String> tables) {
             List<TensorSpec> outputs = new ArrayList<>();
             for (int i = 0; i < answer.size(); i++) {
                 TensorSpec output = told.outputs().get(i);
-                outputs.add(seen(output, answer.get(i), tables.contains(output.name())));
+                List<Long> wanted = ModelSchema.named(output.name(), declared.outputs()).orElse(output).shape();
+                outputs.add(seen(output, wanted, answer.get(i), tables.contains(output.name())));
             }
             return new ModelSchema(told.inputs(), outputs);
         }
 
-        private static TensorSpec seen(TensorSpec told, Tensor came, boolean table) {
+        private static TensorSpec seen(TensorSpec told, List<Long> declared, Tensor came, boolean table) {
             long[] shape = came.shape();
-            boolean sameRank = told.shape().size() == shape.length;
             List<Long> lengths = new ArrayList<>();
             for (int i = 0; i < shape.length; i++) {
-                boolean stays = table ? i > 0 : sameRank && told.shape().get(i) == shape[i];
+                boolean stays = table ? i > 0 : says(told.shape(), shape, i) || (i > 0 && says(declared, shape, i));
                 lengths.add(stays ? shape[i] : -1);
             }
             return new TensorSpec(told.name(), came.datatype(), lengths);
+        }
+
+        private static boolean says(List<Long> said, long[] shape, int dimension) {
+            return said.size() == shape.length && said.get(dimension) == shape[dimension];
         }
     }
 

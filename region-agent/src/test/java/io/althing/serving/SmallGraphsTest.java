@@ -154,6 +154,23 @@ class SmallGraphsTest {
         assertRefused("must have shape [1000]", "list-of-ids", new Tensor.Longs("x", new long[]{2}, new long[]{0, 1}));
     }
 
+    private static ModelSchema registered(String graph, long width) throws Exception {
+        return ModelFile.tried(DIGITS, V1, file(graph), new ModelSchema(List.of(), outputs(width)), Optional.empty());
+    }
+
+    private static List<TensorSpec> outputs(long width) {
+        return List.of(new TensorSpec("y", "FP32", List.of(-1L, width)));
+    }
+
+    @Test
+    void a_file_that_does_not_tell_its_width_stands_in_for_one_that_does_and_the_reverse() throws Exception {
+        var two = new ModelSchema(List.of(), outputs(2));
+        assertThat(two.faultsOf(registered("two-targets", 2))).isEmpty();
+        assertThat(registered("two-targets", -1).faultsOf(two)).isEmpty();
+
+        assertThat(new ModelSchema(List.of(), outputs(3)).faultsOf(registered("two-targets", 3))).hasSize(1);
+    }
+
     @Test
     void rows_that_depend_on_each_other_stay_together_though_one_row_was_declared() throws Exception {
         var declared = new ModelSchema(List.of(new TensorSpec("x", "FP32", List.of(1L, 1L))), List.of());
