@@ -39,3 +39,6 @@ write("best-three", [node("TopK", ["x", "k"], ["y", "places"], axis=0)], [column
 write("two-targets", [node("Shape", ["x"], ["times"], end=1), node("Concat", ["times", "two"], ["shape"], axis=0),
                       node("Abs", ["shape"], ["unknown"]), node("Expand", ["x", "unknown"], ["y"])],
       [column], tensor("y", T.FLOAT, ["n", "targets"]), two=np.array([2]))
+write("shares-for-user", [node("Shape", ["z"], ["times"]), node("Tile", ["x", "times"], ["users"]),
+                          node("Concat", ["users", "z"], ["pairs"], axis=1), node("Softmax", ["pairs"], ["y"], axis=0)],
+      [column, tensor("z", T.FLOAT, ["items", 1])], tensor("y", T.FLOAT, ["items", 2]))

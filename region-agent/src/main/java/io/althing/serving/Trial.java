@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Asks a version what anybody might ask, before anybody does. */
 final class Trial {
@@ -124,8 +125,32 @@ final class Trial {
                     .map(input -> open.contains(input.name()) && Rows.of(input) == 1 ? Rows.pick(input, 0, 0) : input)
                     .toArray(Tensor[]::new))), true);
         } catch (InferenceException e) {
-            return one;
+            return open.size() == 1 ? one : open.stream().sorted().flatMap(user -> asRanker(model, user, open).stream())
+                    .findFirst().map(answer -> new Answered(one.request(), answer, true)).orElse(one);
         }
+    }
+
+    /** The answer to one row of a user and two of the other open inputs, if it shows that the items of a list cannot be asked apart. */
+    private static Optional<List<Tensor>> asRanker(LoadedModel model, String user, Set<String> open) {
+        var plausible = new Plausible(model.schema(), ModelSchema.UNKNOWN, OnnxFile.Categories.NONE);
+        Optional<InferRequest> two = plausible.sizes().stream().filter(size -> size.rows() == 2).findFirst()
+                .map(plausible::request);
+        if (two.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            List<Tensor> list = model.infer(firstRows(two.get(), Set.of(user)));
+            List<Tensor> item = model.infer(firstRows(two.get(), open));
+            return IntStream.range(0, list.size()).anyMatch(i -> Rows.of(list.get(i)) > 0 && list.get(i).size() > item.get(i).size()
+                    && !Rows.alike(Rows.pick(list.get(i), 0), item.get(i))) ? Optional.of(list) : Optional.empty();
+        } catch (InferenceException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static InferRequest firstRows(InferRequest request, Set<String> names) {
+        return InferRequest.of(request.inputs().stream()
+                .map(input -> names.contains(input.name()) ? Rows.pick(input, 0) : input).toArray(Tensor[]::new));
     }
 
     private static void requireNumbers(List<Tensor> answer) throws InferenceException {

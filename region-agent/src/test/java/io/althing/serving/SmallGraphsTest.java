@@ -126,6 +126,16 @@ class SmallGraphsTest {
     void a_ranker_takes_one_user_with_many_items() throws Exception {
         assertThat(((Tensor.Floats) answer("user-and-items", rows("x", 1, 7), rows("z", 1, 1, 2, 3))).values())
                 .containsExactly(7, 1, 7, 2, 7, 3);
+        assertThat(((Tensor.Floats) answer("user-and-items", rows("x", 1, 7, 8), rows("z", 1, 1, 2))).values())
+                .as("items that do not depend on each other").containsExactly(7, 1, 8, 2);
+    }
+
+    @Test
+    void a_rankers_list_is_not_asked_item_by_item_where_the_user_is_repeated() throws Exception {
+        assertThat(((Tensor.Floats) answer("shares-for-user", rows("x", 1, 7), rows("z", 1, 1, 1))).values())
+                .containsOnly(0.5f);
+        assertThatThrownBy(() -> answer("shares-for-user", rows("x", 1, 7, 7), rows("z", 1, 1, 1)))
+                .isInstanceOf(InferenceException.class);
     }
 
     @Test
