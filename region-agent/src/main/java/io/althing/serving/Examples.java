@@ -108,6 +108,8 @@ public final class Examples {
                 if (to - from == 1) {
                     throw e;
                 }
+            }
+            if (to - from > 1 && !divisible(answer, from, to - from)) {
                 most = 1;
                 atOnce = 1;
                 continue;
@@ -127,6 +129,17 @@ public final class Examples {
                         + " examples are answered otherwise than by the library that trained it: " + first.orElse("")
                         + ". Export the model again, and compare the exported file with the library")
                 : Optional.empty();
+    }
+
+    /** Whether an answer to several examples has as many values as they do: else nothing tells which are whose. */
+    private boolean divisible(Map<String, Tensor> answer, int from, int asked) throws IOException {
+        for (Map.Entry<String, ExampleRows> output : outputs.entrySet()) {
+            Tensor tensor = answer.get(output.getKey());
+            if (tensor == null || tensor.size() != asked * output.getValue().values(from).size()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Requests of its first rows, to try a model with; none if the file holds no examples of it, which the comparison tells. */

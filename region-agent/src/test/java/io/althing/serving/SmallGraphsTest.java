@@ -123,6 +123,13 @@ class SmallGraphsTest {
     }
 
     @Test
+    void an_answer_of_another_length_does_not_shift_those_of_the_examples_beside_it(@TempDir Path directory)
+            throws Exception {
+        register("nonzero", directory, "[[1, 1]" + ", [0, 1], [1, 0]".repeat(50) + "]",
+                "[[1]" + ", [1], [0]".repeat(50) + "]");
+    }
+
+    @Test
     void a_ranker_takes_one_user_with_many_items() throws Exception {
         assertThat(((Tensor.Floats) answer("user-and-items", rows("x", 1, 7), rows("z", 1, 1, 2, 3))).values())
                 .containsExactly(7, 1, 7, 2, 7, 3);
