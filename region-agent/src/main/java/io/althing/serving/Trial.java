@@ -102,6 +102,11 @@ final class Trial {
                     + " (asked with invented values; register the version with --examples, and it is asked with those)",
                     why);
         }
+        if (why.fault() == Fault.MODEL && known.examples().isEmpty() && !plausible.leavesLengthsOpen()) {
+            throw new InferenceException(why.fault(), why.getMessage() + " (asked with invented values; if it needs"
+                    + " others, register the version with --examples; if it needs more rows, say so in its ioSchema)",
+                    why);
+        }
         throw plausible.leavesLengthsOpen()
                 ? new InferenceException(why.fault(), why.getMessage() + " (asked with lengths "
                         + Arrays.toString(Plausible.LENGTHS)
@@ -125,8 +130,10 @@ final class Trial {
                     .map(input -> open.contains(input.name()) && Rows.of(input) == 1 ? Rows.pick(input, 0, 0) : input)
                     .toArray(Tensor[]::new))), true);
         } catch (InferenceException e) {
-            return open.size() == 1 ? one : open.stream().sorted().flatMap(user -> asRanker(model, user, open).stream())
-                    .findFirst().map(answer -> new Answered(one.request(), answer, true)).orElse(one);
+            return open.size() == 1
+                    ? one
+                    : open.stream().sorted().flatMap(user -> asRanker(model, user, open).stream())
+                            .findFirst().map(answer -> new Answered(one.request(), answer, true)).orElse(one);
         }
     }
 
@@ -141,8 +148,11 @@ final class Trial {
         try {
             List<Tensor> list = model.infer(firstRows(two.get(), Set.of(user)));
             List<Tensor> item = model.infer(firstRows(two.get(), open));
-            return IntStream.range(0, list.size()).anyMatch(i -> Rows.of(list.get(i)) > 0 && list.get(i).size() > item.get(i).size()
-                    && !Rows.alike(Rows.pick(list.get(i), 0), item.get(i))) ? Optional.of(list) : Optional.empty();
+            return IntStream.range(0, list.size())
+                    .anyMatch(i -> Rows.of(list.get(i)) > 0 && list.get(i).size() > item.get(i).size()
+                            && !Rows.alike(Rows.pick(list.get(i), 0), item.get(i)))
+                                    ? Optional.of(list)
+                                    : Optional.empty();
         } catch (InferenceException e) {
             return Optional.empty();
         }

@@ -151,6 +151,14 @@ class SmallGraphsTest {
     }
 
     @Test
+    void a_model_that_fails_on_invented_values_is_refused_with_the_remedies() throws Exception {
+        var twoRows = new ModelSchema(List.of(new TensorSpec("x", "FP32", List.of(2L, 1L))), List.of());
+        Path file = file("best-three");
+        assertThatThrownBy(() -> ModelFile.tried(DIGITS, V1, file, twoRows, Optional.empty()))
+                .hasMessageContainingAll("--examples", "ioSchema");
+    }
+
+    @Test
     void invented_rows_differ_whatever_their_width_so_that_they_show_a_dependence() {
         for (long width = 1; width <= 100; width++) {
             var ranker = new ModelSchema(List.of(new TensorSpec("x", "FP32", List.of(10L, width))), List.of());
