@@ -1,5 +1,6 @@
 package io.althing.telemetry;
 
+import io.althing.canary.Arm;
 import io.althing.serving.Answered;
 import io.althing.serving.ArmKey;
 import io.althing.serving.TrafficObserver;
@@ -170,6 +171,10 @@ final class Counting implements TrafficObserver.ArmObserver {
         } else if (part == FeedbackJoin.Part.RESUMED) {
             telemetry.join(key.model()).unevenReturns(
                     telemetry.units(key.model(), key.rollout().orElseThrow()).returnsUnevenly(key.arm().orElseThrow()));
+        }
+        if ((meeting == StepUnits.Meeting.NEW || meeting == StepUnits.Meeting.RETURNED)
+                && key.arm().orElseThrow() == Arm.CANARY) {
+            key.rollout().ifPresent(rollout -> telemetry.units(key.model(), rollout).visits.met(replaced(request)));
         }
         if (meeting != StepUnits.Meeting.LEFT_OUT) {
             telemetry.join(key.model()).predicted(prediction(request), part, telemetry.now());

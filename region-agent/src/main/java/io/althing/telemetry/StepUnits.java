@@ -64,6 +64,7 @@ final class StepUnits {
     private final Delays delays = new Delays();
     /** Of requests that name no unit. */
     final Thinning unnamed = new Thinning();
+    final StepVisits visits = new StepVisits();
     private final Returns returns = new Returns();
     private UnitSample sample = UnitSample.ALL;
 
@@ -215,6 +216,7 @@ final class StepUnits {
         Stream.of(step, unlabelled, turnedAway, delayed, early).forEach(LongSet::clear);
         delays.clear();
         returns.clear();
+        visits.newStep();
     }
 
     /** The share of the units that is looked at. */
@@ -238,6 +240,7 @@ final class StepUnits {
             out.writeBoolean(placement.mirrored());
             turnedAway.save(out);
             delayed.save(out);
+            visits.save(out);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -246,7 +249,7 @@ final class StepUnits {
 
     /**
      * Goes on from a snapshot; units met since the start stay met. One of a mirrored step says nothing once the candidate is live. Those of earlier
-     * builds end after the lost labels.
+     * builds end after the lost labels or the delayed units.
      *
      * @throws IllegalArgumentException if the bytes are not one
      */
@@ -274,6 +277,9 @@ final class StepUnits {
                 stored.unlabelled.forEach(unlabelled::add);
                 stored.turnedAway.forEach(turnedAway::add);
                 stored.delayed.forEach(delayed::add);
+                if (in.available() > 0) {
+                    visits.resume(in);
+                }
             }
         } catch (IOException e) {
             throw new IllegalArgumentException("the snapshot of who was counted is damaged", e);

@@ -109,7 +109,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
 
     /** Who came in a rollout since the last call for it. */
     public Visits visits(ModelName model, RolloutId rollout) {
-        return new Visits(visits(new Side(model, Optional.of(rollout), Arm.STABLE)),
+        return units(model, rollout).visits.check(visits(new Side(model, Optional.of(rollout), Arm.STABLE)),
                 visits(new Side(model, Optional.of(rollout), Arm.CANARY)));
     }
 

@@ -1,7 +1,18 @@
 package io.althing.telemetry;
 
-/** Who came to each version between two checks, by the first request in that time: regular users count in every check. No evidence. */
-public record Visits(Count stable, Count canary) {
+/**
+ * Who came to each version between two checks, by the first request in that time: regular users count in every check. No evidence.
+ *
+ * @param canaryInStep the canary's users since the step began, each once, by the request that counts
+ */
+public record Visits(Count stable, Count canary, Count canaryInStep) {
+    static final Visits NONE = new Visits(Count.NONE, Count.NONE);
+
+    /** Where nothing is known of the step. */
+    public Visits(Count stable, Count canary) {
+        this(stable, canary, Count.NONE);
+    }
+
     /**
      * Who came.
      *

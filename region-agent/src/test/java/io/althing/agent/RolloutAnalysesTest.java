@@ -51,6 +51,7 @@ class RolloutAnalysesTest {
     private static final int USERS = 3_000;
 
     private final Path memories;
+    private RegionPolicy rules = RULES;
     private long millis;
     private long requests;
 
@@ -87,8 +88,26 @@ class RolloutAnalysesTest {
 
         Process step(int step, int weight) {
             telemetry.routed(actual(weight));
-            analyses.start(new AgentAction.StartAnalysis(DIGITS, ROLLOUT, RULES, step, weight, 0), now());
+            return told(step, weight);
+        }
+
+        /** A step of which the gateway knows nothing. */
+        Process told(int step, int weight) {
+            analyses.start(new AgentAction.StartAnalysis(DIGITS, ROLLOUT, rules, step, weight, 0), now());
             return this;
+        }
+
+        /** A hundred regular users ask the canary, and some new ones who get stable's answer. Then a check is taken. */
+        AnalysisState lateFor(int newcomers) {
+            for (int u = -newcomers; u < 100; u++) {
+                telemetry.arm(new ArmKey(DIGITS, V2, Optional.of(ROLLOUT), Optional.of(Arm.CANARY)))
+                        .answered(new Answered("request-" + requests++, "user-" + (u < 0 ? -requests : u),
+                                Cause.BUCKET, false, 1_000_000, Optional.of(u < 0 ? V1 : V2), Optional.of("7"),
+                                Optional.empty()));
+            }
+            millis += 600;
+            analyses.checkIfDue(model -> actual(1_000), new Troubles(), now());
+            return Objects.requireNonNull(analyses.states().get(ROLLOUT));
         }
 
         /** Everybody asks once; every tenth user fails, on either version. Then a check is taken. */
@@ -194,5 +213,18 @@ class RolloutAnalysesTest {
 
         assertThat(next.stepCanary() + next.stepStable()).isEqualTo(USERS);
         assertThat(agent.counted()).isBetween(USERS + USERS / 2L, 2L * USERS - USERS / 10);
+    }
+
+    @Test
+    void regular_users_do_not_hide_that_many_users_of_the_step_had_stables_answer_nor_does_a_restart() {
+        rules = JudgedUsers.matter("{abTest: {}}", "{name: value, kind: mean, cap: 50, bad: decrease}", "500ms")
+                .policy();
+        Process first = new Process().step(0, 1_000);
+        first.lateFor(8);
+
+        assertThat(first.lateFor(8).words()).contains("16 of its 116 users got the stable version's answer");
+        Process second = new Process().step(0, 1_000);
+        assertThat(second.lateFor(0).finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
+        assertThat(second.step(2, 1_000).lateFor(0).finding()).isNotEqualTo(AnalysisState.Finding.PARTIAL);
     }
 }
