@@ -192,10 +192,12 @@ final class Counting implements TrafficObserver.ArmObserver {
         return key.rollout().isPresent() && telemetry.mirrors(key.model());
     }
 
-    /** Whether it was placed by an earlier split. */
+    /** Whether it was placed by an earlier split; where it does not say by which, whether it may have been. */
     private boolean belated(Answered request) {
-        return request.part().share().filter(share -> !telemetry.units(key.model(), share.rollout()).under(share))
-                .isPresent();
+        return request.part().share().map(share -> !telemetry.units(key.model(), share.rollout()).under(share))
+                .or(() -> key.rollout().map(rollout -> telemetry.units(key.model(), rollout)
+                        .mayBeOfStepBefore(request.unit(), telemetry.now())))
+                .orElse(false);
     }
 
     private StepUnits.Meeting meet(Answered request) {

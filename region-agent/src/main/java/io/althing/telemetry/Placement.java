@@ -57,6 +57,11 @@ final class Placement {
                 : OptionalDouble.empty();
     }
 
+    /** Whether the gateway splits the traffic, and has told how. */
+    boolean known() {
+        return salt != null;
+    }
+
     boolean mirrored() {
         return mirrored;
     }

@@ -9,9 +9,11 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -51,6 +53,7 @@ final class StepUnits {
     /** So much of a hash is kept: enough to tell a million units apart, and little to store. */
     private static final int DROPPED_BITS = 24;
     private static final int FORMAT = 1;
+    private static final long LATEST_REPORT = Duration.ofMinutes(1).toNanos();
 
     private final LongSet earlier = new LongSet();
     private final LongSet step = new LongSet();
@@ -67,6 +70,8 @@ final class StepUnits {
     final StepVisits visits = new StepVisits();
     private final Returns returns = new Returns();
     private UnitSample sample = UnitSample.ALL;
+    /** When the step began, until its first check. */
+    private OptionalLong began = OptionalLong.empty();
 
     private static long id(String unit) {
         return Math.max(1, LongSet.hash(unit) >>> DROPPED_BITS);
@@ -200,6 +205,24 @@ final class StepUnits {
     /** Whether the traffic is split like this now, as far as is known. */
     synchronized boolean under(CanaryShare share) {
         return placement.under(share);
+    }
+
+    /** Reports of the step before may still come from now on, until {@link #checked}. */
+    synchronized void begins(long now) {
+        began = OptionalLong.of(now);
+    }
+
+    synchronized void checked() {
+        began = OptionalLong.empty();
+    }
+
+    /**
+     * Whether a report may be of the step before, where somebody else splits the traffic. Regular users would then count by the old weight, and new ones by
+     * the present one. Only the time decides, for both arms alike.
+     */
+    synchronized boolean mayBeOfStepBefore(String unit, long now) {
+        return !placement.known() && began.isPresent() && now - began.getAsLong() < LATEST_REPORT
+                && earlier.contains(id(unit));
     }
 
     /** From now on every unit counts anew. */

@@ -179,6 +179,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
     /** A step begins: each unit counts once more. */
     public void newStep(ModelName model, RolloutId rollout) {
         StepUnits own = units(model, rollout);
+        own.begins(nanoClock.getAsLong());
         own.newStep();
         join(model).newStep(rollout, own::drawnAnew, nanoClock.getAsLong());
     }
@@ -273,6 +274,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
 
     private ArmWindows drain(ModelName model, Optional<RolloutId> rollout, Function<Cohorts, ArmWindow> requests) {
         rollout.ifPresent(id -> arms(model, id).forEach(Counting::countUnderWay));
+        rollout.map(id -> units.get(new Trial(model, id))).ifPresent(StepUnits::checked);
         Map<Arm, JudgedRequests.Amount> judged = join(model).take(rollout, nanoClock.getAsLong());
         return new ArmWindows(drain(new Side(model, rollout, Arm.STABLE), judged, requests),
                 drain(new Side(model, rollout, Arm.CANARY), judged, requests));

@@ -227,4 +227,15 @@ class RolloutAnalysesTest {
         assertThat(second.lateFor(0).finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
         assertThat(second.step(2, 1_000).lateFor(0).finding()).isNotEqualTo(AnalysisState.Finding.PARTIAL);
     }
+
+    @Test
+    void regular_users_whom_an_own_router_reports_late_count_by_the_new_weight() {
+        Process process = new Process(Observations.Counting.REQUESTS, Runnable::run).told(0, 500);
+        process.everybodyAsks(500);
+        process.told(2, 5_000).everybodyAsked(500, 5_000);
+        AnalysisState next = process.everybodyAsks(5_000);
+
+        assertThat(next.stepCanary() + next.stepStable()).isEqualTo(USERS);
+        assertThat(next.stepCanary()).isBetween(USERS * 45L / 100, USERS * 55L / 100);
+    }
 }

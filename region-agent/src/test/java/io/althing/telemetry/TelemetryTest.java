@@ -173,6 +173,7 @@ class TelemetryTest {
         assertThat(telemetry.drain(DIGITS, ROLLOUT)).isEqualTo(ArmWindows.EMPTY);
 
         telemetry.newStep(DIGITS, ROLLOUT);
+        telemetry.drain(DIGITS, ROLLOUT);
         telemetry.arm(STABLE).answered(answeredFor("ada", "d", false));
         assertThat(telemetry.drain(DIGITS, ROLLOUT).stable().requests()).isEqualTo(1);
     }
