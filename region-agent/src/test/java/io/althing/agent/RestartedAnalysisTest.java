@@ -62,18 +62,4 @@ class RestartedAnalysisTest extends UsersStory {
         world.passes(25_000);
         assertThat(world.serves(AP, World.V1)).isTrue();
     }
-
-    @Test
-    void an_overloaded_canary_with_few_users_in_each_check_passes_no_step_after_a_restart_until_it_has_room() {
-        policy(QUARTER, BRISK.replace("20s", "1h").replace("100", "20"), ERRORS.replace("0.05", "0.2"));
-        users.perTick = 4;
-        users.turnedAway = 0.3;
-        rollsOutFor(25);
-        world.station(AP).restart();
-        world.passes(4_000);
-
-        assertThat(world.weight(AP)).isEqualTo(2_500);
-        users.turnedAway = 0;
-        world.until("v2 has everybody", () -> world.serves(AP, V2));
-    }
 }

@@ -19,6 +19,7 @@ import io.althing.serving.ArmKey;
 import io.althing.serving.Bucketing;
 import io.althing.serving.CanaryShare;
 import io.althing.serving.FeedbackSink;
+import io.althing.serving.Measures;
 import io.althing.serving.TrafficSplit.Cause;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.FeedbackJoin;
@@ -105,8 +106,23 @@ class RolloutAnalysesTest {
                                 Cause.BUCKET, false, 1_000_000, Optional.of(u < 0 ? V1 : V2), Optional.of("7"),
                                 Optional.empty()));
             }
+            return check(1_000);
+        }
+
+        /** Eight new users ask the canary, which has no room for some. Then a check is taken. */
+        AnalysisState busyFor(int users) {
+            for (int u = 0; u < 8; u++) {
+                telemetry.arm(new ArmKey(DIGITS, V2, Optional.of(ROLLOUT), Optional.of(Arm.CANARY)))
+                        .answered(new Answered("request-" + requests++, "user-" + requests, Cause.BUCKET, false,
+                                1_000_000, Optional.of(u < users ? V1 : V2), Optional.of("7"), Optional.empty(),
+                                Measures.NONE, new Answered.Part(u >= users, 0, Optional.empty())));
+            }
+            return check(1_000);
+        }
+
+        private AnalysisState check(int weight) {
             millis += 600;
-            analyses.checkIfDue(model -> actual(1_000), new Troubles(), now());
+            analyses.checkIfDue(model -> actual(weight), new Troubles(), now());
             return Objects.requireNonNull(analyses.states().get(ROLLOUT));
         }
 
@@ -125,9 +141,7 @@ class RolloutAnalysesTest {
                         .answered(new Answered("request-" + requests++, unit, Cause.BUCKET, u % 10 == 0, 1_000_000,
                                 Optional.of(V1), Optional.of("7"), Optional.empty()));
             }
-            millis += 600;
-            analyses.checkIfDue(model -> actual(now), new Troubles(), now());
-            return Objects.requireNonNull(analyses.states().get(ROLLOUT));
+            return check(now);
         }
 
         long counted() {
@@ -237,5 +251,19 @@ class RolloutAnalysesTest {
 
         assertThat(next.stepCanary() + next.stepStable()).isEqualTo(USERS);
         assertThat(next.stepCanary()).isBetween(USERS * 45L / 100, USERS * 55L / 100);
+    }
+
+    @Test
+    void an_overloaded_canary_with_few_users_in_each_check_is_held_after_restarts_until_it_has_room() {
+        Process first = new Process().step(0, 1_000);
+        for (int check = 0; check < 4; check++) {
+            first.busyFor(3);
+        }
+
+        assertThat(new Process().step(0, 1_000).busyFor(3).words()).contains("15 of its last 40 users found it busy");
+        Process third = new Process().step(0, 1_000);
+        assertThat(third.busyFor(3).finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
+        assertThat(third.busyFor(0).finding()).isNotEqualTo(AnalysisState.Finding.PARTIAL);
+        assertThat(new Process().step(0, 1_000).busyFor(0).finding()).isNotEqualTo(AnalysisState.Finding.PARTIAL);
     }
 }
