@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a request says of itself.
  *
- * @param key the id under which it is counted; equal to the unit only if no user is named
+ * @param key the id under which it is counted; equal to the unit only if no user is named. Labels may name the part before a line break
  * @param unit whom it is for; one of its own where nobody says who may
  * @param named the {@code id} in its body, once that is read
  * @param fault what is wrong with them, if anything
@@ -27,7 +27,7 @@ record RequestFacts(String requestId, String key, String unit, AtomicReference<S
         String unit = mayName(request, namers) ? text(request.getHeader(Headers.UNIT)) : null;
         if (id.equals(unit)) {
             // one session id for both: labels find the request by it as a name
-            return new RequestFacts(id, ids.get(), id, new AtomicReference<>(id), Optional.empty());
+            return new RequestFacts(id, id + "\n" + ids.get(), id, new AtomicReference<>(id), Optional.empty());
         }
         return new RequestFacts(id, id, unit == null || unit.isEmpty() ? unnamed(id, given, ids) : unit,
                 new AtomicReference<>(""),

@@ -87,4 +87,15 @@ class RequestNameTest {
         assertThat(label("1")).as("the latest").isEqualTo(JOINED);
         assertThat(label(second)).contains("duplicate");
     }
+
+    @Test
+    void a_label_finds_a_request_by_a_header_that_also_names_its_user_although_the_body_has_an_id() throws Exception {
+        http.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + users + "/v2/models/digits/infer"))
+                .headers("x-althing-unit", "session-7", "althing-request-id", "session-7")
+                .POST(HttpRequest.BodyPublishers.ofString(GatewayBed.BODY.replaceFirst("}$", ",\"id\":\"order-1\"}")))
+                .build(), HttpResponse.BodyHandlers.discarding());
+
+        assertThat(label("session-7")).isEqualTo(JOINED);
+        assertThat(label("order-1")).as("the same request again").contains("duplicate");
+    }
 }
