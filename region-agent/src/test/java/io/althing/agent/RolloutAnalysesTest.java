@@ -70,16 +70,16 @@ class RolloutAnalysesTest {
     }
 
     /** An agent's process. */
-    private final class Process {
+    private final class Agent {
         private final Telemetry telemetry = new Telemetry(new FeedbackJoin.Settings(Duration.ofSeconds(1), 10_000),
                 () -> Duration.ofMillis(millis).toNanos());
         private final RolloutAnalyses analyses;
 
-        Process() {
+        Agent() {
             this(Observations.Counting.UNITS, Runnable::run);
         }
 
-        Process(Observations.Counting counting, Executor beside) {
+        Agent(Observations.Counting counting, Executor beside) {
             var json = new RecordJson();
             AgentFiles files = AgentFiles.onDisk(POLICY, memories);
             analyses = new RolloutAnalyses(AP, Observations.of(telemetry, 10_000, counting), json, files,
@@ -87,13 +87,13 @@ class RolloutAnalysesTest {
                             beside));
         }
 
-        Process step(int step, int weight) {
+        Agent step(int step, int weight) {
             telemetry.routed(actual(weight));
             return told(step, weight);
         }
 
         /** A step of which the gateway knows nothing. */
-        Process told(int step, int weight) {
+        Agent told(int step, int weight) {
             analyses.start(new AgentAction.StartAnalysis(DIGITS, ROLLOUT, rules, step, weight, 0), now());
             return this;
         }
@@ -153,7 +153,7 @@ class RolloutAnalysesTest {
 
     @Test
     void business_metrics_that_the_policy_does_not_judge_take_no_room() {
-        Process process = new Process().step(0, 1_000);
+        Agent process = new Agent().step(0, 1_000);
         process.everybodyAsks(1_000);
         process.telemetry.label(new FeedbackSink.Feedback(DIGITS, new FeedbackSink.Key.ByUnit("user-1"),
                 Optional.empty(), Map.of("page_1", 1.0)));
@@ -167,7 +167,7 @@ class RolloutAnalysesTest {
 
     @Test
     void what_an_own_router_tells_of_the_step_before_takes_no_version_back() {
-        Process process = new Process(Observations.Counting.REQUESTS, Runnable::run).step(0, 500);
+        Agent process = new Agent(Observations.Counting.REQUESTS, Runnable::run).step(0, 500);
         process.everybodyAsks(500);
         process.step(1, 5_000);
 
@@ -177,7 +177,7 @@ class RolloutAnalysesTest {
     @Test
     void checks_go_on_while_the_disk_hangs_and_the_newest_is_remembered_once_it_works() {
         var disk = new ArrayDeque<Runnable>();
-        Process first = new Process(Observations.Counting.UNITS, disk::add).step(0, 1_000);
+        Agent first = new Agent(Observations.Counting.UNITS, disk::add).step(0, 1_000);
         first.everybodyAsks(1_000);
         assertThat(first.everybodyAsks(1_000).evidence().check()).isEqualTo(2);
         assertThat(memories).doesNotExist();
@@ -185,16 +185,16 @@ class RolloutAnalysesTest {
         while (!disk.isEmpty()) {
             disk.remove().run();
         }
-        assertThat(new Process().step(0, 1_000).everybodyAsks(1_000).evidence().check()).isEqualTo(3);
+        assertThat(new Agent().step(0, 1_000).everybodyAsks(1_000).evidence().check()).isEqualTo(3);
     }
 
     @Test
     void after_a_restart_in_a_step_its_users_are_neither_counted_again_nor_missed() {
-        Process first = new Process().step(0, 1_000);
+        Agent first = new Agent().step(0, 1_000);
         AnalysisState before = first.everybodyAsks(1_000);
         assertThat(first.counted()).isEqualTo(USERS);
 
-        Process second = new Process().step(0, 1_000);
+        Agent second = new Agent().step(0, 1_000);
         AnalysisState after = second.everybodyAsks(1_000);
 
         assertThat(second.counted()).isEqualTo(USERS);
@@ -205,7 +205,7 @@ class RolloutAnalysesTest {
 
     @Test
     void a_memory_with_more_checks_than_an_agent_can_hold_costs_evidence_and_no_start() throws IOException {
-        new Process().step(0, 1_000).everybodyAsks(1_000);
+        new Agent().step(0, 1_000).everybodyAsks(1_000);
         var json = new RecordJson();
         AgentFiles files = AgentFiles.onDisk(POLICY, memories);
         RolloutAnalysis.Memory kept = json.read(RolloutAnalysis.Memory.class, files.analysis(ROLLOUT).orElseThrow(),
@@ -216,12 +216,12 @@ class RolloutAnalysesTest {
                         kept.counted(), kept.running(), kept.at()));
         files.keepAnalysis(ROLLOUT, () -> days);
 
-        assertThat(new Process().step(0, 1_000).everybodyAsks(1_000).evidence().check()).isEqualTo(1);
+        assertThat(new Agent().step(0, 1_000).everybodyAsks(1_000).evidence().check()).isEqualTo(1);
     }
 
     @Test
     void the_same_users_in_the_next_step_fill_it_and_prove_only_what_the_new_weight_shows() {
-        Process agent = new Process().step(0, 1_000);
+        Agent agent = new Agent().step(0, 1_000);
         agent.everybodyAsks(1_000);
         AnalysisState next = agent.step(2, 2_500).everybodyAsks(2_500);
 
@@ -233,18 +233,18 @@ class RolloutAnalysesTest {
     void regular_users_do_not_hide_that_many_users_of_the_step_had_stables_answer_nor_does_a_restart() {
         rules = JudgedUsers.matter("{abTest: {}}", "{name: value, kind: mean, cap: 50, bad: decrease}", "500ms")
                 .policy();
-        Process first = new Process().step(0, 1_000);
+        Agent first = new Agent().step(0, 1_000);
         first.lateFor(8);
 
         assertThat(first.lateFor(8).words()).contains("16 of its 116 users got the stable version's answer");
-        Process second = new Process().step(0, 1_000);
+        Agent second = new Agent().step(0, 1_000);
         assertThat(second.lateFor(0).finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
         assertThat(second.step(2, 1_000).lateFor(0).finding()).isNotEqualTo(AnalysisState.Finding.PARTIAL);
     }
 
     @Test
     void regular_users_whom_an_own_router_reports_late_count_by_the_new_weight() {
-        Process process = new Process(Observations.Counting.REQUESTS, Runnable::run).told(0, 500);
+        Agent process = new Agent(Observations.Counting.REQUESTS, Runnable::run).told(0, 500);
         process.everybodyAsks(500);
         process.told(2, 5_000).everybodyAsked(500, 5_000);
         AnalysisState next = process.everybodyAsks(5_000);
@@ -255,15 +255,15 @@ class RolloutAnalysesTest {
 
     @Test
     void an_overloaded_canary_with_few_users_in_each_check_is_held_after_restarts_until_it_has_room() {
-        Process first = new Process().step(0, 1_000);
+        Agent first = new Agent().step(0, 1_000);
         for (int check = 0; check < 4; check++) {
             first.busyFor(3);
         }
 
-        assertThat(new Process().step(0, 1_000).busyFor(3).words()).contains("15 of its last 40 users found it busy");
-        Process third = new Process().step(0, 1_000);
+        assertThat(new Agent().step(0, 1_000).busyFor(3).words()).contains("15 of its last 40 users found it busy");
+        Agent third = new Agent().step(0, 1_000);
         assertThat(third.busyFor(3).finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
         assertThat(third.busyFor(0).finding()).isNotEqualTo(AnalysisState.Finding.PARTIAL);
-        assertThat(new Process().step(0, 1_000).busyFor(0).finding()).isNotEqualTo(AnalysisState.Finding.PARTIAL);
+        assertThat(new Agent().step(0, 1_000).busyFor(0).finding()).isNotEqualTo(AnalysisState.Finding.PARTIAL);
     }
 }
