@@ -54,7 +54,8 @@ final class Hindrances {
         visits.ifPresent(known -> canaryInStep = canaryInStep.plus(known.canary()));
         noteLatencies(Arm.STABLE, windows.stable());
         noteLatencies(Arm.CANARY, windows.canary());
-        missing = lacking.or(this::withoutLatencies).or(this::hiddenFailures).or(room::lacking).or(this::replaced);
+        missing = lacking.or(this::withoutLatencies).or(this::hiddenFailures).or(room::lacking)
+                .or(() -> visits.map(Visits::canaryInStep).flatMap(this::replaced)).or(() -> replaced(canaryInStep));
         labels = labels.plus(windows);
         used |= Stream.of(windows.stable(), windows.canary()).anyMatch(arm -> arm.arrivals() + arm.requests() > 0);
         counted = lacking.isEmpty();
@@ -77,13 +78,14 @@ final class Hindrances {
                 : Optional.empty();
     }
 
-    private Optional<String> replaced() {
-        long replaced = canaryInStep.replaced();
-        return replaced >= FEW && replaced * USERS_PER_REPLACED > canaryInStep.arrivals()
+    /** Asked of users and of visits: regular users visit in every check, and would hide those who had stable's answer. */
+    private Optional<String> replaced(Visits.Count users) {
+        long replaced = users.replaced();
+        return replaced >= FEW && replaced * USERS_PER_REPLACED > users.arrivals()
                 && Gating.needs(matter.policy(), MetricNames.Source.BUSINESS)
                         ? Optional.of("the canary is too slow or fails too often to be judged by business metrics: "
                                 + replaced + " of its "
-                                + canaryInStep.arrivals() + " users got the stable version's answer;"
+                                + users.arrivals() + " users got the stable version's answer;"
                                 + " mend it, or give these metrics dryRun")
                         : Optional.empty();
     }

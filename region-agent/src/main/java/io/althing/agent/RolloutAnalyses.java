@@ -6,8 +6,6 @@ import io.althing.registry.MetricRule;
 import io.althing.agent.plan.AgentAction;
 import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.AnalysisState;
-import io.althing.registry.MetricNames;
-import io.althing.agent.plan.Gating;
 import io.althing.canary.CheckCounts;
 import io.althing.canary.MetricCounts;
 import io.althing.codec.RecordJson;
@@ -40,8 +38,6 @@ final class RolloutAnalyses {
     private static final Duration LABEL_WINDOW = Duration.ofMinutes(1);
     /** Of a memory; they take about 150 MB while they are read. */
     private static final long MOST_OBJECTS = 300_000;
-    private static final int USERS_PER_REPLACED = 10;
-    private static final int FEW = 10;
 
     private final Region region;
     private final Observations observations;
@@ -231,8 +227,7 @@ final class RolloutAnalyses {
             analysis.compared(observations.mirrored(model, analysis.matter().rollout()));
             analysis.routed(actual.canaryWeight());
             Visits visits = observations.visits(model, analysis.matter().rollout()).orElseGet(() -> Visits.of(seen));
-            analysis.check(seen, visits, observations.missing(analysis.matter().rollout())
-                    .or(() -> replacedAtFirst(analysis, visits.canaryInStep())), now);
+            analysis.check(seen, visits, observations.missing(analysis.matter().rollout()), now);
             analysis.lacking().filter(why -> !lacked).ifPresent(why -> LOG.warn(
                     "rollout {} waits in {}: {}", analysis.matter().rollout(), region, why));
             noteShares(analysis);
@@ -243,16 +238,6 @@ final class RolloutAnalyses {
             LOG.warn("the metrics of rollout {} cannot be read now ({}); the next check includes them",
                     analysis.matter().rollout(), e.getMessage());
         }
-    }
-
-    /** Business metrics count each user once, so regular users, who visit in every check, must not hide those who had stable's answer. */
-    private static Optional<String> replacedAtFirst(RolloutAnalysis analysis, Visits.Count users) {
-        return users.replaced() >= FEW && users.replaced() * USERS_PER_REPLACED > users.arrivals()
-                && Gating.needs(analysis.matter().policy(), MetricNames.Source.BUSINESS)
-                        ? Optional.of("the canary is too slow or fails too often to be judged by business metrics: "
-                                + users.replaced() + " of its " + users.arrivals()
-                                + " users got the stable version's answer; mend it, or give these metrics dryRun")
-                        : Optional.empty();
     }
 
     /** Tells when more or fewer of the users are counted than before. */
