@@ -228,7 +228,19 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
                 || state.get(Table.SERVED, Table.key(target.model(), target.region(), next)).isEmpty()).isPresent();
         return Regions.lingering(state, target).stream()
                 .filter(v -> !inSteps.equals(Optional.of(v)))
-                .filter(v -> !replaced || failed(state, target, v) || retired(state, target, v)).toList();
+                .filter(v -> !replaced || failed(state, target, v) || retired(state, target, v)
+                        || left(state, target, v))
+                .toList();
+    }
+
+    /** Whether the region left the last rollout that brought it the version, and has never confirmed that version for everybody. */
+    private static boolean left(RegistryState state, ServingTarget target, VersionId version) {
+        return state.get(Table.SERVED, Table.key(target.model(), target.region(), version)).isEmpty()
+                && state.all(Table.ROLLOUTS, "").stream()
+                        .filter(r -> r.model().equals(target.model()) && r.version().equals(version))
+                        .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())).stream())
+                        .filter(p -> p.step() >= 0).max(Comparator.comparingLong(RegionRollout::revision))
+                        .filter(p -> p.phase() == RegionRollout.Phase.ROLLED_BACK).isPresent();
     }
 
     /**

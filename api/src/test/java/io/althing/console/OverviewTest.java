@@ -124,6 +124,19 @@ class OverviewTest {
     }
 
     @Test
+    void a_region_that_never_confirmed_an_abort_needs_a_person_also_when_the_next_version_comes_in_one_step() {
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "begin again"));
+        town.confirmAll();
+        RolloutId aborted = town.rollout(Town.V2, Town.AP);
+        town.advance(aborted, Town.AP);
+        town.does(Town.OPERATOR, new Command.AbortRollout(aborted, "wrong prices"));
+        town.advance(town.rollout(Town.V3, Town.AP), Town.AP);
+        assertThat(needs()).containsExactly("ap-south has not confirmed yet that it rolled digits v2 back");
+        town.confirmAll();
+        assertThat(needs()).isEmpty();
+    }
+
+    @Test
     void a_region_that_never_confirmed_a_rollback_during_a_rollout_needs_a_person() {
         RolloutId running = town.rollout(Town.V2);
         town.advance(running, Town.AP);
