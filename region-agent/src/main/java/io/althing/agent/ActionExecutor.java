@@ -196,7 +196,8 @@ final class ActionExecutor {
                 Optional.empty());
         if (before == null || !before.actual().equals(plain)) {
             placed.put(actual.model(), new LocalState.Placed(plain, now, Optional.of(now.nanos()).filter(
-                    at -> parts.router().capabilities().observation() == RouterCapabilities.Observation.EXTERNAL)));
+                    at -> parts.router().capabilities().observation() == RouterCapabilities.Observation.EXTERNAL),
+                    parts.router().fence(actual.model())));
             strayed.remove(actual.model());
             parts.observations().serves(plain);
         }
@@ -228,7 +229,7 @@ final class ActionExecutor {
     /** Takes another version in when two readings show it. Less of a canary may be another agent's rollback, and is left alone. */
     private void compare(LocalState.Placed before, Optional<ActualWeights> found, AgentTime now) {
         ActualWeights believed = before.actual();
-        placed.put(believed.model(), new LocalState.Placed(believed, before.since(), Optional.of(now.nanos())));
+        placed.put(believed.model(), before.read(now));
         ActualWeights earlier = strayed.remove(believed.model());
         found.filter(other -> !other.stable().equals(believed.stable()) || (other.canary().isPresent() && !other
                 .canary().map(CanaryShare::version).equals(believed.canary().map(CanaryShare::version))))

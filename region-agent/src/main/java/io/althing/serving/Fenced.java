@@ -36,6 +36,11 @@ public final class Fenced {
                 store.find(name).map(FenceStore.Fence::highestIndex).orElse(-1L)));
     }
 
+    /** What is remembered of a model across a restart. */
+    public Optional<FenceStore.Fence> fence(ModelName model) {
+        return store.find(model);
+    }
+
     /** Replaces what is believed to be active by what the adapter finds; the highest index stays. */
     synchronized void learn(ModelName model, UnaryOperator<ActualWeights> find) {
         ActualWeights believed = actual(model);

@@ -219,6 +219,11 @@ public final class Gateway implements TrafficRouter {
     }
 
     @Override
+    public Optional<FenceStore.Fence> fence(ModelName model) {
+        return fenced.fence(model);
+    }
+
+    @Override
     public RouterCapabilities capabilities() {
         return new RouterCapabilities("gateway", 1, RouterCapabilities.Stickiness.BY_UNIT,
                 RouterCapabilities.Observation.BUILT_IN);

@@ -64,6 +64,11 @@ public final class HttpRouter implements TrafficRouter {
     }
 
     @Override
+    public Optional<FenceStore.Fence> fence(ModelName model) {
+        return fenced.fence(model);
+    }
+
+    @Override
     public RouterCapabilities capabilities() {
         return new RouterCapabilities("http", 1, RouterCapabilities.Stickiness.UNKNOWN,
                 RouterCapabilities.Observation.EXTERNAL);

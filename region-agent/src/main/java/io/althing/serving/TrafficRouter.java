@@ -2,6 +2,7 @@ package io.althing.serving;
 
 import io.althing.registry.ModelName;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Whatever divides a region's traffic between versions. Called by the region's agent, from any thread; calls may block.
@@ -26,6 +27,11 @@ public interface TrafficRouter extends AutoCloseable {
      * @throws RouterUnavailableException if it cannot be learned
      */
     ActualWeights actual(ModelName model);
+
+    /** What it remembers of a model across a restart; empty if it does not say. */
+    default Optional<FenceStore.Fence> fence(ModelName model) {
+        return Optional.empty();
+    }
 
     /**
      * Gives callers with one of these headers a version of their own choice, from now on; replaces the model's earlier list.

@@ -13,7 +13,9 @@ import io.althing.registry.Command;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
+import io.althing.registry.rules.RegionView;
 import io.althing.serving.ActualWeights;
+import io.althing.serving.FenceStore;
 import io.althing.serving.RouteTarget;
 import java.nio.file.Path;
 import java.util.List;
@@ -96,5 +98,44 @@ class CutOffTest {
             world.passes(3_000);
             assertThat(station.status().troubles()).containsExactly("digits v1 cannot be served here: too old");
         }
+    }
+
+    @Test
+    void a_region_whose_node_lost_a_rollback_serves_what_it_served_last(@TempDir Path directory) {
+        try (World world = new World(directory)) {
+            World.Station station = world.under("strategy: {allAtOnce: {}}").serving().station(AP);
+            restartsBehind(world,
+                    new Command.RollbackModel(DIGITS, Optional.of(V2), Optional.empty(), List.of(), "harm"));
+            assertThat(world.serves(AP, V1)).isTrue();
+
+            station.link.now(FakeLink.Trouble.NONE);
+            world.rollout(V3, AP);
+            world.until("the next version", () -> world.serves(AP, V3));
+        }
+    }
+
+    @Test
+    void a_region_whose_node_lost_a_stop_leaves_its_router_alone(@TempDir Path directory) {
+        try (World world = new World(directory)) {
+            world.under("strategy: {allAtOnce: {}}").serving();
+            assertThat(restartsBehind(world, new Command.StopServing(DIGITS, List.of(), "a law"))).isEmpty();
+        }
+    }
+
+    /** v2 serves until the command; then agent and node restart, the node without the command. What the router was told since. */
+    private static List<ActualWeights> restartsBehind(World world, Command command) {
+        World.Station station = world.station(AP);
+        RolloutId id = world.rollout(V2, AP);
+        world.until("v2 is live", () -> world.state(id) == Rollout.State.SUCCEEDED);
+        RegionView old = world.read(state -> RegionView.of(state, AP, world.store().status().appliedIndex()));
+        world.asks(World.ADMIN, Optional.empty(), command);
+        world.until("v2 is gone", () -> !world.serves(AP, V2));
+        ActualWeights last = station.router.actual(DIGITS);
+        int before = station.router.history().size();
+        station.link.behind(old);
+        station.router.restartWith(new FenceStore.Fence(DIGITS, last.index(), last.stable()));
+        station.restart();
+        world.passes(1_000);
+        return station.router.history().stream().skip(before).toList();
     }
 }

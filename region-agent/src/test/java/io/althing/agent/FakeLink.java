@@ -74,6 +74,12 @@ public final class FakeLink implements RegistryLink {
         }
     }
 
+    /** The node has lost what came after this view, and has no quorum. */
+    void behind(RegionView view) {
+        trouble = Trouble.CUT;
+        applied = Optional.of(view);
+    }
+
     /** A moment passes. */
     void passes() {
         if (trouble == Trouble.DISTANCE) {

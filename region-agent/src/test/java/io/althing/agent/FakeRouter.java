@@ -3,6 +3,7 @@ package io.althing.agent;
 import io.althing.registry.ModelName;
 import io.althing.serving.ActualWeights;
 import io.althing.serving.CanaryShare;
+import io.althing.serving.FenceStore;
 import io.althing.serving.RouteTarget;
 import io.althing.serving.RouterCapabilities;
 import io.althing.serving.RouterUnavailableException;
@@ -19,6 +20,7 @@ import java.util.function.Consumer;
 final class FakeRouter implements TrafficRouter {
     private final Map<ModelName, ActualWeights> routes = new HashMap<>();
     private final List<ActualWeights> history = new ArrayList<>();
+    private final Map<ModelName, FenceStore.Fence> fences = new HashMap<>();
     private boolean broken;
     private boolean stuck;
     private Set<ModelName> hanging = Set.of();
@@ -29,6 +31,18 @@ final class FakeRouter implements TrafficRouter {
     void restart(Consumer<ActualWeights> told) {
         routes.clear();
         observer = told;
+    }
+
+    /** Begins without routes, and with what it has on disk. */
+    void restartWith(FenceStore.Fence fence) {
+        routes.put(fence.model(), new ActualWeights(fence.model(), fence.highestIndex(), Optional.empty(),
+                Optional.empty(), Optional.empty()));
+        fences.put(fence.model(), fence);
+    }
+
+    @Override
+    public Optional<FenceStore.Fence> fence(ModelName model) {
+        return Optional.ofNullable(fences.get(model));
     }
 
     void breaks(boolean now) {
@@ -65,7 +79,9 @@ final class FakeRouter implements TrafficRouter {
                 .filter(running -> running.rollout().equals(share.rollout())
                         && running.weightBasisPoints() >= share.weightBasisPoints())
                 .isPresent()).orElse(true);
-        ActualWeights result = target.index() >= now.index() || safer
+        boolean resumes = now.stable().isEmpty() && target.canary().isEmpty()
+                && fence(target.model()).filter(fence -> fence.stable().equals(target.stable())).isPresent();
+        ActualWeights result = target.index() >= now.index() || safer || resumes
                 ? new ActualWeights(target.model(), highest, target.stable(), target.canary(), Optional.empty())
                 : new ActualWeights(target.model(), highest, now.stable(), now.canary(), Optional.of("too old"));
         routes.put(target.model(), result);

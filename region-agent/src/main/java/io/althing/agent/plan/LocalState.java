@@ -1,5 +1,6 @@
 package io.althing.agent.plan;
 
+import io.althing.serving.FenceStore;
 import java.util.List;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.Command;
@@ -88,11 +89,18 @@ public record LocalState(Region region, Optional<PolicyFile.Result.ForRegion> po
      * What is served for a model, and since when.
      *
      * @param readAt monotonic time at which the router was last asked; empty for the agent's own gateway, which nobody else changes
+     * @param fence what the router remembered at that moment
      */
-    public record Placed(ActualWeights actual, AgentTime since, Optional<Long> readAt) {
+    public record Placed(ActualWeights actual, AgentTime since, Optional<Long> readAt,
+            Optional<FenceStore.Fence> fence) {
         /** By the agent's own gateway. */
         public Placed(ActualWeights actual, AgentTime since) {
-            this(actual, since, Optional.empty());
+            this(actual, since, Optional.empty(), Optional.empty());
+        }
+
+        /** The router was asked again. */
+        public Placed read(AgentTime now) {
+            return new Placed(actual, since, Optional.of(now.nanos()), fence);
         }
     }
 

@@ -11,6 +11,7 @@ import io.althing.registry.VersionId;
 import io.althing.registry.rules.RegionView;
 import io.althing.serving.ActualWeights;
 import io.althing.serving.CanaryShare;
+import io.althing.serving.FenceStore;
 import io.althing.serving.RouteTarget;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,6 +32,12 @@ public final class TargetPlan {
 
     static List<AgentAction> actions(AgentPlan.Situation now) {
         return now.each(now.view().targets(), target -> "traffic of model " + target.model(), target -> {
+            Optional<FenceStore.Fence> newer = newer(now, target);
+            if (newer.isPresent()) {
+                return newer.get().stable().map(last -> whenHosted(now,
+                        new RouteTarget(target.model(), target.index(), Optional.of(last), Optional.empty())))
+                        .orElseGet(List::of);
+            }
             RouteTarget wanted = wanted(now, target);
             ActualWeights actual = now.local().actual(target.model());
             var actions = new ArrayList<>(move(now, target, wanted, actual));
@@ -46,6 +53,13 @@ public final class TargetPlan {
             }
             return actions;
         });
+    }
+
+    /** What a router that serves nothing remembers, if it has seen a later target than a node without a quorum has. */
+    private static Optional<FenceStore.Fence> newer(AgentPlan.Situation now, ServingTarget target) {
+        return Optional.ofNullable(now.local().placed().get(target.model()))
+                .filter(placed -> placed.actual().stable().isEmpty() && !now.local().contact().linearizable())
+                .flatMap(LocalState.Placed::fence).filter(fence -> fence.highestIndex() > target.index());
     }
 
     /** The target, without a canary the region itself took back; one that leaves in steps keeps its share of the moment. */
