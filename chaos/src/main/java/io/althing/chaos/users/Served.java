@@ -1,5 +1,6 @@
 package io.althing.chaos.users;
 
+import io.althing.serving.FenceStore;
 import io.althing.agent.Observations;
 import io.althing.agent.VersionHost;
 import io.althing.chaos.sim.part.Metrics;
@@ -116,6 +117,11 @@ final class Served implements SimGateway {
         @Override
         public ActualWeights actual(ModelName model) {
             return gateway.actual(model);
+        }
+
+        @Override
+        public Optional<FenceStore.Fence> fence(ModelName model) {
+            return gateway.fence(model);
         }
 
         @Override

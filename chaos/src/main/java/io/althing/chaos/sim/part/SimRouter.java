@@ -1,5 +1,6 @@
 package io.althing.chaos.sim.part;
 
+import java.util.Optional;
 import io.althing.chaos.sim.promise.ServingCheck;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
@@ -54,6 +55,11 @@ final class SimRouter implements TrafficRouter {
     public ActualWeights actual(ModelName model) {
         life.require();
         return fenced.actual(model);
+    }
+
+    @Override
+    public Optional<FenceStore.Fence> fence(ModelName model) {
+        return fenced.fence(model);
     }
 
     @Override
