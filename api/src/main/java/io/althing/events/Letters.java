@@ -12,6 +12,7 @@ import io.althing.codec.AuditEntryCodec;
 import io.althing.events.OpenRollbacks.TakenBack;
 import io.althing.page.Words;
 import io.althing.registry.Event;
+import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
@@ -174,9 +175,7 @@ final class Letters {
         Stream<Trouble> moved = last.values().stream().map(move -> new Trouble(OF_ROLLOUT, move.rollout().value(),
                 severity(move.state()), move.why(), read.at().time(),
                 about(move.rollout().value()).orElseGet(() -> new About(Optional.empty(), Optional.empty()))));
-        Stream<Trouble> begun = takenBack(read)
-                .filter(back -> has(read, Event.TargetChanged.class)
-                        || present.served().test(back.model(), back.version()))
+        Stream<Trouble> begun = takenBack(read).filter(back -> calls(back, read))
                 .map(back -> trouble(back, Optional.of("warning"), read)).stream();
         Stream<Trouble> over = Stream.concat(ended.stream(), endedLate(auditIndex, read))
                 .map(back -> trouble(back, Optional.empty(), read));
@@ -222,8 +221,8 @@ final class Letters {
     }
 
     /**
-     * The version that regions are to serve no more, unless its rollout goes back with that. Harm counts even if no target changes: the region that
-     * found it may have been sent back while it was cut off.
+     * The version that regions are to serve no more, unless a person or a vote has its rollout go back with that. Harm counts even if no target
+     * changes: the region that found it may have been sent back while it was cut off.
      */
     private Optional<TakenBack> takenBack(AuditEntryCodec.Entry entry) {
         if (has(entry, Event.ModelRolledBack.class) && !has(entry, Event.TargetChanged.class)) {
@@ -235,10 +234,23 @@ final class Letters {
         Stream<TakenBack> failed = entry.events().stream().filter(Event.VersionQuarantined.class::isInstance)
                 .map(Event.VersionQuarantined.class::cast)
                 .map(back -> new TakenBack(back.model(), back.version(), back.why(), false));
-        return Stream.concat(named, failed).findFirst().filter(back -> moves(entry.events())
-                .filter(moved -> moved.state() == Rollout.State.ROLLING_BACK)
+        boolean voted = entry.events().stream().anyMatch(event -> event instanceof Event.RollbackVoteSettled vote
+                && vote.result() == RollbackVote.Result.ROLLBACK);
+        return Stream.concat(named, failed).findFirst()
+                .filter(back -> !((back.byPerson() || voted) && withRollout(back, entry)));
+    }
+
+    /** A rollout that goes back has an incident of its own, but leaves the version to regions that have it from an earlier one. */
+    private boolean calls(TakenBack back, AuditEntryCodec.Entry entry) {
+        return withRollout(back, entry)
+                ? present.wanted().test(back.model(), back.version())
+                : has(entry, Event.TargetChanged.class) || present.served().test(back.model(), back.version());
+    }
+
+    private boolean withRollout(TakenBack back, AuditEntryCodec.Entry entry) {
+        return moves(entry.events()).filter(moved -> moved.state() == Rollout.State.ROLLING_BACK)
                 .flatMap(moved -> about(moved.rollout().value()).stream())
-                .noneMatch(about -> about.version().equals(Optional.of(back.version().value()))));
+                .anyMatch(about -> about.version().equals(Optional.of(back.version().value())));
     }
 
     private static Stream<Event.RolloutMoved> moves(List<Event> events) {

@@ -20,10 +20,12 @@ import java.util.function.Predicate;
  * @param unwatched whether a rollout was rolled back for good without a region that watches its users
  * @param followed whether every region has confirmed the target that the entry at an index of the log gave it for a model
  * @param served whether any region is to serve a version, or has not confirmed that it stopped
+ * @param wanted whether any region is to serve a version
  * @param lingers whether a region has yet to confirm that it no longer serves a rollout's version
  */
 record Present(Predicate<RolloutId> unwatched, BiPredicate<ModelName, Long> followed,
-        BiPredicate<ModelName, VersionId> served, Predicate<RolloutId> lingers) {
+        BiPredicate<ModelName, VersionId> served, BiPredicate<ModelName, VersionId> wanted,
+        Predicate<RolloutId> lingers) {
     static Present of(RegistryStore store) {
         return new Present(
                 id -> read(store, state -> state.get(Table.ROLLOUTS, id.value())
@@ -32,6 +34,7 @@ record Present(Predicate<RolloutId> unwatched, BiPredicate<ModelName, Long> foll
                         .allMatch(target -> target.index() != index || target.confirmed()),
                 (model, version) -> targets(store, model).stream()
                         .anyMatch(target -> target.names(version) || target.lingering().contains(version)),
+                (model, version) -> targets(store, model).stream().anyMatch(target -> target.names(version)),
                 id -> read(store, state -> state.get(Table.ROLLOUTS, id.value()))
                         .filter(rollout -> targets(store, rollout.model()).stream()
                                 .anyMatch(target -> target.lingering().contains(rollout.version())))

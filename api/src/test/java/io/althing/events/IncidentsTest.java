@@ -49,9 +49,10 @@ class IncidentsTest {
     private Letters leaderOf(String cluster) {
         return new Letters(() -> cluster, at -> Optional.of(log.get((int) at)), codec,
                 rollout -> Optional.of(new RolloutSubjects.Subject("digits", "v2")),
-                new Present(rollout -> false, (model, index) -> false,
+                new Present(rollout -> town.rollout(rollout).ended(town.state()), (model, index) -> false,
                         (model, version) -> Town.REGIONS.stream().map(town::target)
                                 .anyMatch(target -> target.names(version) || target.lingering().contains(version)),
+                        (model, version) -> Town.REGIONS.stream().anyMatch(in -> town.target(in).names(version)),
                         rollout -> false));
     }
 
@@ -108,6 +109,40 @@ class IncidentsTest {
         letters = elected ? leaderOf("town") : letters;
         town.confirmAll();
         assertThat(actions()).containsExactly("trigger town/digits/v2", "resolve town/digits/v2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void harm_that_ends_a_second_rollout_calls_people_while_other_regions_serve_the_version(boolean elected) {
+        RolloutId first = town.rollout(Town.V2);
+        town.promote(first, Town.AP);
+        town.promote(first, Town.US);
+        town.passes(1_000);
+        town.advance(first, Town.EU);
+        town.confirm(Town.EU);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2), Town.EU));
+        town.confirmAll();
+        RolloutId second = town.rollout(Town.V2, Town.EU);
+        listen();
+        town.does(Town.agent(Town.EU), Papers.alone(Town.EU, first, 1, true));
+        assertThat(actions()).containsExactly("resolve town/" + second, "trigger town/digits/v2");
+        told.clear();
+
+        letters = elected ? leaderOf("town") : letters;
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "enough"));
+        town.confirmAll();
+        assertThat(actions()).containsExactly("resolve town/digits/v2");
+    }
+
+    @Test
+    void a_version_that_only_lingers_after_its_rollout_went_back_has_the_rollouts_incident_alone() {
+        RolloutId rollout = town.rollout(Town.V2, Town.AP);
+        town.advance(rollout, Town.AP);
+        town.confirm(Town.AP);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        tell(List.of(new Event.RolloutMoved(rollout, Rollout.State.ROLLING_BACK, "harm"),
+                new Event.VersionQuarantined(Town.DIGITS, Town.V2, "harm")));
+        assertThat(actions()).containsExactly("trigger town/" + rollout);
     }
 
     @Test

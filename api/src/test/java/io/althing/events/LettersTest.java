@@ -63,7 +63,7 @@ class LettersTest {
                 rollout -> Optional
                         .of(new RolloutSubjects.Subject("digits", rollout.equals(NEXT.value()) ? "v4" : "v3")),
                 new Present(rollout -> !watched, (model, index) -> !served, (model, version) -> served,
-                        rollout -> lingers));
+                        (model, version) -> false, rollout -> lingers));
     }
 
     private static Webhook webhook(Format format, String... events) {
@@ -328,7 +328,8 @@ class LettersTest {
         var created = new Event.RolloutMoved(ROLLOUT, Rollout.State.RUNNING, "");
         assertThat(new JsonObject(told(hook, "b", created).getFirst()).getString("source")).isEqualTo("staging");
         var production = new Letters(() -> "production", at -> Optional.empty(), codec, rollout -> Optional.empty(),
-                new Present(rollout -> false, (model, index) -> false, (model, version) -> false, rollout -> false));
+                new Present(rollout -> false, (model, index) -> false, (model, version) -> false,
+                        (model, version) -> false, rollout -> false));
         assertThat(letters.of(hook, 1, log.getLast()).getFirst().id()).isEqualTo("staging.1.0");
         assertThat(production.of(hook, 1, log.getLast()).getFirst().id()).isEqualTo("production.1.0");
     }
