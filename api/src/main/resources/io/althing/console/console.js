@@ -120,7 +120,8 @@ async function send() {
   // the dialog may belong to another button by now
   if (sent !== request) return;
   ok.disabled = false;
-  if (answer?.status < 500) sent = {};
+  // 401 and 429 say nothing of an earlier try
+  if (answer?.status < 500 && ![401, 429].includes(answer.status)) sent = {};
   if (answer?.ok) {
     dialog.close();
     document.querySelector('#live').textContent = `${pressed.textContent}: done`;

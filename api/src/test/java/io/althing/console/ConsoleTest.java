@@ -295,8 +295,17 @@ class ConsoleTest {
             browser.open(other.base().resolve("/console/models/digits").toString());
             browser.press("Roll out");
             browser.forgetCookies();
-            browser.value("document.querySelector('#ask-ok').click()");
-            browser.await("document.querySelector('#ask-fault').textContent.includes('Sign in again')");
+            browser.value("""
+                    window.keys = [];
+                    const plain = fetch;
+                    window.fetch = (to, how) => (how.body && keys.push(how.headers['Idempotency-Key']), plain(to, how));
+                    0""");
+            for (int presses = 1; presses <= 2; presses++) {
+                browser.value("document.querySelector('#ask-ok').click()");
+                browser.await("keys.length === " + presses
+                        + " && document.querySelector('#ask-fault').textContent.includes('Sign in again')");
+            }
+            assertThat(browser.value("keys[0] === keys[1]").asBoolean()).as("it stays the same request").isTrue();
         }
     }
 
