@@ -13,8 +13,10 @@ import io.althing.agent.VersionHost;
 import io.althing.agent.journal.Journal;
 import io.althing.agent.journal.JournalDamagedException;
 import io.althing.agent.link.HttpRegistryLink;
+import io.althing.agent.link.RegistryLink;
 import io.althing.codec.RecordJson;
 import io.althing.registry.Region;
+import io.althing.registry.rules.RegionView;
 import io.althing.serving.ArtifactCache;
 import io.althing.serving.FileFenceStore;
 import io.althing.serving.Gateway;
@@ -27,6 +29,7 @@ import io.althing.serving.ModelProcesses;
 import io.althing.serving.TrafficRouter;
 import io.althing.serving.UpstreamRuntime;
 import io.althing.telemetry.FeedbackJoin;
+import io.althing.telemetry.PrometheusCluster;
 import io.althing.telemetry.PrometheusSource;
 import io.althing.telemetry.RequestHeaders;
 import io.althing.telemetry.Telemetry;
@@ -49,6 +52,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -122,16 +126,32 @@ public final class AgentMain implements AutoCloseable {
         router.ifPresent(stack::push);
         ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
         stack.push(background::shutdownNow);
+        CompletableFuture<String> cluster = cluster(link, background);
+        var unused = cluster.thenAccept(id -> PrometheusCluster.show(meters, id));
         var agent = stack.push(new RegionAgent(
                 AgentSettings.of(region, config.policy(), data.resolve("analyses")).named(config.name()),
                 new AgentParts(link, router.orElse(gateway),
                         router.isPresent() ? VersionHost.elsewhere() : VersionHost.gateway(gateway, cache),
-                        observations(config, telemetry, background), journal, signer, json, AgentClock.system(),
+                        observations(config, telemetry, cluster, background), journal, signer, json,
+                        AgentClock.system(),
                         background)));
         AgentMeters.register(meters, agent::status);
         gateway.page("/status", () -> agent.status().map(StatusPage::json).orElse("{}"));
         agent.start();
         gateway.start();
+    }
+
+    /** The cluster's id, once the node knows it; asks until the background is shut down. */
+    private static CompletableFuture<String> cluster(RegistryLink link, ExecutorService background) {
+        var id = new CompletableFuture<String>();
+        var unused = background.submit(() -> {
+            while (link.view(RegistryLink.Freshness.LOCAL).get().held().map(RegionView::clusterId)
+                    .filter(named -> !named.isEmpty()).map(id::complete).isEmpty()) {
+                Thread.sleep(Duration.ofSeconds(1));
+            }
+            return null;
+        });
+        return id;
     }
 
     private static GatewaySettings gateway(AgentConfig config) throws ConfigException {
@@ -183,7 +203,8 @@ public final class AgentMain implements AutoCloseable {
         }
     }
 
-    private Observations observations(AgentConfig config, Telemetry telemetry, Executor background)
+    private Observations observations(AgentConfig config, Telemetry telemetry, CompletableFuture<String> cluster,
+            Executor background)
             throws ConfigException {
         boolean routedElsewhere = config.router().isPresent();
         Observations own = Observations.of(telemetry, LABELS.capacity(),
@@ -196,9 +217,10 @@ public final class AgentMain implements AutoCloseable {
         PrometheusSource.Settings settings = config.prometheus().get().settings().in(new Region(config.region()));
         LOG.info("canaries are analysed with the requests, errors and latencies of Prometheus at {}",
                 settings.server());
-        return new PrometheusObservations(new PrometheusObservations.Parts(own,
-                new PrometheusSource(settings, http, Clock.systemUTC(), config.prometheus().get().delay(),
-                        headers(config.prometheus().get())),
+        var source = new PrometheusSource(settings, http, Clock.systemUTC(), config.prometheus().get().delay(),
+                headers(config.prometheus().get()));
+        var unused = cluster.thenAccept(source::within);
+        return new PrometheusObservations(new PrometheusObservations.Parts(own, source,
                 routedElsewhere
                         ? Observations.Counting.REQUESTS
                         : Observations.Counting.REQUESTS_OF_KNOWN_UNITS,

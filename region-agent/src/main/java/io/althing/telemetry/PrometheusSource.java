@@ -60,6 +60,7 @@ public final class PrometheusSource implements MetricSource {
     private final Map<Object, Reading> last = new ConcurrentHashMap<>();
     private final Map<ModelName, Candidates> candidates = new ConcurrentHashMap<>();
     private final Map<ModelName, SinceRollback> takenBack = new ConcurrentHashMap<>();
+    private volatile UnaryOperator<String> own = UnaryOperator.identity();
 
     /** A model's latest canary, and the one before. */
     private record Candidates(VersionId latest, Optional<VersionId> before) {}
@@ -137,6 +138,11 @@ public final class PrometheusSource implements MetricSource {
         this.http = http;
         this.clock = clock;
         this.delay = delay;
+    }
+
+    /** From now on the gateways of other clusters are left out. */
+    public void within(String cluster) {
+        own = expression -> PrometheusCluster.only(cluster, expression);
     }
 
     /** How old the counters are that it asks for. */
@@ -225,12 +231,13 @@ public final class PrometheusSource implements MetricSource {
 
     private Map<String, Map<JsonNode, Double>> read(ModelName model, List<String> arms, UnaryOperator<String> form) {
         String time = time();
+        Function<String, String> query = own.andThen(form);
         Map<String, Map<JsonNode, Double>> counters = new TreeMap<>();
         for (String arm : arms) {
-            counters.put(arm + REQUESTS, ask(form.apply(settings.requests()), model, arm, time));
-            counters.put(arm + ERRORS, ask(form.apply(settings.errors()), model, arm, time));
+            counters.put(arm + REQUESTS, ask(query.apply(settings.requests()), model, arm, time));
+            counters.put(arm + ERRORS, ask(query.apply(settings.errors()), model, arm, time));
             counters.put(arm + LATENCY,
-                    ask(form.apply(settings.latency()), model, arm, time, PrometheusAnswer::buckets));
+                    ask(query.apply(settings.latency()), model, arm, time, PrometheusAnswer::buckets));
         }
         if (arms.contains(CANARY)) {
             Optional.ofNullable(candidates.get(model)).flatMap(Candidates::before)

@@ -60,14 +60,20 @@ class PrometheusSourceTest {
     }
 
     @Test
-    void counts_of_a_check_are_differences_of_the_regions_own_counters_restarts_included() throws Exception {
+    void counts_of_a_check_are_differences_of_the_counters_of_the_own_region_and_cluster_restarts_included()
+            throws Exception {
         needsPrometheus();
         try (RealPrometheus server = new RealPrometheus(directory)) {
             PrometheusSource source = source(server.address());
-            server.shows(stable(1000, 10), canary(50, 1), new Counters("canary", 10, 10, "us-east"));
+            source.within("town");
+            server.shows(stable(1000, 10), new Counters("canary", 50, 1, "eu-west", "town"),
+                    new Counters("canary", 10, 10, "us-east", "town"),
+                    new Counters("canary", 10, 10, "eu-west", "staging"));
             server.await(1000);
             assertThat(source.drain(MODEL, ROLLOUT)).isEqualTo(ArmWindows.EMPTY);
-            server.shows(stable(1900, 28), canary(150, 6), new Counters("canary", 900, 900, "us-east"));
+            server.shows(stable(1900, 28), new Counters("canary", 150, 6, "eu-west", "town"),
+                    new Counters("canary", 900, 900, "us-east", "town"),
+                    new Counters("canary", 900, 900, "eu-west", "staging"));
             ArmWindows check = checks(source, 900);
             assertThat(check.stable().requests()).isEqualTo(900);
             assertThat(check.stable().errors()).isEqualTo(18);
@@ -76,7 +82,7 @@ class PrometheusSourceTest {
             assertThat(check.canary().latencies().stream().collect(Collectors.partitioningBy(
                     latency -> latency.micros() > 50_000, Collectors.summingLong(LatencyCount::count))))
                     .containsEntry(false, 80L).containsEntry(true, 20L);
-            server.shows(stable(40, 2), canary(170, 6));
+            server.shows(stable(40, 2), new Counters("canary", 170, 6, "eu-west", "town"));
             ArmWindows next = checks(source, 40);
             assertThat(next.stable().requests()).isEqualTo(40);
             assertThat(next.canary().requests()).isEqualTo(20);

@@ -104,17 +104,21 @@ public final class RealPrometheus implements AutoCloseable {
     }
 
     /** An arm's counters. */
-    public record Counters(String arm, int requests, int errors, String region) {
-        /** Of an agent that names no region. */
+    public record Counters(String arm, int requests, int errors, String region, String cluster) {
+        /** Of an agent that names no region and no cluster. */
         public Counters(String arm, int requests, int errors) {
-            this(arm, requests, errors, "");
+            this(arm, requests, errors, "", "");
         }
 
         String page() {
-            String labels = "{model=\"digits\",version=\"1\",arm=\"" + arm + "\""
-                    + (region.isEmpty() ? "" : ",althing_region=\"" + region + "\"");
+            String agent = "althing_region=\"" + region + "\",pod=\"" + cluster + "\"";
+            String labels = "{model=\"digits\",version=\"1\",arm=\"" + arm + "\"," + agent;
+            String named = cluster.isEmpty()
+                    ? ""
+                    : "althing_agent_cluster{althing_cluster=\"" + cluster + "\"," + agent + "} 1\n";
             String bucket = "althing_gateway_latency_seconds_bucket" + labels;
-            return "althing_gateway_requests_total" + labels + "} " + requests + "\nalthing_gateway_errors_total"
+            return named + "althing_gateway_requests_total" + labels + "} " + requests
+                    + "\nalthing_gateway_errors_total"
                     + labels + "} " + errors + "\n" + bucket + ",le=\"0.05\"} " + requests * 4 / 5 + "\n" + bucket
                     + ",le=\"0.1\"} " + requests + "\n" + bucket + ",le=\"+Inf\"} " + requests + "\n";
         }
