@@ -43,4 +43,22 @@ class HealingTest {
                     .containsExactly(World.V3);
         }
     }
+
+    @Test
+    void the_report_of_a_failed_analysis_lets_the_other_regions_roll_back_first_but_waits_for_no_silent_one(
+            @TempDir Path directory) {
+        try (World world = new World(directory).serving()) {
+            world.station(World.US).accuracy.put(World.V3, 0.9);
+            RolloutId id = world.rollout(World.V3);
+            world.until("both serve the canary", () -> world.weight(World.AP) > 0 && world.weight(World.US) > 0);
+            world.station(World.US).link.now(FakeLink.Trouble.CUT);
+            world.until("a vote opens", () -> world.rollout(id).rollbackVote().isPresent());
+            world.passes(500);
+            assertThat(world.events(Event.LocalRollbackReported.class)).isEmpty();
+
+            world.passes(1_000);
+            assertThat(world.events(Event.LocalRollbackReported.class)).map(Event.LocalRollbackReported::region)
+                    .containsExactly(World.AP);
+        }
+    }
 }

@@ -1,5 +1,7 @@
 package io.althing.agent.plan;
 
+import io.althing.registry.Rollout;
+import java.time.Duration;
 import io.althing.agent.Signer;
 import io.althing.agent.journal.JournalAct;
 import io.althing.agent.journal.Outbox;
@@ -16,6 +18,7 @@ import java.util.stream.Collectors;
 /** Heartbeats, and the journal's rollbacks: each once and in order, from where the registry says that it has them. */
 final class ReportPlan {
     private static final int MOST_CODE_POINTS = 500;
+    private static final Duration MOST_DELAY = Duration.ofSeconds(1);
 
     private ReportPlan() {}
 
@@ -24,7 +27,8 @@ final class ReportPlan {
             var actions = new ArrayList<AgentAction>();
             reports.heartbeat().ifPresent(name -> actions.addAll(now.tell(Ids.request("heartbeat", name), "heartbeat",
                     new Command.SendHeartbeat(now.view().region()))));
-            next(now.local().outbox(), reports).ifPresent(letter -> actions.addAll(report(now, letter)));
+            next(now.local().outbox(), reports).filter(letter -> !othersFollow(now, letter.act()))
+                    .ifPresent(letter -> actions.addAll(report(now, letter)));
             return actions;
         });
     }
@@ -35,6 +39,16 @@ final class ReportPlan {
                 .mapToLong(JournalMark::sequence).max().orElse(0);
         return outbox.all().stream().filter(letter -> letter.sequence() > reported).findFirst()
                 .filter(letter -> !outbox.waiting().contains(letter));
+    }
+
+    /** Whether the other regions may be taking the version back at this moment: the report would delay their votes and confirmations. */
+    private static boolean othersFollow(AgentPlan.Situation now, JournalAct.WentBack act) {
+        LocalState.Placed placed = now.local().placed().get(act.model());
+        return act.failedAnalysis().isPresent() && placed != null
+                && now.now().since(placed.since().nanos()).compareTo(MOST_DELAY) < 0
+                && now.view().rollouts().stream().map(RegionView.Part::rollout)
+                        .anyMatch(rollout -> rollout.id().equals(act.rollout())
+                                && (rollout.state().analysed() || rollout.state() == Rollout.State.ROLLING_BACK));
     }
 
     private static List<AgentAction> report(AgentPlan.Situation now, Outbox.Letter letter) {
