@@ -59,6 +59,8 @@ public final class ArtifactReplicator implements AutoCloseable {
     private final Queue<Span> unread = new ConcurrentLinkedQueue<>();
     /** Whether all versions are to be looked through. */
     private final AtomicBoolean all = new AtomicBoolean(true);
+    /** Whether a policy may name recorded requests that none named before. */
+    private final AtomicBoolean proposed = new AtomicBoolean();
     private final Semaphore turns = new Semaphore(8);
     private long told;
 
@@ -120,7 +122,11 @@ public final class ArtifactReplicator implements AutoCloseable {
         if (notice.changed().contains(Table.VERSIONS) && !installed) {
             unread.add(new Span(told, notice.auditSize()));
         }
-        if (needs || notice.changed().contains(Table.VERSIONS) || notice.changed().contains(Table.REGION_POLICIES)) {
+        boolean policy = notice.changed().contains(Table.REGION_POLICIES);
+        if (policy) {
+            proposed.set(true);
+        }
+        if (needs || policy || notice.changed().contains(Table.VERSIONS)) {
             wake.signal();
         }
         told = notice.auditSize();
@@ -135,8 +141,11 @@ public final class ArtifactReplicator implements AutoCloseable {
                 for (Span span = unread.poll(); span != null; span = unread.poll()) {
                     scan(span);
                 }
-                read(state -> Datasets.named(state).toList()).forEach(this::see);
-                if (System.nanoTime() - rested >= 0 && all.getAndSet(false)) {
+                boolean everything = System.nanoTime() - rested >= 0 && all.getAndSet(false);
+                if (proposed.getAndSet(false) || everything) {
+                    read(state -> Datasets.named(state).toList()).forEach(this::see);
+                }
+                if (everything) {
                     rested = lookThroughAll();
                 }
                 pause = plan.shortest();
