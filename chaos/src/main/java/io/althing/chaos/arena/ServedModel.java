@@ -77,6 +77,12 @@ public final class ServedModel {
                 DrillPolicies.global() + "  regionLostAfter: " + silence.toMillis() + "ms\n");
     }
 
+    /** The same under a global policy by which the evidence of a few dozen failures does not settle a rollback vote without a second region. */
+    public ServedModel needingTwoVotes() {
+        return new ServedModel(digits, trained, upstream, name, mark,
+                globalPolicy.replace("alpha: 0.000001", "alpha: 0.000000000001"));
+    }
+
     /** Its name in the registry. */
     public String name() {
         return name;

@@ -79,7 +79,7 @@ public final class BenchRollback implements Callable<Integer> {
                 .orElseThrow(() -> UserError.usage("--delay is a time such as 50ms, not '" + delay + "'")));
         Map<String, List<RollbackTimes>> measured = new LinkedHashMap<>();
         try (ModelStandIn server = new ModelStandIn(); Scratch scratch = Scratch.in(data, "rollback", keep)) {
-            ServedModel model = ServedModel.train().runBy(server.address());
+            ServedModel model = ServedModel.train().runBy(server.address()).needingTwoVotes();
             measured.put("idle", measure(scratch.directory().resolve("idle"), model, oneWay, false));
             measured.put("under load", measure(scratch.directory().resolve("load"), model, oneWay, true));
         }
