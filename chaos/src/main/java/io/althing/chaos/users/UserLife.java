@@ -21,7 +21,8 @@ import java.util.Optional;
 final class UserLife {
     private static final ModelName MODEL = new ModelName("digits");
     private static final long SECOND = 1_000_000_000L;
-    private static final long LONGEST = 3600 * SECOND;
+    /** An analysis has two hours for a result unless its policy says otherwise; approvals, pauses and restarts come on top. */
+    private static final long LONGEST = (2 * 3600 + 600) * SECOND;
     private static final long GRACE = 5 * SECOND;
     /** After a rollback users are watched for ten seconds. */
     private static final long WATCHED = 60 * SECOND;
