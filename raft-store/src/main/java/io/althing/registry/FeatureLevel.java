@@ -36,7 +36,13 @@ public final class FeatureLevel {
      */
     public static final int KEEP_SERVING = 6;
 
-    private static final int OF_BUILD = Math.max(KEEP_SERVING, CommandRules.newest(Command.class));
+    /**
+     * From this level on, a rollback in a required region counts for later rollouts, a rollback in some regions does not guess a version that
+     * their users do not get, and an abort stops a version that was replaced while its rollout waited.
+     */
+    public static final int REGIONAL_ROLLBACK = 7;
+
+    private static final int OF_BUILD = Math.max(REGIONAL_ROLLBACK, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

@@ -10,11 +10,9 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
-import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -46,8 +44,7 @@ final class EmergencyRollback {
     static Outcome rollback(DecisionContext asked, Command.RollbackModel command) {
         ModelName model = command.model();
         Optional<VersionId> condemned = command.version().or(() -> asked.follows(FeatureLevel.RULES)
-                ? unnamed(asked.state(), model).map(newest -> justLeft(asked, command, newest)
-                        .or(() -> justNamed(asked, model)).orElse(newest))
+                ? UnnamedVersion.meant(asked, command)
                 : Rollbacks.latest(asked.state(), model).map(Rollout::version));
         if (condemned.isEmpty()) {
             return DecisionContext.noSuch("served model", model);
@@ -63,74 +60,15 @@ final class EmergencyRollback {
         return unfit(asked, command.regions(), command.reason())
                 .or(() -> command.version().isPresent()
                         ? Optional.empty()
-                        : ambiguous(asked.state(), command, version))
+                        : UnnamedVersion.ambiguous(asked.state(), command, version)
+                                .or(() -> reach.regions().isEmpty() || !reach.leaving().isEmpty()
+                                        ? Optional.empty()
+                                        : UnnamedVersion.onlyElsewhere(asked, command, version)))
                 .or(() -> command.to().flatMap(to -> unfitGoal(asked, model, reach.back(), version, to)))
                 .or(() -> reach.regions().isEmpty() && !returns(asked.state(), command, version)
                         ? Optional.of(nowhere(asked.state(), command, version, reach.stuck()))
                         : Optional.empty())
                 .orElseGet(() -> takenBack(asked, command, version, reach));
-    }
-
-    /**
-     * What a rollback without a version means: the newest one that users got. If a rollback has just led regions to that one, the one taken
-     * back then is meant: two people who press the button at once do so for one version.
-     */
-    private static Optional<VersionId> unnamed(RegistryState state, ModelName model) {
-        return Rollbacks.newest(state, model).map(Rollout::version).map(newest -> state
-                .all(Table.VERSIONS, model + "/").stream().filter(v -> v.quarantine().isPresent())
-                .filter(v -> served(state, model).stream()
-                        .anyMatch(t -> t.names(newest) && t.index() == v.revision()))
-                .map(ModelVersion::version).findFirst().orElse(newest));
-    }
-
-    /** The version that a rollback has just taken from the regions asked for, if that led them to the newest. */
-    private static Optional<VersionId> justLeft(DecisionContext asked, Command.RollbackModel command,
-            VersionId newest) {
-        RegistryState state = asked.state();
-        List<ServingTarget> targets = in(served(state, command.model()), command.regions());
-        return targets.stream().filter(t -> asked.follows(FeatureLevel.LATE_HARM))
-                .filter(t -> t.stable().equals(Optional.of(newest)) && setByRollback(state, t))
-                .flatMap(t -> state.all(Table.SERVED, Table.key(t.model(), t.region()) + "/").stream()
-                        .filter(s -> !s.version().equals(newest)).max(Comparator.comparingLong(Served::lastIndex))
-                        .stream())
-                .filter(s -> s.retired() || !WayBack.sound(state, s.model(), s.version())).map(Served::version)
-                .filter(v -> targets.stream().noneMatch(t -> t.names(v))).findFirst();
-    }
-
-    /** The latest rollout's version, if the model's last change was its rollback: a person may have named it before any user got it. */
-    private static Optional<VersionId> justNamed(DecisionContext asked, ModelName model) {
-        return Rollbacks.latest(asked.state(), model).filter(r -> asked.follows(FeatureLevel.LATE_HARM) && !runs(r))
-                .flatMap(r -> asked.state().get(Table.VERSIONS, Table.key(model, r.version())))
-                .filter(v -> v.quarantine().isPresent() && asked.state().get(Table.MODELS, model.value())
-                        .filter(m -> m.revision() == v.revision()).isPresent())
-                .map(ModelVersion::version);
-    }
-
-    /** Whether the model's last rollback set the target, or the step in which the region left the latest rollout did. */
-    private static boolean setByRollback(RegistryState state, ServingTarget target) {
-        return state.get(Table.MODELS, target.model().value()).filter(m -> m.revision() == target.index()).isPresent()
-                || Rollbacks.latest(state, target.model())
-                        .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())))
-                        .filter(p -> p.phase() == RegionRollout.Phase.ROLLED_BACK && p.revision() == target.index()
-                                && !p.previous().equals(target.stable()))
-                        .isPresent();
-    }
-
-    /** An older version came last, and users get a newer one as well: either may be meant, and a wrong guess brings the harmful one to everybody. */
-    private static Optional<Outcome> ambiguous(RegistryState state, Command.RollbackModel command, VersionId last) {
-        ModelName model = command.model();
-        List<ServingTarget> serving = in(served(state, model), command.regions());
-        Optional<ModelVersion> older = state.get(Table.VERSIONS, Table.key(model, last))
-                .filter(v -> serving.stream().anyMatch(t -> t.names(last)));
-        return older.flatMap(v -> state.all(Table.VERSIONS, model + "/").stream()
-                .filter(other -> other.createdAt().isAfter(v.createdAt())
-                        && serving.stream().anyMatch(t -> t.stable().equals(Optional.of(other.version()))))
-                .findFirst()).map(newer -> DecisionContext.notNow("which-version",
-                        "users of " + model + " get "
-                                + newer.version() + ", and " + last
-                                + ", which came back last. Name the one that does harm: "
-                                + Rollbacks.command(model, newer.version()) + ", or "
-                                + Rollbacks.command(model, last)));
     }
 
     private static Reach reach(RegistryState state, Command.RollbackModel command, VersionId version) {
@@ -233,7 +171,10 @@ final class EmergencyRollback {
                 ? Optional.empty()
                 : Optional.of(
                         DecisionContext.invalid("to", to, "a rollback goes to a version that was served well before; "
-                                + RolloutEnd.names(never) + " never served it"));
+                                + RolloutEnd.names(never) + " never served it"
+                                + (asked.follows(FeatureLevel.REGIONAL_ROLLBACK)
+                                        ? ", or it failed or was stopped there since"
+                                        : "")));
     }
 
     /** Regions in which a newer version has all traffic but the holdback, which is on the version taken back: they go on to the newer one. */
@@ -334,7 +275,7 @@ final class EmergencyRollback {
                 .filter(r -> r.version().equals(version)).toList();
     }
 
-    private static boolean runs(Rollout rollout) {
+    static boolean runs(Rollout rollout) {
         return rollout.state().active() || rollout.state() == Rollout.State.MONITORING;
     }
 

@@ -291,7 +291,8 @@ public final class RolloutEnd {
                     ? Optional.of("waited for " + names(back) + ", which rolled the version back")
                     : StartGates.skew(state, rollout, gates.maxVersionSkew(), part.region())
                             .or(() -> StartGates.unproven(state, rollout, part).filter(wave -> today(state)))
-                            .filter(cause -> StartGates.hold(state, rollout, part));
+                            .filter(cause -> StartGates.hold(state, rollout, part))
+                            .or(() -> StartGates.withdrawn(state, rollout, part, gates.requires()));
             if (part.phase() == RegionRollout.Phase.WAITING && why.isPresent()) {
                 return List.of(new Event.RegionRolledBack(rollout.id(), part.region(), false, false, part.lastCheck(),
                         why.get()));

@@ -94,7 +94,8 @@ final class RolloutEvolution {
                 .filter(p -> p.step() >= 0 && !p.previous().equals(Optional.of(rollout.version())))
                 .map(RegionRollout::region).toList());
         retired(draft, rollout.model(), rollout.version(), Rollbacks.parts(draft, rollout).stream()
-                .filter(p -> !p.previous().equals(Optional.of(rollout.version())))
+                .filter(p -> !p.previous().equals(Optional.of(rollout.version()))
+                        || (p.step() < 0 && FeatureLevel.agreed(draft) >= FeatureLevel.REGIONAL_ROLLBACK))
                 .filter(p -> !keeps(draft, rollout, p))
                 .filter(p -> p.step() >= 0 || (p.phase() == RegionRollout.Phase.ROLLED_BACK
                         && WayBack.besides(draft, rollout.model(), p.region(), rollout.version())))

@@ -109,6 +109,21 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
                         + rollout.version() + " --regions " + part.region());
     }
 
+    /** Why the region never starts: one that it requires had the version from an earlier rollout, and has gone back. */
+    static Optional<String> withdrawn(RegistryState state, Rollout rollout, RegionRollout part, List<Region> required) {
+        if (FeatureLevel.agreed(state) < FeatureLevel.REGIONAL_ROLLBACK
+                || part.previous().equals(Optional.of(rollout.version()))) {
+            return Optional.empty();
+        }
+        return required.stream().filter(r -> !rollout.scope().contains(r) && Regions.present(state, r))
+                .filter(r -> state.get(Table.TARGETS, Table.key(rollout.model(), r))
+                        .filter(t -> t.names(rollout.version()) || WayBack.served(state, t).stream()
+                                .anyMatch(s -> s.version().equals(rollout.version())))
+                        .isEmpty())
+                .findFirst().map(r -> part.region() + "'s policy requires that " + r + " serves " + rollout.version()
+                        + " first, and it does not now");
+    }
+
     /** Why the region may not take the version: regions outside the rollout serve too many others. */
     static Optional<String> skew(RegistryState state, Rollout rollout, Optional<Integer> most, Region region) {
         List<VersionId> others = state.all(Table.TARGETS, rollout.model() + "/").stream()

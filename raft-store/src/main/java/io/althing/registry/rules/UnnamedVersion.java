@@ -1,0 +1,113 @@
+package io.althing.registry.rules;
+
+import io.althing.registry.Command;
+import io.althing.registry.FeatureLevel;
+import io.althing.registry.ModelName;
+import io.althing.registry.ModelVersion;
+import io.althing.registry.Outcome;
+import io.althing.registry.RegionRollout;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
+import io.althing.registry.Served;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.Table;
+import io.althing.registry.VersionId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Which version a person means who names none in a rollback, and when that person has to say it. */
+final class UnnamedVersion {
+    private UnnamedVersion() {}
+
+    static Optional<VersionId> meant(DecisionContext asked, Command.RollbackModel command) {
+        return unnamed(asked.state(), command.model()).map(newest -> justLeft(asked, command, newest)
+                .or(() -> justNamed(asked, command.model())).orElse(newest));
+    }
+
+    /**
+     * What a rollback without a version means: the newest one that users got. If a rollback has just led regions to that one, the one taken
+     * back then is meant: two people who press the button at once do so for one version.
+     */
+    private static Optional<VersionId> unnamed(RegistryState state, ModelName model) {
+        return Rollbacks.newest(state, model).map(Rollout::version).map(newest -> state
+                .all(Table.VERSIONS, model + "/").stream().filter(v -> v.quarantine().isPresent())
+                .filter(v -> EmergencyRollback.served(state, model).stream()
+                        .anyMatch(t -> t.names(newest) && t.index() == v.revision()))
+                .map(ModelVersion::version).findFirst().orElse(newest));
+    }
+
+    /** The version that a rollback has just taken from the regions asked for, if that led them to the newest. */
+    private static Optional<VersionId> justLeft(DecisionContext asked, Command.RollbackModel command,
+            VersionId newest) {
+        RegistryState state = asked.state();
+        List<ServingTarget> targets = EmergencyRollback.in(EmergencyRollback.served(state, command.model()),
+                command.regions());
+        return targets.stream().filter(t -> asked.follows(FeatureLevel.LATE_HARM))
+                .filter(t -> t.stable().equals(Optional.of(newest)) && setByRollback(state, t))
+                .flatMap(t -> state.all(Table.SERVED, Table.key(t.model(), t.region()) + "/").stream()
+                        .filter(s -> !s.version().equals(newest)).max(Comparator.comparingLong(Served::lastIndex))
+                        .stream())
+                .filter(s -> s.retired() || !WayBack.sound(state, s.model(), s.version())).map(Served::version)
+                .filter(v -> targets.stream().noneMatch(t -> t.names(v))).findFirst();
+    }
+
+    /** The latest rollout's version, if the model's last change was its rollback: a person may have named it before any user got it. */
+    private static Optional<VersionId> justNamed(DecisionContext asked, ModelName model) {
+        return Rollbacks.latest(asked.state(), model)
+                .filter(r -> asked.follows(FeatureLevel.LATE_HARM) && !EmergencyRollback.runs(r))
+                .flatMap(r -> asked.state().get(Table.VERSIONS, Table.key(model, r.version())))
+                .filter(v -> v.quarantine().isPresent() && asked.state().get(Table.MODELS, model.value())
+                        .filter(m -> m.revision() == v.revision()).isPresent())
+                .map(ModelVersion::version);
+    }
+
+    /** Whether the model's last rollback set the target, or the step in which the region left the latest rollout did. */
+    private static boolean setByRollback(RegistryState state, ServingTarget target) {
+        return state.get(Table.MODELS, target.model().value()).filter(m -> m.revision() == target.index()).isPresent()
+                || Rollbacks.latest(state, target.model())
+                        .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())))
+                        .filter(p -> p.phase() == RegionRollout.Phase.ROLLED_BACK && p.revision() == target.index()
+                                && !p.previous().equals(target.stable()))
+                        .isPresent();
+    }
+
+    /** An older version came last, and users get a newer one as well: either may be meant, and a wrong guess brings the harmful one to everybody. */
+    static Optional<Outcome> ambiguous(RegistryState state, Command.RollbackModel command, VersionId last) {
+        ModelName model = command.model();
+        List<ServingTarget> serving = EmergencyRollback.in(EmergencyRollback.served(state, model), command.regions());
+        Optional<ModelVersion> older = state.get(Table.VERSIONS, Table.key(model, last))
+                .filter(v -> serving.stream().anyMatch(t -> t.names(last)));
+        return older.flatMap(v -> state.all(Table.VERSIONS, model + "/").stream()
+                .filter(other -> other.createdAt().isAfter(v.createdAt())
+                        && serving.stream().anyMatch(t -> t.stable().equals(Optional.of(other.version()))))
+                .findFirst()).map(newer -> DecisionContext.notNow("which-version",
+                        "users of " + model + " get "
+                                + newer.version() + ", and " + last
+                                + ", which came back last. Name the one that does harm: "
+                                + Rollbacks.command(model, newer.version()) + ", or "
+                                + Rollbacks.command(model, last)));
+    }
+
+    /** Users of the regions asked for get other versions only: either one of these does harm, or the newest is to stay away. */
+    static Optional<Outcome> onlyElsewhere(DecisionContext asked, Command.RollbackModel command, VersionId newest) {
+        ModelName model = command.model();
+        List<ServingTarget> serving = EmergencyRollback.in(EmergencyRollback.served(asked.state(), model),
+                command.regions());
+        List<VersionId> theirs = serving.stream()
+                .flatMap(t -> Stream.concat(t.stable().stream(),
+                        t.canary().filter(c -> c.live() > 0).map(ServingTarget.CanaryShare::version).stream()))
+                .distinct().toList();
+        if (!asked.follows(FeatureLevel.REGIONAL_ROLLBACK) || command.regions().isEmpty() || theirs.isEmpty()
+                || theirs.contains(newest)) {
+            return Optional.empty();
+        }
+        String where = RolloutEnd.names(command.regions());
+        return Optional.of(DecisionContext.notNow("which-version", "users of " + model + " in " + where + " get "
+                + theirs.stream().map(VersionId::value).collect(Collectors.joining(", ")) + "; " + newest
+                + " has not reached them. Name the one that does harm: althing rollback " + model
+                + " VERSION --regions " + where.replace(" ", "") + " --reason TEXT"));
+    }
+}

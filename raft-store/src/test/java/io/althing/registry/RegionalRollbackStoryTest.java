@@ -1,0 +1,119 @@
+package io.althing.registry;
+
+import static io.althing.registry.Town.AP;
+import static io.althing.registry.Town.APPROVER;
+import static io.althing.registry.Town.DIGITS;
+import static io.althing.registry.Town.EU;
+import static io.althing.registry.Town.OPERATOR;
+import static io.althing.registry.Town.V2;
+import static io.althing.registry.Town.V3;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+/** What going back in some regions means for the others, and for rollouts that wait. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class RegionalRollbackStoryTest {
+    private Town town = Town.serving(RegionalRollbackStoryTest::requiring, g -> g);
+
+    @Test
+    void a_region_does_not_begin_once_the_one_that_it_requires_has_rolled_back_an_earlier_rollout() {
+        for (boolean approvedFirst : new boolean[]{false, true}) {
+            town = Town.serving(RegionalRollbackStoryTest::requiring, g -> g);
+            town.promote(town.rollout(V2, AP), AP);
+            RolloutId next = requested(V2, EU);
+            if (approvedFirst) {
+                approve(next);
+            }
+            town.does(OPERATOR, town.rollback(Optional.of(V2), AP));
+            if (!approvedFirst) {
+                approve(next);
+            }
+            assertThat(town.part(next, EU).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
+            assertThat(town.rollout(next).why()).contains("requires that ap-south serves v2");
+        }
+    }
+
+    @Test
+    void a_region_does_not_begin_once_the_monitoring_of_the_one_that_it_requires_was_aborted() {
+        town = Town.serving(p -> monitoring(requiring(p)), g -> g);
+        RolloutId first = town.rollout(V2, AP);
+        town.promote(first, AP);
+        RolloutId next = requested(V2, EU);
+        town.does(OPERATOR, new Command.AbortRollout(first, "doubts"));
+        approve(next);
+        assertThat(town.part(next, EU).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
+    }
+
+    @Test
+    void a_region_begins_though_the_one_that_it_requires_has_gone_on_to_a_newer_version() {
+        town = Town.serving(p -> monitoring(requiring(p)), g -> g);
+        town.promote(town.rollout(V2, AP), AP);
+        town.promote(town.rollout(V3, AP), AP);
+        town.advance(town.rollout(V2, EU), EU);
+        assertThat(town.target(EU).names(V2)).isTrue();
+    }
+
+    @Test
+    void below_its_feature_level_a_required_region_counts_only_at_the_request() {
+        town = Town.old(RegionalRollbackStoryTest::requiring, g -> g);
+        for (int level = FeatureLevel.RULES; level < FeatureLevel.REGIONAL_ROLLBACK; level++) {
+            town.does(Town.node(AP), new Command.RaiseFeatureLevel(level));
+        }
+        town.promote(town.rollout(V2, AP), AP);
+        RolloutId next = town.rollout(V2, EU);
+        town.does(OPERATOR, town.rollback(Optional.of(V2), AP));
+        assertThat(town.part(next, EU).phase()).isEqualTo(RegionRollout.Phase.WAITING);
+    }
+
+    @Test
+    void a_rollback_in_a_region_that_waits_for_the_newest_version_asks_which_is_meant() {
+        town.live(V2);
+        town.advance(town.rollout(V3), AP);
+        assertThat(town.refused(OPERATOR, town.rollback(Optional.empty(), EU)).detail())
+                .contains("in eu-west get v2; v3 has not reached them", "VERSION --regions eu-west");
+
+        town.does(OPERATOR, town.rollback(Optional.empty(), AP, EU));
+        assertThat(town.target(AP).words()).isEqualTo("v2");
+    }
+
+    @Test
+    void nobody_returns_to_an_aborted_version_that_was_replaced_while_its_rollout_waited() {
+        town = Town.serving(RegionalRollbackStoryTest::monitoring, g -> g);
+        town.promote(town.rollout(V2, AP), AP);
+        RolloutId newer = town.rollout(V3, AP);
+        town.promote(newer, AP);
+        RolloutId again = requested(V2, AP);
+        town.monitored(newer, AP);
+        town.does(OPERATOR, new Command.AbortRollout(again, "v2 is wrong"));
+        assertThat(town.refused(OPERATOR,
+                new Command.RollbackModel(DIGITS, Optional.of(V3), Optional.of(V2), List.of(), "harm")).detail())
+                .contains("was stopped there");
+
+        town.does(OPERATOR, town.rollback(Optional.of(V3)));
+        assertThat(town.target(AP).words()).isEqualTo("v1");
+    }
+
+    private static RegionPolicy requiring(RegionPolicy policy) {
+        return policy.region().equals(EU) ? policy.with(new RegionPolicy.Gates(1, 60_000, List.of(AP))) : policy;
+    }
+
+    private static RegionPolicy monitoring(RegionPolicy policy) {
+        return policy.with(new RegionPolicy.Monitoring(200, 86_400_000));
+    }
+
+    private RolloutId requested(VersionId version, Region region) {
+        var id = new RolloutId(town.ulid());
+        town.does(OPERATOR, new Command.RequestRollout(id, DIGITS, version, List.of(region), "better"));
+        return id;
+    }
+
+    private void approve(RolloutId id) {
+        town.doesAt(APPROVER, town.rollout(id).revision(),
+                new Command.ApproveRollout(id, Command.ApprovalMeaning.APPROVE, ""));
+    }
+}
