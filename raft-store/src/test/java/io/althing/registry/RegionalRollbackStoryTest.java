@@ -98,6 +98,18 @@ class RegionalRollbackStoryTest {
         assertThat(town.target(AP).words()).isEqualTo("v1");
     }
 
+    @Test
+    void a_rollout_whose_only_users_have_recovered_ends_with_the_rollback_in_the_regions_that_wait() {
+        town = Town.serving();
+        RolloutId id = town.rollout(V2);
+        town.advance(id, AP);
+        town.does(OPERATOR, town.rollback(Optional.of(V2), AP));
+        town.confirmAll();
+        town.does(Town.agent(AP), new Command.ReportRecovery(id, AP, true, "as before", Town.signed(AP)));
+        town.does(OPERATOR, town.rollback(Optional.of(V2)));
+        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.RECOVERED);
+    }
+
     private static RegionPolicy requiring(RegionPolicy policy) {
         return policy.region().equals(EU) ? policy.with(new RegionPolicy.Gates(1, 60_000, List.of(AP))) : policy;
     }

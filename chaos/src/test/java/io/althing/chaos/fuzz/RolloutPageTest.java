@@ -35,7 +35,8 @@ class RolloutPageTest {
             "RollbackVoteStoryTest", "RegionPolicyStoryTest", "MonitoringStoryTest", "WaitingStoryTest",
             "StuckRolloutsTest", "PolicyLimitsTest", "EmergencyStoryTest",
             "AwaitingApprovalStoryTest", "WayBackStoryTest", "LateVerdictTest", "OtherRegionsStoryTest",
-            "PausedStoryTest", "RegionStoryTest", "RemovedRegionStoryTest", "ProvenHarmStoryTest");
+            "PausedStoryTest", "RegionStoryTest", "RemovedRegionStoryTest", "ProvenHarmStoryTest",
+            "RegionalRollbackStoryTest");
 
     private final Transitions seen = new Transitions();
 
