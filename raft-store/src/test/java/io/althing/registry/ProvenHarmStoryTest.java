@@ -101,6 +101,25 @@ class ProvenHarmStoryTest {
     }
 
     @Test
+    void a_region_that_went_back_for_late_harm_does_not_count_as_serving_in_the_next_rollout_of_that_version() {
+        town = under(1, AbortScope.FLEET);
+        RolloutId first = town.rollout(V2, AP);
+        town.promote(first, AP);
+        Command.OpenRollbackVote late = verdict(first, AP);
+        RolloutId next = town.rollout(V2);
+        town.promote(next, AP);
+        town.does(agent(AP), late);
+        town.confirmAll();
+        town.doesAt(OPERATOR, town.rollout(next).revision(), new Command.ResumeRollout(next, "go on"));
+        town.promote(next, US);
+        town.passes(1_000);
+        town.promote(next, EU);
+
+        assertThat(town.rollout(next).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
+        assertThat(town.stored(V2).quarantine()).isPresent();
+    }
+
+    @Test
     void a_model_that_is_stopped_during_a_vote_leaves_the_failed_version_quarantined() {
         town.does(agent(AP), verdict(begun(V2, AP, US), AP));
         town.does(OPERATOR, new Command.StopServing(DIGITS, List.of(), "all is wrong"));

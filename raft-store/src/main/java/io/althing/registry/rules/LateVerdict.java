@@ -65,7 +65,9 @@ final class LateVerdict {
         story.add(new Event.RegionRolledBack(rollout.id(), command.region(), false, false,
                 command.evidence().check(), why));
         Optional<Rollout> next = Rollbacks.running(story.state(), model).filter(r -> !r.id().equals(rollout.id()));
-        next.filter(r -> goal.isEmpty() || goal.equals(Optional.of(r.version())))
+        next.filter(r -> goal.isEmpty() || goal.equals(Optional.of(r.version()))
+                || (asked.follows(FeatureLevel.REGIONAL_ROLLBACK) && r.version().equals(version)
+                        && !trustsEveryRegion(story, r)))
                 .ifPresent(r -> EmergencyRollback.displace(story, r, List.of(command.region()), why));
         story.add(new Event.TargetChanged(model, command.region(), goal,
                 target.canary().filter(c -> goal.isPresent() && !goal.equals(Optional.of(c.version()))), why));
@@ -93,10 +95,14 @@ final class LateVerdict {
                         + ", to go on: althing rollout resume " + rollout.id()));
     }
 
+    private static boolean trustsEveryRegion(Unfolding story, Rollout rollout) {
+        return Policies.global(story.state(), rollout.policySet()).rollbackVote().untrustedRegions() == 0;
+    }
+
     /** A rollout that still brings the version is taken back like one that was voted down. Where one region's word may be false, a person decides. */
     private static void next(Unfolding story, Rollout next, VersionId failed, String why) {
         boolean brings = next.version().equals(failed);
-        if (brings && Policies.global(story.state(), next.policySet()).rollbackVote().untrustedRegions() == 0) {
+        if (brings && trustsEveryRegion(story, next)) {
             Rollbacks.everywhere(story, next, WayBack.Harm.CRITICAL, why);
             return;
         }
