@@ -287,10 +287,11 @@ final class ActionExecutor {
 
     private void watch(AgentAction.WatchRecovery watch, RegionView view, AgentTime now) {
         Optional<VersionId> stable = LocalState.actual(placed, watch.model()).stable();
+        Optional<RegionView.Part> own = view.rollouts().stream()
+                .filter(part -> part.rollout().id().equals(watch.rollout())).findFirst();
+        own.ifPresent(part -> desk.analyses().observe(watch.model(), part.policy()));
         parts.observations().watch(watch.model(), watch.rollout(),
-                view.rollouts().stream().filter(part -> part.rollout().id().equals(watch.rollout()))
-                        .map(part -> part.rollout().version()).filter(version -> !stable.equals(Optional.of(version)))
-                        .findFirst());
+                own.map(part -> part.rollout().version()).filter(version -> !stable.equals(Optional.of(version))));
         parts.observations().outsideRollouts(watch.model());
         boolean unused = desk.analyses().find(watch.rollout()).filter(a -> a.hindrances().nobodyCame()).isPresent();
         desk.recovering().put(watch.rollout(), new Recovery(now.nanos(),

@@ -12,6 +12,7 @@ import io.althing.codec.RecordJson;
 import io.althing.foresight.RequestWatch;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
+import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.serving.ActualWeights;
 import io.althing.telemetry.ArmWindows;
@@ -105,14 +106,15 @@ final class RolloutAnalyses {
 
     private RolloutAnalysis begin(AgentAction.StartAnalysis action) {
         var matter = new RolloutAnalysis.Matter(action.model(), action.rollout(), region, action.policy(), alpha);
-        observe(matter);
+        observe(action.model(), action.policy());
         return remembered(matter).orElseGet(() -> new RolloutAnalysis(matter, action.lastCheck()));
     }
 
-    private void observe(RolloutAnalysis.Matter matter) {
-        observations.labelWindow(matter.model(), matter.labelWindow().orElse(LABEL_WINDOW));
-        observations.judge(matter.model(),
-                matter.policy().analysis().metrics().stream().map(MetricRule::name).collect(Collectors.toSet()));
+    /** The model's labels and values are counted by this policy from now on. */
+    void observe(ModelName model, RegionPolicy policy) {
+        observations.labelWindow(model, PolicyTraits.labelWindow(policy).orElse(LABEL_WINDOW));
+        observations.judge(model,
+                policy.analysis().metrics().stream().map(MetricRule::name).collect(Collectors.toSet()));
     }
 
     /** Reads the stored analyses of rollouts that are voted on: a region votes by its own checks, also after a restart. */
@@ -124,7 +126,7 @@ final class RolloutAnalyses {
             if (recalled.contains(id) && !before.contains(id) && !analyses.containsKey(id)) {
                 remembered(new RolloutAnalysis.Matter(part.rollout().model(), id, region, part.policy(), alpha))
                         .ifPresent(analysis -> {
-                            observe(analysis.matter());
+                            observe(part.rollout().model(), part.policy());
                             analyses.put(id, analysis);
                         });
             }

@@ -38,6 +38,19 @@ class RecoveredUsersTest extends UsersStory {
     }
 
     @Test
+    void after_a_restart_labels_are_judged_at_the_age_that_the_policy_says() {
+        policy(QUARTER, BRISK, ERRORS + "," + ACCURACY);
+        rollsOutFor(5);
+        world.asks(World.ADMIN, Optional.empty(),
+                new Command.RollbackModel(World.DIGITS, Optional.of(V2), Optional.empty(), List.of(), "harm"));
+        world.passes(1_000);
+        world.station(AP).restart();
+        recovers();
+
+        assertThat(world.events(Event.RegionRecovery.class).getLast().basis()).contains("accuracy: ");
+    }
+
+    @Test
     void regular_users_count_once_as_they_did_during_the_rollout() {
         users.regulars = 300;
         policy(QUARTER, BRISK, ERRORS);
