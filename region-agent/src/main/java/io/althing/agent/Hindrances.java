@@ -26,6 +26,7 @@ final class Hindrances {
     /** The versions whose latest requests had no latencies; a check without requests changes nothing. */
     private final Set<Arm> untimed = EnumSet.noneOf(Arm.class);
     private LabelTrust labels;
+    private LabelTrust latestLabels = LabelTrust.NONE;
     private Room room = Room.UNKNOWN;
     /** The same of the canary's failures that do not count. Its answers do, so it looks better than it is. */
     private Room excused = Room.UNKNOWN;
@@ -56,7 +57,7 @@ final class Hindrances {
         noteLatencies(Arm.CANARY, windows.canary());
         missing = lacking.or(this::withoutLatencies).or(this::hiddenFailures).or(room::lacking)
                 .or(() -> visits.map(Visits::canaryInStep).flatMap(this::replaced)).or(() -> replaced(canaryInStep));
-        labels = labels.plus(windows);
+        noteLabels(windows);
         used |= Stream.of(windows.stable(), windows.canary()).anyMatch(arm -> arm.arrivals() + arm.requests() > 0);
         counted = lacking.isEmpty();
     }
@@ -88,6 +89,15 @@ final class Hindrances {
                                 + users.arrivals() + " users got the stable version's answer;"
                                 + " mend it, or give these metrics dryRun")
                         : Optional.empty();
+    }
+
+    private void noteLabels(ArmWindows windows) {
+        labels = labels.plus(windows);
+        latestLabels = latestLabels.plus(windows);
+        if (latestLabels.telling()) {
+            labels = labels.mendedIn(latestLabels) ? latestLabels : labels;
+            latestLabels = LabelTrust.NONE;
+        }
     }
 
     private void noteLatencies(Arm arm, ArmWindow window) {

@@ -5,6 +5,7 @@ import io.althing.serving.LabelMatch;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.LabelCounts;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Whether a rollout's labels can be what its versions predict. Where they cannot, accuracy says nothing, however alike the arms are: two
@@ -12,9 +13,29 @@ import java.util.Optional;
  */
 record LabelTrust(LabelCounts stable, LabelCounts canary) {
     static final LabelTrust NONE = new LabelTrust(LabelCounts.NONE, LabelCounts.NONE);
+    private static final int TELLING = 500;
+    private static final int TELLING_OF_CANARY = 100;
 
     LabelTrust plus(ArmWindows check) {
         return new LabelTrust(stable.plus(check.stable().labels()), canary.plus(check.canary().labels()));
+    }
+
+    /** Whether there are enough labels to tell how they are written. */
+    boolean telling() {
+        return sent(canary) >= TELLING_OF_CANARY && sent(stable) + sent(canary) >= TELLING;
+    }
+
+    /**
+     * Whether the latest labels show that their sender was mended. Labels that fit stable's predictions alone were not the sender's fault. The
+     * latest must keep half the limit, so that chance does not free labels that are always a little above it.
+     */
+    boolean mendedIn(LabelTrust latest) {
+        return (sent(stable) == 0 ? odd(canary) : odd(stable)) && Stream.of(latest.stable, latest.canary)
+                .noneMatch(arm -> LabelMatch.odd(2 * arm.incomparable(), arm.labelled()));
+    }
+
+    private static long sent(LabelCounts arm) {
+        return arm.labelled() + arm.incomparable();
     }
 
     /**

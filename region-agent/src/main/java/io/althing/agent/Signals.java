@@ -29,8 +29,8 @@ final class Signals {
         var found = new EnumMap<Finding, String>(Finding.class);
         outlook.requests().stream().flatMap(requests -> requests.findings().stream())
                 .filter(drift -> drift.logEvidence() >= STRONG).findFirst()
-                .ifPresent(drift -> found.put(Finding.DRIFT, words("%s has moved; by chance it would in fewer than 1 of"
-                        + " 1000 rollouts", drift.quantity())));
+                .ifPresent(drift -> found.put(Finding.DRIFT, moved(drift.quantity())
+                        + "; by chance it would in fewer than 1 of 1000 rollouts"));
         if (unusual(outlook.anomaly())) {
             found.put(Finding.ANOMALY, words("the last check is %.1f times as unusual as the %d before",
                     outlook.anomaly().score(), outlook.anomaly().checks()));
@@ -41,6 +41,14 @@ final class Signals {
                         100 * warning.probability(), String.join(", ", warning.factors()))));
         losses(analysis.metrics()).ifPresent(losses -> found.put(Finding.RISK, losses));
         return found;
+    }
+
+    private static String moved(String quantity) {
+        return switch (quantity) {
+            case "score" -> "the canary's score differs from the stable version's";
+            case "anomaly" -> "the canary gets more unusual requests than the stable version";
+            default -> quantity + " has moved";
+        };
     }
 
     private static boolean unusual(CheckForest.Rank rank) {
@@ -93,9 +101,10 @@ final class Signals {
                 .allMatch(margin -> beyond(metric, allowed(metric, margin)))).toList()).isPresent();
     }
 
-    /** Whether the difference is worse than allowed wherever in its interval the truth lies. */
+    /** Whether the difference is worse than one of its margins wherever in its interval the truth lies; of margins of two forms either may be the wider. */
     static boolean worse(AgentStatus.Metric metric) {
-        return beyond(metric, allowed(metric));
+        return beyond(metric, allowed(metric))
+                || metric.rule().promoteWithin().filter(margin -> beyond(metric, allowed(metric, margin))).isPresent();
     }
 
     private static boolean beyond(AgentStatus.Metric metric, double loss) {

@@ -137,7 +137,7 @@ final class MetricProcess {
     }
 
     /**
-     * Closes the check if both arms were seen in it, or only the canary because it has all traffic; else it stays open.
+     * Closes the check if both arms were seen in it, or only the canary, if that has all traffic or plainly breaks its objective; else it stays open.
      *
      * @param declared
      *            the canary's declared share, or 0
@@ -151,7 +151,7 @@ final class MetricProcess {
             stepReturned[arm] += openReturned[arm];
             openReturned[arm] = 0;
         }
-        boolean alone = declared == 1 && open.total(Arm.CANARY) > 0;
+        boolean alone = open.total(Arm.CANARY) > 0 && (declared == 1 || breaksObjective());
         if (!open.bothArms() && !alone) {
             unbet += joined - 1;
             return new MetricCounts(settings.name(), ArmCounts.NONE, ArmCounts.NONE);
@@ -176,6 +176,12 @@ final class MetricProcess {
         open.clear();
         generation++;
         return used;
+    }
+
+    /** Stable's next user may never come, as to a holdback among few callers. */
+    private boolean breaksObjective() {
+        return settings.limits().slo().filter(slo -> new SloBet(slo.doubleValue(), settings.bad()).plainlyBroken(open))
+                .isPresent();
     }
 
     /** Bets on harm alone, and not on quantiles: the first latencies are those of a cold process. */

@@ -4,6 +4,7 @@ package io.althing.canary;
 final class SloBet implements Bet {
 
     private static final double SIZE = 8;
+    private static final double PLAIN = StrictMath.log(1_000);
 
     private final double limit;
     private final int badCell;
@@ -21,6 +22,15 @@ final class SloBet implements Bet {
 
     @Override
     public double[] logFactors(Cells check, Past past, double rho) {
+        return logFactors(check);
+    }
+
+    /** Whether a canary that keeps the limit shows such counts less than once in a thousand times. */
+    boolean plainlyBroken(Cells check) {
+        return Logs.mix(Sizes.weights(), logFactors(check)) >= PLAIN;
+    }
+
+    private double[] logFactors(Cells check) {
         long n = check.total(Arm.CANARY);
         long bad = check.of(Arm.CANARY)[badCell];
         double[] logs = new double[Sizes.COUNT];

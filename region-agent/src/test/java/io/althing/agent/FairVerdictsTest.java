@@ -43,6 +43,54 @@ class FairVerdictsTest {
         return decides || checks == 1 ? state : decided(users, checks - 1, visit);
     }
 
+    @ParameterizedTest
+    @CsvSource({"60, ROLLBACK", "1, CONTINUE"})
+    void an_slo_holds_although_no_caller_is_in_the_holdback(int failing, Finding found) {
+        var users = new JudgedUsers(STEPS, "{name: error_rate, kind: rate, bad: increase, slo: 0.01}");
+        users.step(4, 9_800);
+        List<String> callers = newUsers(100).stream().filter(users::onCanary).limit(60).toList();
+        callers.subList(0, failing).forEach(caller -> users.askInVain(caller, true));
+        callers.forEach(users::ask);
+
+        assertThat(users.check().finding()).isEqualTo(found);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0, CONTINUE", "true, 0.03, PARTIAL", "false, 0, PARTIAL"})
+    void labels_of_another_kind_hold_a_step_up_until_their_sender_is_mended(boolean ofBoth, double stillOdd,
+            Finding found) {
+        var users = new JudgedUsers(STEPS, ACCURACY);
+        users.step(0, 2_500);
+        newUsers(400).forEach(user -> users.label(users.ask(user), ofBoth || users.onCanary(user) ? "one" : "1"));
+        assertThat(users.check().finding()).isEqualTo(Finding.PARTIAL);
+
+        assertThat(decided(users, 4, user -> users.label(users.ask(user), random.nextDouble() < stillOdd ? "one" : "1"))
+                .finding()).isEqualTo(found);
+    }
+
+    @Test
+    void later_harm_beyond_promoteWithin_holds_a_step_up_although_rollbackBeyond_is_wider() {
+        var users = new JudgedUsers(STEPS,
+                "{name: error_rate, kind: rate, bad: increase, rollbackBeyond: {ratio: 3}, promoteWithin: {absolute: 0.05}}");
+        users.step(0, 2_500);
+        assertThat(decided(users, 50, failing(users, 0.2)).finding()).isEqualTo(Finding.PROMOTE);
+        users.step(2, 7_500);
+        newUsers(8_000).forEach(failing(users, 0.5));
+
+        assertThat(users.check().finding()).isEqualTo(Finding.DOUBTFUL);
+    }
+
+    /** Stable fails for one user in five. */
+    private Consumer<String> failing(JudgedUsers users, double ofCanary) {
+        return user -> {
+            if (random.nextDouble() < (users.onCanary(user) ? ofCanary : 0.2)) {
+                users.askInVain(user, true);
+            } else {
+                users.ask(user);
+            }
+        };
+    }
+
     @Test
     void what_users_do_after_a_step_moved_them_to_the_canary_does_not_count_for_stable() {
         var users = new JudgedUsers(STEPS, REVENUE);

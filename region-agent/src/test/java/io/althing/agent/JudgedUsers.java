@@ -123,8 +123,11 @@ final class JudgedUsers {
     }
 
     FeedbackSink.Fate label(String request, boolean right) {
-        return telemetry
-                .label(new FeedbackSink.Feedback(MODEL, new FeedbackSink.Key.ByRequest(request), right ? "1" : "0"));
+        return label(request, right ? "1" : "0");
+    }
+
+    FeedbackSink.Fate label(String request, String label) {
+        return telemetry.label(new FeedbackSink.Feedback(MODEL, new FeedbackSink.Key.ByRequest(request), label));
     }
 
     void passes(Duration time) {

@@ -11,6 +11,7 @@ import io.althing.canary.Check;
 import io.althing.canary.StepStart;
 import io.althing.canary.Tuning;
 import io.althing.foresight.CheckForest;
+import io.althing.foresight.RequestWatch;
 import io.althing.policy.AnalysisSettings;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.Finding;
@@ -53,6 +54,10 @@ class SignalsTest {
 
     /** What is found if so many of a million of the canary's requests fail, and so many are answered rightly. */
     private static Map<Finding, String> found(long errors, long right) {
+        return found(errors, right, Optional.empty());
+    }
+
+    private static Map<Finding, String> found(long errors, long right, Optional<AgentStatus.Requests> requests) {
         var policy = (PolicyFile.Result.ForRegion) PolicyFile.read("eu-west.yaml",
                 POLICY.getBytes(StandardCharsets.UTF_8));
         var analysis = new RolloutAnalysis(new RolloutAnalysis.Matter(new ModelName("digits"),
@@ -61,7 +66,15 @@ class SignalsTest {
         analysis.check(new ArmWindows(arm(10_000, 950_000), arm(errors, right)),
                 new AgentTime(1_000_000_000L, Instant.EPOCH.plusSeconds(1)));
         return Signals.of(analysis,
-                new AgentStatus.Outlook(Optional.empty(), new CheckForest.Rank(1, 1, 0), Optional.empty()));
+                new AgentStatus.Outlook(Optional.empty(), new CheckForest.Rank(1, 1, 0), requests));
+    }
+
+    @Test
+    void drift_between_the_versions_is_not_told_as_a_move_from_training() {
+        var requests = new AgentStatus.Requests(1_000, List.of(new RequestWatch.Finding("score", 10, 0)));
+
+        assertThat(found(10_000, 950_000, Optional.of(requests)).get(Finding.DRIFT))
+                .startsWith("the canary's score differs from the stable version's;");
     }
 
     @Test
