@@ -42,3 +42,10 @@ write("two-targets", [node("Shape", ["x"], ["times"], end=1), node("Concat", ["t
 write("shares-for-user", [node("Shape", ["z"], ["times"]), node("Tile", ["x", "times"], ["users"]),
                           node("Concat", ["users", "z"], ["pairs"], axis=1), node("Softmax", ["pairs"], ["y"], axis=0)],
       [column, tensor("z", T.FLOAT, ["items", 1])], tensor("y", T.FLOAT, ["items", 2]))
+write("list-of-prices", [node("Clip", ["x", "least"], ["scores"]), node("Softmax", ["scores"], ["y"], axis=0)],
+      [tensor("x", T.FLOAT, [4, 1])], tensor("y", T.FLOAT, [4, 1]), least=np.array(5, "f"))
+write("list-of-counts", [node("Cast", ["x"], ["counts"], to=T.FLOAT), node("Clip", ["counts", "least"], ["scores"]),
+                         node("Softmax", ["scores"], ["y"], axis=0)],
+      [tensor("x", T.INT64, [4])], tensor("y", T.FLOAT, [4]), least=np.array(5, "f"))
+write("batch-of-categories", [node("Cast", ["x"], ["ids"], to=T.INT64), node("Gather", ["table", "ids"], ["y"])],
+      [tensor("x", T.FLOAT, [4])], tensor("y", T.FLOAT, [4]), table=np.array([7, 8, 9], "f"))

@@ -10,6 +10,9 @@ import java.util.stream.IntStream;
 
 /** A model that takes a fixed number of rows, asked as often as a request's rows need. Rows missing at the end are filled up. */
 final class FixedBatch implements LoadedModel {
+    /** Invented fractions lie between 0 and 1, where a model of prices or ages tells no two rows apart. */
+    private static final float[] FAR = {1e6f, -1e6f};
+
     private final LoadedModel model;
     private final int batch;
     private final ModelSchema schema;
@@ -25,15 +28,22 @@ final class FixedBatch implements LoadedModel {
     /**
      * The model itself if it takes any number of rows; if it does not, one that does, provided that a row's answer does not depend on
      * the rows beside it.
+     *
+     * @param examples requests of a few rows that it should be able to answer
      */
-    static LoadedModel around(LoadedModel model, Trial.Answered answered) throws InferenceException {
+    static LoadedModel around(LoadedModel model, Trial.Answered answered, List<InferRequest> examples)
+            throws InferenceException {
         List<Tensor> inputs = answered.request().inputs();
         long batch = inputs.isEmpty() ? 0 : Rows.of(inputs.getFirst());
         boolean byRows = batch > 0 && inputs.stream().allMatch(tensor -> Rows.of(tensor) == batch)
                 && answered.answer().stream().allMatch(tensor -> Rows.of(tensor) == batch);
-        return answered.anyRows() || !byRows || (batch > 1 && !independent(model, answered, (int) batch))
-                ? model
-                : new FixedBatch(model, (int) batch);
+        if (answered.anyRows() || !byRows) {
+            return model;
+        }
+        return batch == 1 || (independent(model, answered, (int) batch) && pairs(inputs, examples).stream()
+                .noneMatch(pair -> secondChangesFirst(model, pair, (int) batch)))
+                        ? new FixedBatch(model, (int) batch)
+                        : model;
     }
 
     /** Of invented ids only the last row differs from the others, so repeating the first changes little. */
@@ -47,10 +57,45 @@ final class FixedBatch implements LoadedModel {
     /** Whether these rows of a request, asked together, get the answers that they had in it. */
     private static boolean answersAlike(LoadedModel model, Trial.Answered answered, int[] rows)
             throws InferenceException {
-        List<Tensor> answer = model.infer(InferRequest.of(
-                answered.request().inputs().stream().map(tensor -> Rows.pick(tensor, rows)).toArray(Tensor[]::new)));
+        List<Tensor> answer = model.infer(picked(answered.request().inputs(), rows));
         return IntStream.range(0, answer.size())
                 .allMatch(i -> Rows.alike(Rows.pick(answered.answer().get(i), rows), answer.get(i)));
+    }
+
+    /** Inputs of two rows each that a model is likely to tell apart. */
+    private static List<List<Tensor>> pairs(List<Tensor> inputs, List<InferRequest> examples) {
+        List<List<Tensor>> pairs = new ArrayList<>();
+        examples.stream().map(InferRequest::inputs).filter(example -> Rows.of(example.getFirst()) == 2)
+                .forEach(pairs::add);
+        for (float factor : FAR) {
+            pairs.add(inputs.stream()
+                    .map(input -> Rows.join(List.of(Rows.pick(input, 0), Rows.times(Rows.pick(input, 1), factor))))
+                    .toList());
+        }
+        return pairs;
+    }
+
+    /** A failure shows nothing, nor does an answer of another length or without numbers: the model was not made for all of these values. */
+    private static boolean secondChangesFirst(LoadedModel model, List<Tensor> pair, int batch) {
+        try {
+            List<Tensor> alone = model.infer(picked(pair, new int[batch]));
+            List<Tensor> beside = model
+                    .infer(picked(pair, IntStream.range(0, batch).map(row -> Math.min(row, 1)).toArray()));
+            return IntStream.range(0, alone.size())
+                    .filter(i -> Rows.of(alone.get(i)) == batch
+                            && Arrays.equals(alone.get(i).shape(), beside.get(i).shape()))
+                    .anyMatch(i -> differ(Rows.pick(alone.get(i), 0), Rows.pick(beside.get(i), 0)));
+        } catch (InferenceException e) {
+            return false;
+        }
+    }
+
+    private static boolean differ(Tensor alone, Tensor beside) {
+        return OutputCheck.firstBad(beside) < 0 && !Rows.alike(alone, beside);
+    }
+
+    private static InferRequest picked(List<Tensor> inputs, int[] rows) {
+        return InferRequest.of(inputs.stream().map(tensor -> Rows.pick(tensor, rows)).toArray(Tensor[]::new));
     }
 
     private static List<TensorSpec> open(List<TensorSpec> tensors) {

@@ -76,7 +76,7 @@ public final class OnnxRuntimeModels implements ModelRuntime {
             Trial.Known known) throws ModelLoadException {
         try {
             Trial.Answered answered = Trial.withTwoRows(opened, Trial.ask(opened, declared, known, patience));
-            return FixedBatch.around(opened.with(answered, declared), answered);
+            return FixedBatch.around(opened.with(answered, declared), answered, known.examples());
         } catch (InferenceException e) {
             opened.close();
             throw ModelLoadException.unanswered(model, version, e);

@@ -124,7 +124,8 @@ final class OutputCheck {
         }
     }
 
-    private static int firstBad(Tensor tensor) {
+    /** The place of the first value that is NaN or infinite; -1 if there is none. */
+    static int firstBad(Tensor tensor) {
         return switch (tensor) {
             case Tensor.Floats floats -> firstBad(floats.values());
             case Tensor.Doubles doubles -> firstBad(doubles.values());

@@ -40,6 +40,21 @@ final class Rows {
         });
     }
 
+    /** A tensor with its fractions multiplied; one of other values as it is. */
+    static Tensor times(Tensor tensor, float factor) {
+        return with(tensor, of(tensor), values -> switch (values) {
+            case float[] floats -> {
+                float[] products = new float[floats.length];
+                for (int i = 0; i < floats.length; i++) {
+                    products[i] = floats[i] * factor;
+                }
+                yield products;
+            }
+            case double[] doubles -> Arrays.stream(doubles).map(value -> value * factor).toArray();
+            default -> values;
+        });
+    }
+
     private static Object values(Tensor tensor) {
         return switch (tensor) {
             case Tensor.Floats floats -> floats.values();

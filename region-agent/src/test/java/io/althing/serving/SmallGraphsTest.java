@@ -179,6 +179,27 @@ class SmallGraphsTest {
         assertRefused("must have shape [1000]", "list-of-ids", new Tensor.Longs("x", new long[]{2}, new long[]{0, 1}));
     }
 
+    @Test
+    void a_rankers_fixed_list_is_not_filled_up_though_small_values_are_all_alike_to_it() {
+        assertRefused("must have shape [4, 1]", "list-of-prices", rows("x", 1, 10, 20));
+    }
+
+    @Test
+    void a_rankers_fixed_list_is_not_filled_up_if_only_its_examples_show_the_dependence(@TempDir Path directory)
+            throws Exception {
+        Path examples = Files.writeString(directory.resolve(Examples.NAME),
+                "{\"inputs\": [50, 10, 50, 10], \"outputs\": [0.5, 0, 0.5, 0]}");
+
+        assertThat(ModelFile.tried(DIGITS, V1, file("list-of-counts"), ModelSchema.UNKNOWN, Optional.of(examples))
+                .inputs().getFirst().shape()).containsExactly(4L);
+    }
+
+    @Test
+    void a_fixed_batch_that_fails_on_large_values_is_filled_up() throws Exception {
+        assertThat(((Tensor.Floats) answer("batch-of-categories",
+                new Tensor.Floats("x", new long[]{2}, new float[]{2, 0}))).values()).containsExactly(9, 7);
+    }
+
     private static ModelSchema registered(String graph, long width) throws Exception {
         return ModelFile.tried(DIGITS, V1, file(graph), new ModelSchema(List.of(), outputs(width)), Optional.empty());
     }
