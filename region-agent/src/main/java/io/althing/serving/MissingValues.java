@@ -12,11 +12,10 @@ final class MissingValues {
         this.input = input;
     }
 
-    /** Empty if no value is missing. */
+    /** Empty if no value is missing or infinite, as binary data may have them. */
     static Optional<MissingValues> of(InferRequest request) {
-        return request.inputs().stream()
-                .filter(input -> isFractions(input) && IntStream.range(0, input.size()).anyMatch(i -> isNaN(input, i)))
-                .findFirst().map(input -> new MissingValues(input.name()));
+        return request.inputs().stream().filter(input -> OutputCheck.firstBad(input) >= 0).findFirst()
+                .map(input -> new MissingValues(input.name()));
     }
 
     /**

@@ -43,12 +43,12 @@ class OnnxRuntimeModelsTest extends ModelRuntimeContract {
         }
     }
 
-    /** The classes of two rows, of which the second lacks a value. */
-    private static List<Tensor> classAlone(String name) throws Exception {
+    /** The classes of two rows, of which the second ends with that value. */
+    private static List<Tensor> classAlone(String name, float last) throws Exception {
         try (OnnxRuntimeModels runtime = new OnnxRuntimeModels();
                 LoadedModel model = runtime.load(DIGITS, V1, outside(name))) {
             var rows = (Tensor.Floats) Rows.pick(model.answered().orElseThrow().inputs().getFirst(), 0, 0);
-            rows.values()[rows.size() - 1] = Float.NaN;
+            rows.values()[rows.size() - 1] = last;
             return model.infer(new InferRequest(Optional.empty(), List.of(rows),
                     List.of(model.schema().outputs().getFirst().name())));
         }
@@ -57,12 +57,18 @@ class OnnxRuntimeModelsTest extends ModelRuntimeContract {
     @Test
     void who_asks_for_the_class_alone_gets_none_from_a_model_that_does_not_read_missing_values() throws Exception {
         for (String name : List.of("sklearn-default", "sklearn-clusters")) {
-            assertThatThrownBy(() -> classAlone(name))
+            assertThatThrownBy(() -> classAlone(name, Float.NaN))
                     .isInstanceOfSatisfying(InferenceException.class,
                             e -> assertThat(e.fault()).isEqualTo(InferenceException.Fault.REQUEST))
                     .hasMessageContaining("does not read missing values");
         }
-        assertThat(classAlone("lightgbm-classifier")).singleElement().extracting(Tensor::size).isEqualTo(2);
+        assertThat(classAlone("lightgbm-classifier", Float.NaN)).singleElement().extracting(Tensor::size).isEqualTo(2);
+    }
+
+    @Test
+    void who_asks_for_the_class_alone_gets_none_where_an_infinite_value_leaves_no_scores() {
+        assertThatThrownBy(() -> classAlone("sklearn-default", Float.POSITIVE_INFINITY)).isInstanceOfSatisfying(
+                InferenceException.class, e -> assertThat(e.fault()).isEqualTo(InferenceException.Fault.REQUEST));
     }
 
     @Test
