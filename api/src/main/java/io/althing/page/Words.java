@@ -85,7 +85,8 @@ public final class Words {
     private static String unsaid(String words, List<String> before) {
         for (int at = words.indexOf(": "); at >= 0; at = words.indexOf(": ", at + 1)) {
             String reason = words.substring(at);
-            if (before.stream().anyMatch(line -> line.endsWith(reason))) {
+            boolean afterName = words.indexOf(' ') > at;
+            if (!afterName && before.stream().anyMatch(line -> line.endsWith(reason))) {
                 return words.substring(0, at);
             }
         }

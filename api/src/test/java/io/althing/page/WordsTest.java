@@ -1,0 +1,22 @@
+package io.althing.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.Event;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Town;
+import java.util.List;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class WordsTest {
+    @Test
+    void two_regions_that_do_the_same_have_a_sentence_each() {
+        var rollout = new RolloutId("01JDEMXAMP0000000000000000");
+        assertThat(Words.of(List.of(new Event.PauseLifted(rollout, Town.AP, 0, "fine"),
+                new Event.PauseLifted(rollout, Town.US, 0, "fine"))))
+                .containsExactly("ap-south: a person ended the pause", "us-east: a person ended the pause");
+    }
+}
