@@ -14,13 +14,14 @@ import io.althing.registry.Table;
 import io.althing.registry.Vote;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One rollout: where it stands in each region and why, what the analyses say, the votes, and its story.
  *
  * @param approvable whether it waits for the approval of people with the reader's roles
  */
-public record RolloutPage(Frame frame, Journey journey, boolean approvable, List<Figures> figures,
+public record RolloutPage(Frame frame, Journey journey, boolean approvable, Promotion promotion, List<Figures> figures,
         Optional<Ballot> ballot,
         Optional<Difference> difference, List<Shares> shares, List<Happened> story) {
     /** Copies the lists. */
@@ -55,9 +56,10 @@ public record RolloutPage(Frame frame, Journey journey, boolean approvable, List
                     new Action("Reject", path + "approve", frame.approves(journey.rollout()), "comment",
                             "{\"meaning\":\"reject\"}", ""),
                     new Action("Abort", path + "abort", operates, "reason", "{}", ""));
-            case RUNNING -> List.of(new Action("Pause", path + "pause", operates, "reason", "{}", ""),
-                    new Action("End pauses", path + "promote", operates, "reason", "{}", ""),
-                    new Action("Abort", path + "abort", operates, "reason", "{}", "stop"));
+            case RUNNING -> Stream.of(List.of(new Action("Pause", path + "pause", operates, "reason", "{}", "")),
+                    promotion.actions(path + "promote", operates),
+                    List.of(new Action("Abort", path + "abort", operates, "reason", "{}", "stop")))
+                    .flatMap(List::stream).toList();
             case PAUSED -> List.of(new Action("Resume", path + "resume", operates, "reason", "{}", "go"),
                     new Action("Abort", path + "abort", operates, "reason", "{}", "stop"));
             case ROLLING_BACK ->
@@ -80,7 +82,7 @@ public record RolloutPage(Frame frame, Journey journey, boolean approvable, List
      * A button that asks for a word and sends it.
      *
      * @param allowed whether the reader's roles allow it
-     * @param field where the reader's words go
+     * @param field where the reader's words go; empty if it asks for none
      * @param body what is sent besides, as JSON
      * @param style "go", "stop" or nothing
      */
@@ -92,13 +94,13 @@ public record RolloutPage(Frame frame, Journey journey, boolean approvable, List
                 Journey.of(state, rollout, now), rollout.state() == Rollout.State.AWAITING_APPROVAL
                         && frame.reaches(rollout)
                         && Approvals.wanted(state, rollout).stream().anyMatch(frame.actor()::has),
-                List.of(), rollout.rollbackVote()
+                Promotion.of(state, rollout, now.time()), List.of(), rollout.rollbackVote()
                         .flatMap(vote -> state.get(Table.ROLLBACK_VOTES, vote.value()))
                         .map(vote -> new Ballot(vote, state.all(Table.VOTES, vote.id() + "/"))),
                 Difference.of(state, rollout), List.of(), List.of()));
     }
 
     RolloutPage with(List<Figures> live, List<Shares> traffic, List<Happened> happened) {
-        return new RolloutPage(frame, journey, approvable, live, ballot, difference, traffic, happened);
+        return new RolloutPage(frame, journey, approvable, promotion, live, ballot, difference, traffic, happened);
     }
 }

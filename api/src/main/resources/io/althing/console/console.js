@@ -13,8 +13,9 @@ let tag = '';
 let asked = 0;
 let answered = Date.now();
 
+// A button that is replaced while it is held down gets no click.
 function still() {
-  return document.hidden || dialog.open || content.querySelector('input:focus') || content.dataset.still;
+  return document.hidden || dialog.open || content.querySelector('input:focus, button:active, a:active') || content.dataset.still;
 }
 
 function replace(fresh) {
@@ -94,6 +95,7 @@ function ask(button) {
   dialog.querySelector('#ask-fault').textContent = '';
   const words = dialog.querySelector('#ask-words');
   words.value = '';
+  words.hidden = words.labels[0].hidden = !button.dataset.field;
   words.required = 'required' in button.dataset;
   dialog.showModal();
   words.focus();
@@ -107,7 +109,8 @@ function newKey() {
 async function send() {
   const fault = dialog.querySelector('#ask-fault');
   const ok = dialog.querySelector('#ask-ok');
-  const body = JSON.stringify({...JSON.parse(pressed.dataset.body), [pressed.dataset.field]: dialog.querySelector('#ask-words').value});
+  const {field} = pressed.dataset;
+  const body = JSON.stringify({...JSON.parse(pressed.dataset.body), ...field && {[field]: dialog.querySelector('#ask-words').value}});
   // the same again after no answer, or after one that does not know the outcome, is the same request, which takes effect once
   if (sent.body !== body) sent = {body, key: newKey()};
   const request = sent;

@@ -9,6 +9,7 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
+import io.althing.registry.Window;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -39,6 +40,43 @@ class RolloutPageTest {
     void where_approvers_may_approve_they_have_the_button_and_operators_do_not() {
         assertThat(buttons(Actor.Role.APPROVER, Town.APPROVER)).containsExactly("Approve", "Reject");
         assertThat(buttons(Actor.Role.APPROVER, Town.OPERATOR)).containsExactly("Abort");
+    }
+
+    private static List<String> promotions(Town town, RolloutId rollout) {
+        var frame = new Frame("Rollout", "overview", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        return RolloutPage.of(town.state(), rollout, frame).orElseThrow().actions().stream()
+                .filter(action -> action.path().endsWith("/promote"))
+                .map(action -> action.name() + " [" + action.field() + "]").toList();
+    }
+
+    private static Town withPausesAndInEu(List<Window> windows) {
+        List<RegionPolicy.Step> steps = List.of(new RegionPolicy.Step.SetWeight(1_000),
+                new RegionPolicy.Step.Pause(Optional.empty()), new RegionPolicy.Step.SetWeight(10_000));
+        Town town = Town.serving(p -> new RegionPolicy(p.region(), p.owner(), p.strategy(), steps, p.analysis(),
+                p.gates(), p.rollback(), p.partition(), p.accepts(), p.validation(), p.testers(), p.monitoring(),
+                p.retention(), p.signals(), p.selector(), p.forModels()), global -> global);
+        town.agrees(Papers.regionPolicy(Town.EU).with(new RegionPolicy.Gates(0, 70_000, List.of(), Actor.Role.APPROVER,
+                List.of(), Optional.empty(), windows)));
+        return town;
+    }
+
+    @Test
+    void only_a_button_that_names_a_closed_window_sends_the_reason_that_opens_it() {
+        Town town = withPausesAndInEu(
+                List.of(new Window(Window.Kind.DENY, "0 0 * * *", 86_400_000, "UTC", "freeze", List.of())));
+        RolloutId rollout = town.rollout(Town.V2);
+        assertThat(promotions(town, rollout)).containsExactly("Go on outside the windows of eu-west [reason]");
+        town.advance(rollout, Town.AP);
+        assertThat(promotions(town, rollout)).containsExactly("End pauses []",
+                "End pauses and go on outside the windows of eu-west [reason]");
+    }
+
+    @Test
+    void without_windows_a_person_may_say_why_pauses_end() {
+        Town town = withPausesAndInEu(List.of());
+        RolloutId rollout = town.rollout(Town.V2);
+        town.advance(rollout, Town.AP);
+        assertThat(promotions(town, rollout)).containsExactly("End pauses [reason]");
     }
 
     private static Actor limited(String models, Region... regions) {
