@@ -26,7 +26,7 @@
 @for(var version : page.versions())
 <tr><td><b>${version.version().value()}</b><div class="note">${version.description()}</div><div class="note">since ${Words.time(version.createdAt())}</div></td>
 <td>@if(version.quarantine().isPresent())<span class="bad">quarantined</span><div class="note">${version.quarantine().get()}</div>@elseif(version.ready())<span class="good">ready</span>@else<span class="doubtful">not in enough regions yet</span>@endif
-<div><button type="button" data-post="/v1/rollouts" data-field="reason" data-body="${page.request(version)}" data-what="Regions try ${version.version().value()} as their policies say." disabled="${!operates || !version.ready()}">Roll out</button>
+<div><button type="button" data-post="/v1/rollouts" data-field="reason" data-body="${page.request(version)}" data-what="${page.trial(version)}" disabled="${!operates || !version.ready()}">Roll out</button>
 @if(!page.where(version.version()).isEmpty())<button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/rollback" data-field="reason" data-required data-body="${page.back(version)}" data-what="Every region stops serving ${version.version().value()} at once and returns to the version it served before. ${version.version().value()} is quarantined." disabled="${!operates}">Roll back</button>@endif</div></td>
 <td>@for(String region : page.where(version.version()))<div class="number">${region}</div>@endfor</td>
 @for(String metric : page.metrics())<td class="number">${version.metrics().getOrDefault(metric, "–")}</td>@endfor

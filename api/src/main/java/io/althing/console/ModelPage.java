@@ -68,6 +68,13 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
         return "{\"model\":\"" + model.name() + "\",\"version\":\"" + version.version() + "\"}";
     }
 
+    /** What a person is told who is about to roll the version out. */
+    public String trial(ModelVersion version) {
+        return "Regions try " + version.version() + " as their policies say." + version.quarantine()
+                .map(why -> " It is quarantined (" + why + "); with a reason it is rolled out all the same.")
+                .orElse("");
+    }
+
     /** What a rollback of the version is asked for with. */
     public String back(ModelVersion version) {
         return "{\"version\":\"" + version.version() + "\"}";
@@ -85,8 +92,8 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
         return words;
     }
 
-    /** One version's time as stable in a region. */
-    private record Span(Instant from, VersionId version) {}
+    /** One version's time as stable in a region, or a time in which the region served none. */
+    private record Span(Instant from, Optional<VersionId> version) {}
 
     ModelPage with(List<ModelVersion> newest, boolean olderOnes) {
         return new ModelPage(frame, model, newest, olderOnes, serving, history, rates);
@@ -100,8 +107,9 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
     ModelPage with(List<Happened.Dated> reports, Instant now) {
         Map<String, List<Span>> regions = new TreeMap<>();
         for (Happened.Dated dated : reports) {
-            if (dated.event() instanceof Event.ActualReported report && report.actual().stable().isPresent()) {
-                VersionId stable = report.actual().stable().get();
+            if (dated.event() instanceof Event.ActualReported report
+                    && (report.actual().stable().isPresent() || regions.containsKey(report.region().value()))) {
+                Optional<VersionId> stable = report.actual().stable();
                 List<Span> spans = regions.computeIfAbsent(report.region().value(), region -> new ArrayList<>());
                 if (spans.isEmpty() || !spans.getLast().version().equals(stable)) {
                     spans.add(new Span(dated.at(), stable));
@@ -117,7 +125,7 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
                 .orElse(now);
         double whole = Math.max(1, Duration.between(from, now).toMillis());
         List<VersionId> known = regions.values().stream().flatMap(List::stream)
-                .sorted(Comparator.comparing(Span::from)).map(Span::version).distinct().toList();
+                .sorted(Comparator.comparing(Span::from)).flatMap(span -> span.version().stream()).distinct().toList();
         var svg = new Svg(700, 34 * regions.size() + 22);
         int row = 0;
         for (Map.Entry<String, List<Span>> region : regions.entrySet()) {
@@ -125,13 +133,17 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
             svg.text(new Svg.Point(0, top + 20), "title", region.getKey());
             List<Span> spans = region.getValue();
             for (int i = 0; i < spans.size(); i++) {
+                if (spans.get(i).version().isEmpty()) {
+                    continue;
+                }
+                VersionId version = spans.get(i).version().orElseThrow();
                 Instant end = i + 1 < spans.size() ? spans.get(i + 1).from() : now;
                 double left = 100 + 590 * Duration.between(from, spans.get(i).from()).toMillis() / whole;
                 double width = 590 * Duration.between(spans.get(i).from(), end).toMillis() / whole;
                 svg.bar(new Svg.Point(left, top + 4), Math.max(2, width - 1), 24,
-                        COLORS.get(known.indexOf(spans.get(i).version()) % COLORS.size()));
+                        COLORS.get(known.indexOf(version) % COLORS.size()));
                 if (width > 30) {
-                    svg.text(new Svg.Point(left + 6, top + 20), "on-color", spans.get(i).version().value());
+                    svg.text(new Svg.Point(left + 6, top + 20), "on-color", version.value());
                 }
             }
         }

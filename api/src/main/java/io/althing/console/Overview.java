@@ -1,5 +1,6 @@
 package io.althing.console;
 
+import io.althing.registry.Region;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.history.Happened;
 import io.althing.registry.ActiveRollout;
@@ -84,6 +85,7 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
         for (ActiveRollout latest : shown) {
             state.get(Table.ROLLOUTS, latest.rollout().value()).ifPresent(rollout -> {
                 need(rollout).ifPresent(needs::add);
+                atPause(state, rollout, now).ifPresent(needs::add);
                 unrecovered(state, rollout).ifPresent(needs::add);
                 if (!rollout.ended(state)) {
                     journeys.add(Journey.of(state, rollout, now));
@@ -162,6 +164,16 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
             case RUNNING, MONITORING, SUCCEEDED, SUCCEEDED_PARTLY, ROLLING_BACK, ROLLED_BACK, RECOVERED, ABORTED ->
                 Optional.empty();
         };
+    }
+
+    private static Optional<Need> atPause(RegistryState state, Rollout rollout, Clock now) {
+        String regions = rollout.scope().stream().filter(region -> StepGates.next(state, rollout.id(), region, now)
+                .filter(wait -> wait.rule().equals(StepGates.PERSON)).isPresent())
+                .map(Region::value).collect(Collectors.joining(", "));
+        return regions.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Need(rollout.model() + " " + rollout.version() + " waits in " + regions
+                        + " until a person ends the pause", "/console/rollouts/" + rollout.id()));
     }
 
     /** A rollout that went back in some regions only, or was aborted, never escalates. */

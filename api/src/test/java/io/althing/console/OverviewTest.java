@@ -305,4 +305,18 @@ class OverviewTest {
         town.advance(town.rollout(Town.V2, Town.AP), Town.AP);
         assertThat(needs()).isEmpty();
     }
+
+    @Test
+    void a_pause_that_only_a_person_ends_needs_a_person() {
+        List<RegionPolicy.Step> steps = List.of(new RegionPolicy.Step.SetWeight(1_000),
+                new RegionPolicy.Step.Pause(Optional.empty()), new RegionPolicy.Step.SetWeight(10_000));
+        town = Town.serving(p -> new RegionPolicy(p.region(), p.owner(), p.strategy(), steps, p.analysis(),
+                p.gates(), p.rollback(), p.partition(), p.accepts(), p.validation(), p.testers(), p.monitoring(),
+                p.retention(), p.signals(), p.selector(), p.forModels()), global -> global);
+        RolloutId id = town.rollout(Town.V2);
+        assertThat(needs()).isEmpty();
+        town.advance(id, Town.AP);
+        town.confirmAll();
+        assertThat(needs()).containsExactly("digits v2 waits in ap-south until a person ends the pause");
+    }
 }

@@ -37,7 +37,7 @@ import java.util.Optional;
  * rollbacks and time. One thread.
  */
 final class FuzzStory implements Story {
-    private static final List<String> PEOPLES_RULES = List.of("person", StepGates.WINDOW);
+    private static final List<String> PEOPLES_RULES = List.of(StepGates.PERSON, StepGates.WINDOW);
 
     private final Dice dice;
     private final int models;

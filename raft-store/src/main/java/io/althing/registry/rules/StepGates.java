@@ -25,6 +25,8 @@ import java.util.OptionalInt;
 public final class StepGates {
     /** The rule by which a closed window holds a region up. */
     public static final String WINDOW = "window";
+    /** The rule of a pause without a duration. */
+    public static final String PERSON = "person";
 
     private StepGates() {}
 
@@ -208,7 +210,7 @@ public final class StepGates {
         long pause = Policies.pauseAfter(place.policy(), part.step()) * (part.slow() ? 2 : 1);
         long left = part.stepSince() + pause - agreedMillis;
         if (person && (left <= 0 || FeatureLevel.agreed(state) < FeatureLevel.RULES)) {
-            return wait("person", at + " waits for a person: althing rollout promote " + place.rollout().id());
+            return wait(PERSON, at + " waits for a person: althing rollout promote " + place.rollout().id());
         }
         if (left > 0) {
             return wait("pause", at + " pauses " + (left + 999) / 1000 + " s more"

@@ -1,0 +1,49 @@
+package io.althing.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.history.Happened;
+import io.althing.registry.Command;
+import io.althing.registry.Town;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class ModelPageTest {
+    private final Town town = Town.serving();
+
+    private ModelPage page() {
+        var frame = new Frame("Model", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        return ModelPage.of(town.state(), Town.DIGITS, frame).orElseThrow();
+    }
+
+    private List<Happened.Dated> confirmed(long second) {
+        town.confirm(Town.AP);
+        return town.last().stream().map(event -> new Happened.Dated(Instant.ofEpochSecond(second), event)).toList();
+    }
+
+    @Test
+    void a_model_that_was_stopped_is_not_shown_as_served_until_now() {
+        town.live(Town.V2);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        var reports = new ArrayList<>(confirmed(0));
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "no longer needed"));
+        reports.addAll(confirmed(50));
+
+        assertThat(page().with(reports, Instant.ofEpochSecond(100)).history()).containsOnlyOnce("<rect")
+                .contains("width='294.0'");
+    }
+
+    @Test
+    void whoever_rolls_out_a_quarantined_version_is_told_that_a_reason_overrides_the_quarantine() {
+        town.live(Town.V2);
+        assertThat(page().trial(town.stored(Town.V2))).doesNotContain("quarantined");
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        assertThat(page().trial(town.stored(Town.V2))).contains("It is quarantined", "with a reason");
+    }
+}
