@@ -2,7 +2,6 @@ package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiClient;
-import io.althing.client.ApiProblemException;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
@@ -39,13 +38,6 @@ import java.util.stream.Stream;
  * until it changes, or leaves and comes back. Nothing starts the rollout of a version anew but a file that changes while it is watched.
  */
 final class PolicyWatch {
-    /** What a rollout may have to wait for. */
-    private static final Set<String> PASSING = Set.of("rollout-in-flight", "too-many-rollouts", "not-ready",
-            "no-policy", "open-rollback-vote", "on-hold", "version-skew");
-    /** Who asks, a version that is not registered yet, or how much at once: 401, 403, 404, 408, 429. */
-    private static final Set<Integer> NOT_THE_FILES = Set.of(401, 403, 404, 408, 429);
-    /** Fields of good files that are refused while a region has yet to be added or removed, or to serve the version before others. */
-    private static final Pattern OF_REGIONS = Pattern.compile("regions|spec\\.(waves|rollbackVote\\..+)");
     /** Tells the kind of a file that may not even be YAML. */
     private static final Pattern GLOBAL = Pattern.compile("(?im)^[^#\\r\\n]*\\bkind\\W+GlobalPolicy");
     private static final int MISSING = 404;
@@ -61,6 +53,8 @@ final class PolicyWatch {
     private final Map<Reason, Optional<String>> overruled = new HashMap<>();
     /** The same for the regions in which the model was stopped. */
     private final Map<Reason, Map<String, Long>> knownStops = new HashMap<>();
+    /** For each model, the first file that met a shared hold-up at this look, which may end before the next file is tried. */
+    private final Map<ModelName, Path> ahead = new HashMap<>();
     /** What the files asked for at the look before, each with its earliest turn. */
     private Map<RequestedRollout, Long> standing = Map.of();
     private ApiClient client;
@@ -125,15 +119,6 @@ final class PolicyWatch {
 
         private long turnOf(RequestedRollout now) {
             return wish.filter(before -> before.asked.equals(now)).isPresent() ? turn : found.getOrDefault(now, came);
-        }
-    }
-
-    /** A rollout would begin by the global policy that a file of the directory replaces. */
-    private static final class NotAgreed extends UserError {
-        private static final long serialVersionUID = 1L;
-
-        private NotAgreed(Path global) {
-            super(ExitCode.REFUSED, "waits until the regions have agreed on " + global);
         }
     }
 
@@ -230,6 +215,7 @@ final class PolicyWatch {
 
     /** Before a file is tried, those that have waited longer are: else an older version could follow a newer one. */
     private void takeInTurn(List<Open> open) {
+        ahead.clear();
         open.reversed().stream().dropWhile(later -> later.its().turn > unfinished || later.its().pause > 0)
                 .toList().reversed()
                 .forEach(next -> take(next.file(), next.its(), next.content().bytes()));
@@ -241,7 +227,10 @@ final class PolicyWatch {
         try {
             tell(its, file + ": " + act(file, PolicyFile.read(file.toString(), bytes), its));
         } catch (UserError e) {
-            its.waits = passes(e);
+            Holdup holdup = Holdup.of(e);
+            its.waits = holdup != Holdup.FOR_GOOD;
+            its.asks.filter(asked -> holdup == Holdup.SHARED)
+                    .ifPresent(asked -> ahead.putIfAbsent(asked.model(), file));
             tell(its, (e.text().startsWith(file.toString()) ? "" : file + ": ") + e.text()
                     + (its.waits ? "; trying again" : ""));
         }
@@ -255,15 +244,6 @@ final class PolicyWatch {
             its.told = line;
             say.accept(line);
         }
-    }
-
-    /** Whether the same file may be taken later: what went wrong lies with the cluster, the token or the time. */
-    private static boolean passes(UserError failure) {
-        return failure instanceof NotAgreed || failure.exitCode() == ExitCode.UNREACHABLE
-                || failure.exitCode() == ExitCode.OUTCOME_UNKNOWN
-                || (failure instanceof ApiProblemException refused && (PASSING.contains(refused.problem().rule())
-                        || OF_REGIONS.matcher(refused.problem().field()).matches()
-                        || NOT_THE_FILES.contains(refused.problem().status()) || refused.problem().status() >= 500));
     }
 
     private String act(Path path, PolicyFile.Result file, Watched its) {
@@ -350,7 +330,10 @@ final class PolicyWatch {
                 .or(() -> file.heldByStop(client, knownStops.getOrDefault(Reason.of(file.asked()), Map.of())))
                 .orElseGet(() -> {
                     listed.stream().filter(this::awaitsAgreement).findFirst().ifPresent(global -> {
-                        throw new NotAgreed(global);
+                        throw new Holdup.NotYet("waits until the regions have agreed on " + global);
+                    });
+                    Optional.ofNullable(ahead.get(file.asked().model())).ifPresent(earlier -> {
+                        throw new Holdup.NotYet("waits for " + earlier + ", which came first");
                     });
                     return "started rollout " + Views.text(next.start(client), "id");
                 });

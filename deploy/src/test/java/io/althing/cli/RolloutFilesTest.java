@@ -307,4 +307,27 @@ class RolloutFilesTest {
         assertThat(start("digits", "v2", "--watch")).isEqualTo(ExitCode.OUTCOME_UNKNOWN);
         assertThat(told.toString()).contains("althing rollout watch " + ID).doesNotContain("nothing was changed");
     }
+
+    @ParameterizedTest
+    @CsvSource({"503, ''", "409, rollout-in-flight", "409, too-many-rollouts"})
+    void a_newer_file_does_not_overtake_when_the_wait_ends_between_two_tries(int status, String rule)
+            throws IOException {
+        write("a", "v2", PLAIN);
+        write("b", "v3", PLAIN);
+        us.answerOnce("POST /v1/rollouts", status, "{\"rule\":\"" + rule + "\"}");
+        PolicyWatch watch = watch();
+        for (int i = 0; i < 40; i++) {
+            watch.look();
+        }
+        assertThat(told.toString()).containsSubsequence("b.yaml: waits for", "a.yaml: started", "b.yaml: started");
+    }
+
+    @Test
+    void a_file_whose_version_is_not_ready_holds_up_no_other() throws IOException {
+        write("a", "v2", PLAIN);
+        write("b", "v3", PLAIN);
+        us.answerOnce("POST /v1/rollouts", 409, "{\"rule\":\"not-ready\"}");
+        settle(watch());
+        assertThat(told.toString()).contains("b.yaml: started").doesNotContain("a.yaml: started");
+    }
 }

@@ -1,0 +1,53 @@
+package io.althing.cli;
+
+import io.althing.client.ApiProblem;
+import io.althing.client.ApiProblemException;
+import io.althing.client.ExitCode;
+import io.althing.client.UserError;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** What a failure means for a file that {@link PolicyWatch} has tried. */
+enum Holdup {
+    /** The file is not tried again. */
+    FOR_GOOD,
+    /** It waits for its version, its regions or the rights to them; other files need not. */
+    OWN,
+    /** It waits for the cluster, the token or another rollout, as every file of its model would. */
+    SHARED;
+
+    private static final Set<String> OWN_RULES = Set.of("not-ready", "on-hold", "version-skew");
+    private static final Set<Integer> OWN_STATUSES = Set.of(403, 404);
+    /** Fields of good files that are refused while a region has yet to be added or removed, or to serve the version before others. */
+    private static final Pattern OF_REGIONS = Pattern.compile("regions|spec\\.(waves|rollbackVote\\..+)");
+    private static final Set<String> SHARED_RULES = Set.of("rollout-in-flight", "too-many-rollouts", "no-policy",
+            "open-rollback-vote");
+    private static final Set<Integer> SHARED_STATUSES = Set.of(401, 408, 429);
+    private static final int SERVER_ERRORS = 500;
+
+    /** A rollout waits for another file of the directory. */
+    static final class NotYet extends UserError {
+        private static final long serialVersionUID = 1L;
+
+        NotYet(String why) {
+            super(ExitCode.REFUSED, why);
+        }
+    }
+
+    static Holdup of(UserError failure) {
+        if (failure instanceof NotYet || failure.exitCode() == ExitCode.UNREACHABLE
+                || failure.exitCode() == ExitCode.OUTCOME_UNKNOWN) {
+            return SHARED;
+        }
+        return failure instanceof ApiProblemException refused ? of(refused.problem()) : FOR_GOOD;
+    }
+
+    private static Holdup of(ApiProblem problem) {
+        if (SHARED_RULES.contains(problem.rule()) || SHARED_STATUSES.contains(problem.status())
+                || problem.status() >= SERVER_ERRORS) {
+            return SHARED;
+        }
+        return OWN_RULES.contains(problem.rule()) || OWN_STATUSES.contains(problem.status())
+                || OF_REGIONS.matcher(problem.field()).matches() ? OWN : FOR_GOOD;
+    }
+}
