@@ -30,7 +30,8 @@ import javax.net.ssl.SSLException;
 
 /**
  * Asks the cluster over HTTP: a given region, or the first that can answer. A call that may be repeated goes on to the next region
- * when one cannot be reached or does not know; any other is sent once. Thread-safe; blocks its caller.
+ * when one cannot be reached or does not know; any other is sent once. The next call begins at the region that answered.
+ * Thread-safe; blocks its caller.
  */
 public final class ApiClient {
     private static final Duration CONNECT = Duration.ofSeconds(2);
@@ -48,6 +49,8 @@ public final class ApiClient {
     private final HttpClient http;
     private final List<Place> places;
     private final Optional<SharedSecret> token;
+    /** The places, with the one that answered last in front. */
+    private volatile List<Place> order;
 
     /**
      * A region to ask.
@@ -64,6 +67,7 @@ public final class ApiClient {
     private ApiClient(HttpClient http, List<Place> places, Optional<SharedSecret> token) {
         this.http = http;
         this.places = List.copyOf(places);
+        this.order = this.places;
         this.token = token;
         token.ifPresent(ApiClient::bearer);
     }
@@ -161,12 +165,13 @@ public final class ApiClient {
         Optional<ApiResponse> refused = Optional.empty();
         Optional<IOException> unanswered = Optional.empty();
         StringBuilder tried = new StringBuilder();
-        List<Place> turns = new ArrayList<>(places);
+        List<Place> turns = new ArrayList<>(order);
         for (int turn = 0; turn < turns.size(); turn++) {
             Place place = turns.get(turn);
             try {
                 ApiResponse answer = exchange(place, call);
                 if (!call.repeatable() || !UNAVAILABLE.contains(answer.status())) {
+                    order = places.stream().sorted(Comparator.comparing(other -> !other.equals(place))).toList();
                     return answer;
                 }
                 refused = refused.filter(earlier -> earlier.problem().outcomeUnknown()).or(() -> Optional.of(answer));
@@ -231,9 +236,10 @@ public final class ApiClient {
 
     /** Like {@link #need} for a read of a region's own state: while the answer is stale, the next regions are asked for a newer one. */
     public ApiResponse newest(ApiRequest read) {
+        List<Place> turns = order;
         ApiResponse first = need(read);
         ApiResponse newest = first;
-        for (Place place : places.stream().dropWhile(asked -> !asked.region().equals(first.region())).skip(1)
+        for (Place place : turns.stream().dropWhile(asked -> !asked.region().equals(first.region())).skip(1)
                 .toList()) {
             if (newest.stale()) {
                 Duration age = newest.age();
