@@ -175,7 +175,7 @@ final class YamlDocument {
                     return JSON.numberNode(number);
                 }
                 fault(line(scalar), path, text,
-                        "is far outside of every range that a policy has; write another number");
+                        "is far outside of every range that a policy has; write another number, or put a name in quotes");
             }
         } catch (NumberFormatException e) {
             return JSON.textNode(text);

@@ -17,7 +17,7 @@ public final class YamlText {
     /** Each costs one more reading of the text. */
     private static final int MOST_TABS = 200;
     /** A value that begins with a character by which YAML marks something else than text. */
-    private static final Pattern MARKED = Pattern.compile("(?:[:,\\[-]\\s+|\\[)([*&!%@`])");
+    private static final Pattern MARKED = Pattern.compile("(?:[:,\\[-]\\s+|\\[)([*&!%@`]|>=)");
 
     private YamlText() {}
 

@@ -291,6 +291,7 @@ class PolicyFileTest {
             'schedule: */30 9 * * 1' | put the value that begins with * in line 3 in quotes
             'windows: [{schedule: * 9 * * 1}]' | put the value that begins with * in line 3 in quotes
             'owner: @team' | put the value that begins with @ in line 3 in quotes
+            'accuracy: >= 0.9' | put the value that begins with >= in line 3 in quotes
             'owner: ${TEAM}' | is a variable, and none is filled in here; write its value, or put it in quotes
             'owner: !team red' | begins with !, which YAML takes for a mark; put the value in quotes
             'description: closed: Christmas' | put a value that contains a colon in quotes
