@@ -34,6 +34,8 @@ import javax.net.ssl.SSLException;
  * Thread-safe; blocks its caller.
  */
 public final class ApiClient {
+    /** Answers that say nothing about an earlier request with the same key. */
+    private static final Set<Integer> UNHEARD = Set.of(401, 408, 429, 500);
     private static final Duration CONNECT = Duration.ofSeconds(2);
     /** Slow lines need a while for what has left this process and waits in the system's buffers. */
     private static final Duration PAUSE = Duration.ofMinutes(2);
@@ -170,7 +172,10 @@ public final class ApiClient {
             Place place = turns.get(turn);
             try {
                 ApiResponse answer = exchange(place, call);
-                if (!call.repeatable() || !UNAVAILABLE.contains(answer.status())) {
+                boolean unknown = unanswered.isPresent()
+                        || refused.filter(earlier -> earlier.problem().outcomeUnknown()).isPresent();
+                if (!call.repeatable()
+                        || !(UNAVAILABLE.contains(answer.status()) || (unknown && UNHEARD.contains(answer.status())))) {
                     order = places.stream().sorted(Comparator.comparing(other -> !other.equals(place))).toList();
                     return answer;
                 }
@@ -224,7 +229,8 @@ public final class ApiClient {
             } catch (UserError e) {
                 if (e.exitCode() == ExitCode.OUTCOME_UNKNOWN) {
                     unknown = Optional.of(e instanceof ApiProblemException said ? said.toPerson(call) : e);
-                } else if (e.exitCode() != ExitCode.UNREACHABLE) {
+                } else if (e.exitCode() != ExitCode.UNREACHABLE && !(unknown.isPresent()
+                        && e instanceof ApiProblemException said && UNHEARD.contains(said.problem().status()))) {
                     throw e;
                 }
                 if (unknown.isEmpty() || call.key().isEmpty() || !pause(end)) {

@@ -67,6 +67,21 @@ class UnknownOutcomeTest {
     }
 
     @Test
+    void a_node_that_is_too_busy_to_look_has_not_refused_the_change() {
+        String busy = "{\"type\":\"x/too-many-requests\",\"title\":\"Too many requests\"}";
+        us.answer(START, 504, UNKNOWN);
+        eu.answer(START, 429, busy);
+        assertThatThrownBy(() -> client.need(CALL.within(Duration.ofMillis(1))))
+                .asInstanceOf(type(UserError.class)).extracting(UserError::exitCode)
+                .isEqualTo(ExitCode.OUTCOME_UNKNOWN);
+
+        eu.answerOnce(START, 504, UNKNOWN);
+        assertThatThrownBy(() -> client.only("eu-west").need(CALL.within(Duration.ofSeconds(1))))
+                .asInstanceOf(type(UserError.class)).extracting(UserError::exitCode)
+                .isEqualTo(ExitCode.OUTCOME_UNKNOWN);
+    }
+
+    @Test
     void a_connection_that_broke_before_the_answer_does_not_mean_that_nothing_was_changed() {
         us.answer(START, FakeRegion.NO_ANSWER, "");
         eu.close();
