@@ -62,7 +62,7 @@ public final class Schedule {
             int from = number(ends[0], names, firstName);
             int to = ends.length == 2 ? number(ends[1], names, firstName) : steps.length == 2 ? most : from;
             int step = steps.length == 2 ? number(steps[1], List.of(), 0) : 1;
-            if (from < least || to > most || from > to || step < 1) {
+            if (from < least || to > most || from > to || step < 1 || step > Integer.MAX_VALUE - from) {
                 throw new NumberFormatException(item);
             }
             for (int value = from; value <= to; value += step) {

@@ -74,7 +74,8 @@ class WindowsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "* * * *", "60 * * * *", "* 24 * * *", "* * 0 * *", "* * * 13 *", "* * * * 8",
+    @ValueSource(strings = {"0 0 * * 1/2147483647", "", "* * * *", "60 * * * *", "* 24 * * *", "* * 0 * *",
+            "* * * 13 *", "* * * * 8",
             "5-1 * * * *", "*/0 * * * *", "a * * * *", "1,,2 * * * *", "* * * * * *"})
     void what_is_no_schedule_is_none(String text) {
         assertThat(Schedule.parse(text)).isEmpty();
