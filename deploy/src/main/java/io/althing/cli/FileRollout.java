@@ -87,7 +87,7 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
     /** Whether a rollout of the model was aborted, or rolled back in any region. */
     boolean failed(ApiClient client, String id) {
         return rollouts(client)
-                .anyMatch(rollout -> Views.text(rollout, "id").equals(id) && RolloutWatch.failed(rollout));
+                .anyMatch(rollout -> Views.text(rollout, "id").equals(id) && RolloutWatch.failed(client, rollout));
     }
 
     /** Whether a rollout of the version had the file's reason: such a reason overrules no quarantine. */

@@ -53,8 +53,7 @@ final class RolloutCommands {
         private String reason = "";
 
         /** Requests it; the rollout. */
-        private JsonNode send(ClusterOptions cluster) {
-            ApiClient operator = cluster.client("operator");
+        private JsonNode send(ClusterOptions cluster, ApiClient operator) {
             if (file.isPresent() && model.isEmpty() && regions.isEmpty() && reason.isEmpty()) {
                 FileRollout named = FileRollout.read(file.get());
                 Optional<JsonNode> before = named.startedInAnyLayout(operator, cluster.endpoints().names());
@@ -85,12 +84,13 @@ final class RolloutCommands {
     @Command(description = "Request a rollout of a version.")
     int start(@Mixin ClusterOptions cluster, @Mixin Request request,
             @Option(names = "--watch", description = "stay and show its progress") boolean watch) {
-        JsonNode rollout = request.send(cluster);
+        ApiClient operator = cluster.client("operator");
+        JsonNode rollout = request.send(cluster, operator);
         if (watch) {
             return watchStarted(cluster, new RolloutId(rollout.path("id").asText()));
         }
         cluster.print(rollout, Views::rolloutHead);
-        return RolloutWatch.failed(rollout) ? ExitCode.REFUSED : ExitCode.OK;
+        return RolloutWatch.failed(operator, rollout) ? ExitCode.REFUSED : ExitCode.OK;
     }
 
     /** The usual exit codes would say that nothing was changed, or that the rollout has failed. */

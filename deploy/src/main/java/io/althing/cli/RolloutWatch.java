@@ -171,10 +171,17 @@ final class RolloutWatch {
         return ExitCode.OK;
     }
 
-    /** Whether the rollout has gone wrong for good. */
-    static boolean failed(JsonNode rollout) {
+    /** Whether the rollout has gone wrong for good. While regions monitor, only its parts tell that another has gone back. */
+    static boolean failed(ApiClient client, JsonNode rollout) {
         String state = Views.text(rollout, "state");
+        if (state.equals("monitoring")) {
+            return rolledBackSomewhere(client.need(ApiRequest.get("/v1/rollouts/" + Views.text(rollout, "id"))).json());
+        }
         return BAD.contains(state) || state.equals("rolling-back") || state.equals("rolled-back");
+    }
+
+    private static boolean rolledBackSomewhere(JsonNode whole) {
+        return whole.path("parts").valueStream().anyMatch(part -> Views.text(part, "phase").equals("rolled-back"));
     }
 
     /**
@@ -256,11 +263,9 @@ final class RolloutWatch {
         boolean watching = StreamSupport.stream(whole.path("parts").spliterator(), false)
                 .anyMatch(part -> part.path("recovery").asText().equals("watching"));
         if (state.equals("succeeded") || state.equals("monitoring")) {
-            boolean everywhere = StreamSupport.stream(whole.path("parts").spliterator(), false)
-                    .noneMatch(part -> part.path("phase").asText().equals("rolled-back"));
-            return everywhere
-                    ? Optional.of(ExitCode.OK).filter(done -> unconfirmed(whole).isEmpty())
-                    : Optional.of(ExitCode.REFUSED);
+            return rolledBackSomewhere(whole)
+                    ? Optional.of(ExitCode.REFUSED)
+                    : Optional.of(ExitCode.OK).filter(done -> unconfirmed(whole).isEmpty());
         }
         return BAD.contains(state) || (state.equals("rolled-back") && !watching)
                 ? Optional.of(ExitCode.REFUSED)

@@ -330,4 +330,43 @@ class RolloutFilesTest {
         settle(watch());
         assertThat(told.toString()).contains("b.yaml: started").doesNotContain("a.yaml: started");
     }
+
+    /** The model's one rollout; ap-south monitors once it does. */
+    private void exists(String state, String usEast) {
+        String rollout = """
+                {"id": "%s", "version": "v2", "reason": "%s", "scope": ["us-east"], "state": "%s"}"""
+                .formatted(ID, PLAIN.strip(), state);
+        us.answer(ROLLOUTS, 200, "{\"items\": [" + rollout + "]}").answer("GET /v1/rollouts/" + ID, 200,
+                "{\"rollout\": " + rollout + ", \"parts\": [{\"phase\": \"monitoring\"}, {\"phase\": \"" + usEast
+                        + "\"}]}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rolled-back, starts nothing", "promoted, started rollout"})
+    void a_file_that_waited_starts_nothing_if_one_region_rolled_back_while_the_others_monitor(String usEast,
+            String said) throws IOException {
+        write("other", "v2", PLAIN);
+        exists("running", "canary");
+        PolicyWatch watch = watch();
+        settle(watch);
+        us.answerOnce("POST /v1/rollouts", 409, "{\"rule\":\"rollout-in-flight\"}");
+        write("wider", "v2", "everywhere\n");
+        settle(watch);
+
+        exists("monitoring", usEast);
+        for (int i = 0; i < 30; i++) {
+            watch.look();
+        }
+
+        assertThat(told.toString()).contains("wider.yaml: " + said);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rolled-back, 1", "promoted, 0"})
+    void a_file_s_rollout_has_failed_if_one_region_rolled_back_while_the_others_monitor(String usEast, int exit)
+            throws IOException {
+        exists("monitoring", usEast);
+
+        assertThat(start("-f", write("digits", "v2", PLAIN).toString())).isEqualTo(exit);
+    }
 }
