@@ -3,6 +3,8 @@ package io.althing.policy;
 import java.util.Iterator;
 import io.althing.registry.Window;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.audit.EntryBundle;
+import io.althing.codec.RecordJson;
 import io.althing.registry.Blob;
 import io.althing.registry.Boundary;
 import io.althing.registry.GitCommit;
@@ -32,6 +34,10 @@ import java.util.function.Function;
  * what the schema does not allow, else what the fields mean together.
  */
 public final class PolicyFile {
+    /** An audit entry holds a region's policies whole, beside digests, names and a signature. */
+    private static final int MOST_RECORDED = EntryBundle.MAX_ENTRY_BYTES - 1024;
+    private static final RecordJson JSON = new RecordJson();
+
     private PolicyFile() {}
 
     /** What became of reading a file. */
@@ -143,10 +149,19 @@ public final class PolicyFile {
         if (whole instanceof Result.ForRegion good) {
             PolicyRules.notForAll(good.policy())
                     .ifPresent(fault -> faults.add(first.faultAt(fault.field(), fault.problem())));
+            tooLarge(first.file(), good.policy()).ifPresent(faults::add);
             lines.addAll(0, good.effective().lines());
             whole = new Result.ForRegion(good.policy(), good.digest(), file, new EffectivePolicy(lines), good.commit());
         }
         return faults.isEmpty() ? whole : faulty(faults);
+    }
+
+    private static Optional<PolicyFault> tooLarge(String name, RegionPolicy policy) {
+        return Optional.of(JSON.write(RegionPolicy.class, policy).length).filter(bytes -> bytes > MOST_RECORDED)
+                .map(bytes -> new PolicyFault(name, 0, "", "", "is too large for the audit log: with every default its"
+                        + " policies take " + bytes + " bytes, and " + MOST_RECORDED
+                        + " fit. Let models share a policy,"
+                        + " or use fewer windows: one whose timeZone has summer time takes about 1900 bytes"));
     }
 
     private static List<PolicyFault> misplaced(YamlDocument first, YamlDocument document) {
