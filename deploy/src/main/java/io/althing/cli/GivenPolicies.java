@@ -1,9 +1,6 @@
 package io.althing.cli;
 
-import io.althing.client.ApiClient;
-import io.althing.client.ApiRequest;
 import io.althing.client.UserError;
-import io.althing.codec.RecordJson;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.Region;
@@ -45,12 +42,6 @@ record GivenPolicies(List<RegionPolicy> regions, Optional<GlobalPolicy> global) 
             throw UserError.usage(String.join("\n", faults));
         }
         return new GivenPolicies(regions, globals.stream().findFirst());
-    }
-
-    /** The policies that a rollout would go by now. */
-    static ActivePolicies active(ApiClient client) {
-        return new RecordJson().read(ActivePolicies.class,
-                client.need(ApiRequest.get("/v1/policy-sets/active")).body(), RecordJson.Reading.TOLERANT);
     }
 
     /** The active ones with these in their place. */

@@ -17,7 +17,6 @@ import io.althing.policy.PolicyFile;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.VersionId;
-import io.althing.registry.rules.ActivePolicies;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -116,10 +116,15 @@ final class PolicyCommands {
         }
         GivenPolicies given = GivenPolicies.read(orEmpty(files));
         ApiClient client = cluster.reader();
-        ActivePolicies active = GivenPolicies.active(client);
-        PolicyDiff.of(active, given).faults().forEach(fault -> cluster.progress("warning: " + fault));
+        ClusterPolicies now = ClusterPolicies.read(client, warner(cluster));
+        PolicyDiff.of(now, given).faults().forEach(warner(cluster));
+        now.idleAmong(orEmpty(regions)).forEach(warner(cluster));
         return PreviewView.of(new PolicyPreview(client, model, version).situation(
-                given.over(active), orEmpty(regions), rps, clock.instant())).print(cluster);
+                given.over(now.active()), orEmpty(regions), now.idle(), rps, clock.instant())).print(cluster);
+    }
+
+    private static Consumer<String> warner(ClusterOptions cluster) {
+        return line -> cluster.progress("warning: " + line);
     }
 
     /** picocli gives null for a list without items. */
@@ -131,7 +136,7 @@ final class PolicyCommands {
     int diff(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "FILE", arity = "1..*") List<Path> files) {
         GivenPolicies given = GivenPolicies.read(files);
         try {
-            return PolicyDiff.of(GivenPolicies.active(cluster.reader()), given).print(cluster);
+            return PolicyDiff.of(ClusterPolicies.read(cluster.reader(), warner(cluster)), given).print(cluster);
         } catch (ApiProblemException e) {
             // here the code of a refusal means that there are differences
             throw e.exitCode() == ExitCode.REFUSED ? new ApiProblemException(e.problem(), ExitCode.USAGE) : e;

@@ -41,8 +41,11 @@ record PolicyDiff(List<Change> changes, List<Objection> objections, List<String>
         }
     }
 
-    static PolicyDiff of(ActivePolicies active, GivenPolicies given) {
+    static PolicyDiff of(ClusterPolicies cluster, GivenPolicies given) {
+        ActivePolicies active = cluster.active();
         ActivePolicies then = given.over(active);
+        List<RegionPolicy> voting = then.regions().stream()
+                .filter(policy -> !cluster.absent().contains(policy.region())).toList();
         List<Region> regions = active.regions().stream().map(RegionPolicy::region).toList();
         List<Change> changes = new ArrayList<>();
         List<Objection> objections = new ArrayList<>();
@@ -53,7 +56,7 @@ record PolicyDiff(List<Change> changes, List<Objection> objections, List<String>
                     .orElseGet(() -> Policies.builtIn(policy.region()));
             if (!now.equals(policy)) {
                 changes.addAll(changes(policy.region().value(), RegionPolicy.class, now, policy));
-                objections.addAll(Objection.to(policy, then.regions()));
+                objections.addAll(Objection.to(policy, voting));
             }
         }
         return new PolicyDiff(changes, objections, GivenPolicies.faults(then, regions));

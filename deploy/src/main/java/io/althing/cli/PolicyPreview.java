@@ -3,6 +3,7 @@ package io.althing.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
+import io.althing.client.ExitCode;
 import io.althing.client.Listing;
 import io.althing.client.UserError;
 import io.althing.policy.RolloutPreview;
@@ -22,9 +23,9 @@ import java.util.Set;
 
 /** Finds out on what a rollout of a version depends now. */
 record PolicyPreview(ApiClient client, ModelName model, VersionId version) {
-    /** @param regions empty for every region */
-    RolloutPreview.Situation situation(ActivePolicies policies, List<Region> regions, Optional<Double> usersPerSecond,
-            Instant now) {
+    /** @param regions empty for every region but the idle ones */
+    RolloutPreview.Situation situation(ActivePolicies policies, List<Region> regions, List<Region> idle,
+            Optional<Double> usersPerSecond, Instant now) {
         client.need(ApiRequest.get("/v1/models/" + model + "/versions/" + version));
         List<Region> known = policies.regions().stream().map(RegionPolicy::region).toList();
         regions.stream().filter(region -> !known.contains(region)).findFirst().ifPresent(region -> {
@@ -34,8 +35,13 @@ record PolicyPreview(ApiClient client, ModelName model, VersionId version) {
         Listing.all(client, "/v1/models/" + model + "/tags").path("items")
                 .forEach(tag -> tags.put(Views.text(tag, "key"), Views.text(tag, "value")));
         List<RegionPolicy> its = policies.regions().stream()
-                .filter(policy -> regions.isEmpty() || regions.contains(policy.region()))
+                .filter(policy -> regions.isEmpty()
+                        ? !idle.contains(policy.region())
+                        : regions.contains(policy.region()))
                 .map(policy -> ModelPolicies.of(policy, model, tags)).toList();
+        if (its.isEmpty()) {
+            throw new UserError(ExitCode.REFUSED, "no region takes part in rollouts; `althing region list` shows why");
+        }
         Map<Region, Double> users = new HashMap<>();
         its.forEach(policy -> usersPerSecond.or(() -> traffic(policy.region()))
                 .ifPresent(rate -> users.put(policy.region(), rate)));

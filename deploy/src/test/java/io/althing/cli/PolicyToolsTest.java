@@ -215,4 +215,58 @@ class PolicyToolsTest {
         assertThat(run("policy", "validate", file.toString())).as(out.toString()).isEqualTo(ExitCode.OK);
         assertThat(err.toString()).contains("warning: error_rate is a rate", "{absolute: 0.05}");
     }
+
+    private void isAbsent(String absent, String other) {
+        var active = new ActivePolicies(1, global(), List.of(region(other), region("us-east")));
+        RegionPolicy its = region(absent);
+        us.answer("GET /v1/policy-sets/active", 200,
+                new String(new RecordJson().write(ActivePolicies.class, active), StandardCharsets.UTF_8));
+        us.answer("GET /v1/regions", 200,
+                """
+                        {"items": [{"region": "us-east"}, {"region": "%s"}, {"region": "%s", "absent": true, "paused": true}]}"""
+                        .formatted(other, absent));
+        us.answer("GET /v1/policies", 200, "{\"items\": [{\"digest\": \"" + its.digest() + "\", \"policy\": "
+                + new String(new RecordJson().write(RegionPolicy.class, its), StandardCharsets.UTF_8) + "}]}");
+        us.answer("GET /v1/policy-sets", 200,
+                "{\"items\": [{\"state\": \"active\", \"files\": {\"" + absent + "\": \"" + its.digest() + "\"}}]}");
+    }
+
+    @Test
+    void the_active_files_have_neither_faults_nor_differences_while_a_region_is_absent() {
+        isAbsent("ap-south", "eu-west");
+
+        assertThat(ask("policy", "diff", POLICIES.resolve("global.yaml").toString(),
+                POLICIES.resolve("ap-south.yaml").toString())).as(out + "" + err).isEqualTo(ExitCode.OK);
+    }
+
+    @Test
+    void an_absent_region_needs_a_wave_and_objects_to_nothing() throws IOException {
+        isAbsent("eu-west", "ap-south");
+
+        assertThat(ask("policy", "diff", edited("global.yaml", "    - [eu-west]\n", ""),
+                edited("ap-south.yaml", "setWeight: 25}", "setWeight: 40}"))).isEqualTo(ExitCode.USAGE);
+        assertThat(out.toString()).contains("eu-west: is listed in no wave").doesNotContain("objects");
+    }
+
+    @Test
+    void a_diff_says_so_if_the_active_policy_of_an_absent_region_cannot_be_read() {
+        isAbsent("ap-south", "eu-west");
+        us.answer("GET /v1/policy-sets", 200, "{\"items\": []}");
+
+        assertThat(ask("policy", "diff", POLICIES.resolve("ap-south.yaml").toString())).isEqualTo(ExitCode.REFUSED);
+        assertThat(err.toString()).contains("ap-south is absent", "built-in policy");
+    }
+
+    @Test
+    void a_preview_leaves_out_a_region_on_hold_unless_it_is_named() {
+        us.answer("GET /v1/regions", 200, """
+                {"items": [{"region": "us-east"}, {"region": "eu-west"}, {"region": "ap-south", "paused": true}]}""");
+
+        assertThat(ask("policy", "preview", "digits", "v2")).isEqualTo(ExitCode.OK);
+        assertThat(out.toString()).contains("eu-west").doesNotContain("ap-south");
+        assertThat(err.toString()).contains("ap-south is on hold");
+
+        assertThat(ask("policy", "preview", "digits", "v2", "--regions", "ap-south")).isEqualTo(ExitCode.OK);
+        assertThat(out.toString()).contains("ap-south");
+    }
 }
