@@ -27,22 +27,26 @@ public record Figures(String region, String verdict, String reason, List<Metric>
     /**
      * Both versions' figures for one metric.
      *
-     * @param difference how much worse the canary does; for latencies its multiple
+     * @param difference for rates how much worse the canary does, for means how much more it has, for quantiles its multiple
      * @param range in which the truth lies with 95 % certainty, at every check together
      * @param decides whether harm here makes the region roll back by itself
      */
     public record Metric(String name, Arm canary, Arm stable, String difference, String range, boolean decides) {}
 
-    /** Trials, and how many of them went badly. */
-    public record Arm(long all, long bad) {
-        /** The share that went badly. */
-        public String rate() {
-            return Words.rate(bad, all);
+    /**
+     * One version's trials.
+     *
+     * @param rate the share that went badly; a dash for means and quantiles, which do not count such trials
+     */
+    public record Arm(long all, String rate) {
+        private static Arm of(JsonNode metric, String arm) {
+            long all = metric.path(arm).path("n").asLong();
+            return new Arm(all, isRate(metric) ? Words.rate(metric.path(arm).path("bad").asLong(), all) : "–");
         }
+    }
 
-        private static Arm of(JsonNode json) {
-            return new Arm(json.path("n").asLong(), json.path("bad").asLong());
-        }
+    private static boolean isRate(JsonNode metric) {
+        return metric.path("kind").asText().equals("rate");
     }
 
     /** What the agents' pages say of the rollout. */
@@ -57,7 +61,7 @@ public record Figures(String region, String verdict, String reason, List<Metric>
     private static Figures of(String region, JsonNode analysis) {
         List<Metric> metrics = new ArrayList<>();
         analysis.path("metrics").forEach(metric -> metrics.add(new Metric(metric.path("name").asText(),
-                Arm.of(metric.path("canary")), Arm.of(metric.path("stable")),
+                Arm.of(metric, "canary"), Arm.of(metric, "stable"),
                 difference(metric, false), difference(metric, true),
                 !metric.path("mode").asText().equals("dry-run"))));
         return new Figures(region, analysis.path("verdict").asText().replace('-', ' '),
@@ -69,7 +73,7 @@ public record Figures(String region, String verdict, String reason, List<Metric>
         if (effect.isMissingNode()) {
             return range ? "" : "–";
         }
-        boolean less = metric.path("bad").asText().equals("decrease");
+        boolean less = isRate(metric) && metric.path("bad").asText().equals("decrease");
         double estimate = effect.path("estimate").asDouble();
         double low = effect.path(less ? "high" : "low").asDouble();
         double high = effect.path(less ? "low" : "high").asDouble();

@@ -3,6 +3,7 @@ package io.althing.history;
 import io.althing.page.Words;
 import io.althing.registry.Actor;
 import io.althing.registry.Event;
+import io.althing.registry.MetricRule;
 import io.althing.registry.Region;
 import io.althing.registry.RegionEvidence;
 import io.althing.registry.RegionRollout;
@@ -78,7 +79,7 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
         }
     }
 
-    /** Users of both versions, and how many of them each failed by a metric. */
+    /** Users of both versions, and how many of them each failed by a rate; means and quantiles count no such users. */
     public record Metric(String name, RegionEvidence.ArmCounts canary, RegionEvidence.ArmCounts stable) {}
 
     /** What a region voted, and by what. */
@@ -151,6 +152,7 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
         List<Metric> metrics = story.stream().flatMap(entry -> entry.events().stream())
                 .flatMap(event -> evidence(event, region)).filter(evidence -> !evidence.metrics().isEmpty())
                 .reduce((before, last) -> last).stream().flatMap(evidence -> evidence.metrics().stream())
+                .filter(metric -> metric.kind() == MetricRule.Kind.RATE)
                 .map(metric -> new Metric(metric.name(), metric.canary(), metric.stable())).toList();
         // a region keeps the word that it began with until something else is said of it
         String why = part.phase() != RegionRollout.Phase.WAITING && part.why().equals("waiting") ? "" : part.why();

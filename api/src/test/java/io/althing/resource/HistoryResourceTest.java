@@ -6,8 +6,10 @@ import io.althing.registry.Blob;
 import io.althing.registry.Command;
 import io.althing.registry.JournalRef;
 import io.althing.registry.MetricRule;
+import io.althing.registry.MetricRule;
 import io.althing.registry.Papers;
 import io.althing.registry.Region;
+import io.althing.registry.RegionEvidence;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.RolloutId;
@@ -130,9 +132,13 @@ class HistoryResourceTest {
     }
 
     private RollbackVoteId findsHarm(String rollout, Region place) {
+        return findsHarm(rollout, place, Papers.evidence(9, 4.7));
+    }
+
+    private RollbackVoteId findsHarm(String rollout, Region place, RegionEvidence evidence) {
         var vote = new RollbackVoteId(VOTE + votes++);
         region.propose(Town.agent(place), new Command.OpenRollbackVote(vote, new RolloutId(rollout), place,
-                Papers.evidence(9, 4.7), "accuracy fell", Blob.of("[]".getBytes(StandardCharsets.UTF_8)),
+                evidence, "accuracy fell", Blob.of("[]".getBytes(StandardCharsets.UTF_8)),
                 new JournalRef("journal", votes), Town.signed(place)));
         return vote;
     }
@@ -201,6 +207,21 @@ class HistoryResourceTest {
         assertThat(region.anyone().get("/v1/models/nobody/history").status()).isEqualTo(404);
         assertThat(region.anyone().get("/v1/rollouts/01JZZZZZZZZZZZZZZZZZZZZZZZ/postmortem").status()).isEqualTo(404);
         assertThat(region.anyone().get("/v1/success-rates?model=nobody").status()).isEqualTo(404);
+    }
+
+    @Test
+    void a_postmortem_does_not_say_that_a_version_that_was_too_slow_failed_nobody() {
+        String rollout = rollout("v2", "better");
+        advance(rollout, Town.AP);
+        RegionEvidence known = Papers.evidence(9, 4.7);
+        RegionEvidence.Metric rate = known.metrics().getFirst();
+        var uncounted = new RegionEvidence.ArmCounts(200, 0);
+        var latency = new RegionEvidence.Metric("latency_p95", MetricRule.Kind.QUANTILE, "ratio 1.2", rate.share(),
+                rate.components(), uncounted, uncounted);
+        findsHarm(rollout, Town.AP, new RegionEvidence(9, known.rollback(), known.promote(), List.of(rate, latency)));
+
+        assertThat(postmortem(rollout).getJsonArray("regions").getJsonObject(0).getJsonArray("metrics").encode())
+                .contains("accuracy").doesNotContain("latency_p95");
     }
 
     @Test

@@ -1,0 +1,37 @@
+package io.althing.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.althing.registry.RolloutId;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class FiguresTest {
+    private static final RolloutId ROLLOUT = new RolloutId("01JDEMXAMP0000000000000000");
+
+    private static Figures.Metric whereLessIsWorse(String kind, int bad) throws IOException {
+        String agent = """
+                {"analyses": [{"rollout": "%s", "metrics": [{"kind": "%s", "bad": "decrease",
+                  "canary": {"n": 200, "bad": %s}, "stable": {"n": 800, "bad": 0},
+                  "difference": {"estimate": -0.1, "low": -0.3, "high": 0.1}}]}]}""".formatted(ROLLOUT, kind, bad);
+        return Figures.of(List.of(new JsonMapper().readTree(agent)), ROLLOUT).getFirst().metrics().getFirst();
+    }
+
+    @Test
+    void means_and_quantiles_do_not_say_that_the_canary_failed_nobody() throws IOException {
+        assertThat(whereLessIsWorse("mean", 0).canary().rate()).isEqualTo("–");
+        assertThat(whereLessIsWorse("quantile", 0).canary().rate()).isEqualTo("–");
+        assertThat(whereLessIsWorse("rate", 20).canary().rate()).isEqualTo("10.00 %");
+    }
+
+    @Test
+    void a_range_begins_at_its_lower_end_where_less_is_worse() throws IOException {
+        assertThat(whereLessIsWorse("mean", 0).range()).isEqualTo("-0.300 to +0.100");
+        assertThat(whereLessIsWorse("rate", 20).range()).isEqualTo("-10.0 to +30.0");
+    }
+}
