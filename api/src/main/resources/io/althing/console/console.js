@@ -106,18 +106,37 @@ function newKey() {
   return Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, '0')).join('');
 }
 
+// A reason overrides a quarantine, also one that began after the page was made.
+async function unseenQuarantine(button, body) {
+  const {model, version, reason} = JSON.parse(body);
+  if (button.dataset.post !== '/v1/rollouts' || !reason.trim()) return undefined;
+  const shown = dialog.querySelector('#ask-what').textContent;
+  const now = await fetch(`/v1/models/${model}/versions/${version}?consistency=local`, {
+    headers: {'X-Requested-With': 'console'}, signal: AbortSignal.timeout(PATIENCE),
+  }).then(answer => answer.json()).catch(() => ({}));
+  return now.quarantine && !shown.includes(now.quarantine) ? `${version} is quarantined now (${now.quarantine}).` : undefined;
+}
+
 async function send() {
   const fault = dialog.querySelector('#ask-fault');
   const ok = dialog.querySelector('#ask-ok');
-  const {field} = pressed.dataset;
+  const {field, post, seen} = pressed.dataset;
   const body = JSON.stringify({...JSON.parse(pressed.dataset.body), ...field && {[field]: dialog.querySelector('#ask-words').value}});
   // the same again after no answer, or after one that does not know the outcome, is the same request, which takes effect once
   if (sent.body !== body) sent = {body, key: newKey()};
   const request = sent;
   ok.disabled = true;
   fault.textContent = '';
-  const answer = await fetch(pressed.dataset.post, {
-    method: 'POST', headers: {'Content-Type': 'application/json', 'X-Requested-With': 'console', 'Idempotency-Key': sent.key, 'If-Match': pressed.dataset.seen ? `"${pressed.dataset.seen}"` : '*'}, body, signal: AbortSignal.timeout(15_000),
+  const news = await unseenQuarantine(pressed, body);
+  if (news) {
+    if (sent !== request) return;
+    dialog.querySelector('#ask-what').textContent = news;
+    fault.textContent = 'Cancel, or press again to roll it out all the same';
+    ok.disabled = false;
+    return;
+  }
+  const answer = await fetch(post, {
+    method: 'POST', headers: {'Content-Type': 'application/json', 'X-Requested-With': 'console', 'Idempotency-Key': request.key, 'If-Match': seen ? `"${seen}"` : '*'}, body, signal: AbortSignal.timeout(15_000),
   }).catch(() => undefined);
   const said = await answer?.json().catch(() => ({}));
   // the dialog may belong to another button by now
@@ -128,7 +147,7 @@ async function send() {
   if (answer?.ok) {
     dialog.close();
     document.querySelector('#live').textContent = `${pressed.textContent}: done`;
-    if (pressed.dataset.post === '/v1/rollouts') location.href = `/console/rollouts/${said.id}`; else await show();
+    if (post === '/v1/rollouts') location.href = `/console/rollouts/${said.id}`; else await show();
   } else {
     fault.textContent = answer ? REFUSALS[answer.status] ?? said.detail ?? `The node answers ${answer.status}` : 'This node does not answer; try again, or in the console of another region';
   }

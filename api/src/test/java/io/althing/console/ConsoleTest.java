@@ -22,8 +22,6 @@ import io.althing.store.Receipt;
 import io.althing.store.RegistryStore;
 import io.althing.store.StoreFailure;
 import io.althing.store.StoreStatus;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -73,20 +71,25 @@ class ConsoleTest {
 
     /** The same store, which says that it has not heard the others for a while when the test wants it. */
     private static RegistryStore watched(RegistryStore store) {
-        return (RegistryStore) Proxy.newProxyInstance(RegistryStore.class.getClassLoader(),
-                new Class<?>[]{RegistryStore.class}, (proxy, method, arguments) -> {
-                    try {
-                        Object answer = method.invoke(store, arguments);
-                        return answer instanceof StoreStatus s && CUT_OFF.get()
-                                ? new StoreStatus(s.node(), s.leader(), s.leads(), s.term(), s.lastIndex(),
-                                        s.appliedIndex(),
-                                        Duration.ofSeconds(42), s.auditSize(), s.chainDigest(), s.members(), s.levels(),
-                                        s.fenced())
-                                : answer;
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                });
+        return new ForwardingStore(store) {
+            @Override
+            public StoreStatus status() {
+                StoreStatus s = super.status();
+                return CUT_OFF.get()
+                        ? new StoreStatus(s.node(), s.leader(), s.leads(), s.term(), s.lastIndex(), s.appliedIndex(),
+                                Duration.ofSeconds(42), s.auditSize(), s.chainDigest(), s.members(), s.levels(),
+                                s.fenced())
+                        : s;
+            }
+        };
+    }
+
+    private static void pressRollOut(TestRegion other) throws Exception {
+        other.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
+        register(other, Town.V1);
+        signIn(other, Town.OPERATOR.id());
+        browser.open(other.base().resolve("/console/models/digits").toString());
+        browser.press("Roll out");
     }
 
     private static void signIn(String who) throws Exception {
@@ -102,10 +105,6 @@ class ConsoleTest {
 
     private static void open(String path) throws Exception {
         browser.open(region.base().resolve(path).toString());
-    }
-
-    private static void register(VersionId version) {
-        register(region, version);
     }
 
     private static void register(TestRegion region, VersionId version) {
@@ -142,7 +141,7 @@ class ConsoleTest {
     }
 
     private static String tryV2InOneRegion() {
-        register(Town.V2);
+        register(region, Town.V2);
         String id = region.as(Town.OPERATOR).post("/v1/rollouts", "{\"model\":\"digits\",\"version\":\"v2\"}").json()
                 .getString("id");
         region.as(Town.APPROVER).with("If-Match", "*").post("/v1/rollouts/" + id + "/approve", "{\"comment\":\"go\"}");
@@ -179,7 +178,7 @@ class ConsoleTest {
         open("/");
         assertThat(browser.text()).contains("No model yet");
         region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "small pictures", "olga"));
-        register(Town.V1);
+        register(region, Town.V1);
         browser.await("document.body.innerText.includes('digits v1 is ready')");
         assertThat(browser.text()).as("without a reload").doesNotContain("No model yet");
 
@@ -264,17 +263,28 @@ class ConsoleTest {
                         : done;
             }
         }, Settings.on("127.0.0.1", 0))) {
-            other.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
-            register(other, Town.V1);
-            signIn(other, Town.OPERATOR.id());
-            browser.open(other.base().resolve("/console/models/digits").toString());
-            browser.press("Roll out");
+            pressRollOut(other);
             browser.value("document.querySelector('#ask-ok').click()");
             browser.await("document.querySelector('#ask-fault').textContent");
             browser.value("document.querySelector('#ask-ok').click()");
             browser.await("location.pathname.startsWith('/console/rollouts/')");
             browser.open("about:blank");
             browser.faults().clear();
+        }
+    }
+
+    @Test
+    void a_quarantine_that_begins_behind_the_dialog_is_overridden_only_once_shown(@TempDir Path data) throws Exception {
+        try (TestRegion other = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0))) {
+            pressRollOut(other);
+            other.as(Town.ADMIN).post("/v1/rollouts", "{\"model\": \"digits\", \"version\": \"v1\"}");
+            other.as(Town.ADMIN).post("/v1/models/digits/rollback", "{\"version\": \"v1\", \"reason\": \"leaks\"}");
+            browser.type("#ask-words", "weekly release");
+            browser.value("document.querySelector('#ask-ok').click()");
+            browser.await("/quarantined now.*leaks/.test(document.querySelector('#ask-what').textContent)");
+            browser.value("document.querySelector('#ask-ok').click()");
+            browser.await("location.pathname.startsWith('/console/rollouts/')");
+            browser.open("about:blank");
         }
     }
 
@@ -289,11 +299,7 @@ class ConsoleTest {
     @Test
     void a_button_that_is_pressed_after_another_tab_signed_out_asks_to_sign_in(@TempDir Path data) throws Exception {
         try (TestRegion other = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0))) {
-            other.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
-            register(other, Town.V1);
-            signIn(other, Town.OPERATOR.id());
-            browser.open(other.base().resolve("/console/models/digits").toString());
-            browser.press("Roll out");
+            pressRollOut(other);
             browser.forgetCookies();
             browser.value("""
                     window.keys = [];
@@ -318,11 +324,7 @@ class ConsoleTest {
                 return slow.thenCompose(over -> super.propose(proposal, deadline));
             }
         }, Settings.on("127.0.0.1", 0))) {
-            other.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
-            register(other, Town.V1);
-            signIn(other, Town.OPERATOR.id());
-            browser.open(other.base().resolve("/console/models/digits").toString());
-            browser.press("Roll out");
+            pressRollOut(other);
             browser.value("document.querySelector('#ask-ok').click()");
             browser.press("Cancel");
             browser.press("Emergency rollback");
