@@ -3,13 +3,15 @@ package io.althing.agent;
 import io.althing.telemetry.Telemetry;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /**
- * An agent's meters, read from its status whenever they are scraped: {@code althing_log_wealth} (nats; the highest evidence of harm
- * among running analyses) and {@code althing_log_wealth_bound} beside it, {@code althing_link_up} (1 or 0),
+ * An agent's meters, read from its status whenever they are scraped: {@code althing_log_wealth} (nats; the evidence of harm
+ * of the running analysis that has come the largest part of the way to its bound) and {@code althing_log_wealth_bound} beside it, {@code althing_link_up} (1 or 0),
  * {@code althing_counted_users} and {@code althing_counted_labels} (the least share of a canary's users, and of those whose labels are joined,
  * that an analysis counts; 1 is all), {@code althing_link_silent_seconds}, {@code althing_journal_waiting}, {@code althing_journal_age_seconds} and
  * {@code althing_journal_unwritten}.
@@ -42,8 +44,13 @@ public final class AgentMeters {
     }
 
     private static double last(AgentStatus status, ToDoubleFunction<AgentStatus.Point> of) {
-        return status.analyses().stream().filter(a -> !a.path().isEmpty())
-                .mapToDouble(a -> of.applyAsDouble(a.path().get(a.path().size() - 1))).max().orElse(0);
+        return nearestToBound(status.analyses().stream().map(AgentStatus.Analysis::path).toList())
+                .map(of::applyAsDouble).orElse(0.0);
+    }
+
+    static Optional<AgentStatus.Point> nearestToBound(List<List<AgentStatus.Point>> paths) {
+        return paths.stream().filter(path -> !path.isEmpty()).map(List::getLast)
+                .max(Comparator.comparingDouble(point -> point.logRollback() / point.bound()));
     }
 
     private static double least(AgentStatus status, ToDoubleFunction<Telemetry.Shares> of) {
