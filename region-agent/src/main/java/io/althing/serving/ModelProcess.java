@@ -78,9 +78,10 @@ final class ModelProcess implements PromptModel {
                 process.kill("its model is not served");
                 throw e;
             } catch (IOException | IllegalArgumentException e) {
-                process.kill("it said what cannot be read (" + e + ")");
+                // the connection of a process that crashes breaks before its exit is known
+                process.end.completeOnTimeout("it said what cannot be read (" + e + ")", 1, TimeUnit.SECONDS);
                 throw ModelLoadException.forNow(wanted.model(), wanted.version(),
-                        "its process does not run: " + process.whyEnded().join(), e);
+                        "its process does not run: " + process.end.join(), e);
             }
         } catch (IOException e) {
             throw ModelLoadException.forNow(wanted.model(), wanted.version(), "no process can be started for it: " + e,
@@ -212,7 +213,11 @@ final class ModelProcess implements PromptModel {
         end.complete(why);
     }
 
+    /** A JVM that writes no core dump ends with 1 after a crash of native code. */
     private static String exit(int status) {
+        if (status == 1) {
+            return "it ended with exit code 1, as when ONNX Runtime crashes on the model or Java does not start";
+        }
         return status > 128
                 ? "signal " + (status - 128) + " ended it, as when native code crashes or memory is short"
                 : "it ended with exit code " + status;

@@ -1,0 +1,85 @@
+package io.althing.serving;
+
+import static io.althing.serving.TrafficRouterContract.DIGITS;
+import static io.althing.serving.TrafficRouterContract.V1;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class CrashingModelTest {
+    @Test
+    void a_model_that_crashes_while_it_is_tried_is_refused_with_that_cause(@TempDir Path directory) {
+        ModelProcess.Starter crashing = (socket, times) -> {
+            for (int i = 0; i < times; i++) {
+                SocketChannel.open(UnixDomainSocketAddress.of(socket)).close();
+            }
+            return new Crashed();
+        };
+
+        assertThatThrownBy(() -> ModelProcess.start(crashing, directory.resolve("s"), 1, new TimeLimits(),
+                new Hosting.Wanted(DIGITS, V1, directory, ModelSchema.UNKNOWN)))
+                .hasMessageContaining("exit code 1, as when ONNX Runtime crashes");
+    }
+
+    /** Its exit is known only when the thread that started it waits for that, or has killed it. */
+    private static final class Crashed extends Process {
+        private final Thread starter = Thread.currentThread();
+        private volatile boolean destroyed;
+
+        @Override
+        public int waitFor() {
+            while (isAlive()) {
+                Thread.onSpinWait();
+            }
+            return exitValue();
+        }
+
+        @Override
+        public boolean isAlive() {
+            return !destroyed
+                    && !(LockSupport.getBlocker(starter) instanceof CompletableFuture.AsynchronousCompletionTask);
+        }
+
+        @Override
+        public int exitValue() {
+            return 1;
+        }
+
+        @Override
+        public Stream<ProcessHandle> descendants() {
+            return Stream.empty();
+        }
+
+        @Override
+        public void destroy() {
+            destroyed = true;
+        }
+
+        @Override
+        public OutputStream getOutputStream() {
+            return OutputStream.nullOutputStream();
+        }
+
+        @Override
+        public InputStream getInputStream() {
+            return InputStream.nullInputStream();
+        }
+
+        @Override
+        public InputStream getErrorStream() {
+            return InputStream.nullInputStream();
+        }
+    }
+}
