@@ -20,6 +20,8 @@ write("ragged", [node("NonZero", ["x"], ["places"]), node("Gather", ["places", "
       [tensor("x", T.FLOAT, [1, 3])], tensor("y", T.INT64, [1, "found"]), second=np.array([1]))
 write("embedding", [node("Gather", ["table", "x"], ["y"])], [tensor("x", T.INT64, ["n"])],
       tensor("y", T.FLOAT, ["n", 2]), table=np.ones((10, 2), "f"))
+write("indexed", [node("GatherND", ["table", "x"], ["y"])], [tensor("x", T.INT64, ["n", 1])],
+      tensor("y", T.FLOAT, ["n", 2]), table=np.ones((10, 2), "f"))
 write("columns", [node("Concat", ["x", "z"], ["y"], axis=1)], [column, tensor("z", T.FLOAT, ["n", 1])],
       tensor("y", T.FLOAT, ["n", 2]))
 write("echo", [node("Identity", ["x"], ["y"])], [tensor("x", T.STRING, ["n"])], tensor("y", T.STRING, ["n"]))

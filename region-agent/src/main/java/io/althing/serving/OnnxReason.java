@@ -46,7 +46,9 @@ final class OnnxReason {
             new Known(
                     Pattern.compile(
                             "out of data bounds, idx=(-?\\d+) must be within the inclusive range \\[-?\\d+,(-?\\d+)]"),
-                    "index $1 is outside a table of the model, which ends at $2; send ids and lengths that it was trained with"));
+                    "index $1 is outside a table of the model, which ends at $2; send ids and lengths that it was trained with"),
+            new Known(Pattern.compile("GatherND node\\..*invalid index found, index = (-?\\d+)"),
+                    "index $1 is outside a table of the model; send ids and lengths that it was trained with"));
 
     private OnnxReason() {}
 

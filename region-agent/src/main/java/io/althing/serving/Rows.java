@@ -4,6 +4,7 @@ import java.lang.reflect.Array;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** Tensors taken apart and put together by their first dimension. */
 final class Rows {
@@ -83,13 +84,19 @@ final class Rows {
             case Tensor.Floats floats when other instanceof Tensor.Floats others ->
                 close(floats.values(), others.values());
             case Tensor.Doubles doubles when other instanceof Tensor.Doubles others ->
-                Arrays.equals(doubles.values(), others.values());
+                close(doubles.values(), others.values());
             case Tensor.Longs whole when other instanceof Tensor.Longs others ->
                 Arrays.equals(whole.values(), others.values());
             case Tensor.Texts texts when other instanceof Tensor.Texts others ->
                 Arrays.equals(texts.values(), others.values());
             default -> false;
         };
+    }
+
+    private static boolean close(double[] one, double[] other) {
+        double largest = Arrays.stream(one).map(Math::abs).filter(Double::isFinite).max().orElse(0);
+        return one.length == other.length && IntStream.range(0, one.length)
+                .allMatch(i -> Double.compare(one[i], other[i]) == 0 || Math.abs(one[i] - other[i]) <= 1e-12 * largest);
     }
 
     private static boolean close(float[] one, float[] other) {

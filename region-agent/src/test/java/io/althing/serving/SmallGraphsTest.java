@@ -63,6 +63,19 @@ class SmallGraphsTest {
     }
 
     @Test
+    void an_id_beyond_a_table_that_is_read_by_indexing_is_the_callers_fault() {
+        assertRefused("index 99 is outside", "indexed", new Tensor.Longs("x", new long[]{1, 1}, new long[]{99}));
+    }
+
+    @Test
+    void doubles_that_differ_in_the_last_bit_do_not_make_a_fixed_batch_a_ranker() {
+        Tensor answer = new Tensor.Doubles("y", new long[]{1}, new double[]{0.3});
+
+        assertThat(Rows.alike(answer, new Tensor.Doubles("y", new long[]{1}, new double[]{0.1 + 0.2}))).isTrue();
+        assertThat(Rows.alike(answer, new Tensor.Doubles("y", new long[]{1}, new double[]{0.3000001}))).isFalse();
+    }
+
+    @Test
     void columns_with_different_numbers_of_rows_are_the_callers_fault() {
         assertRefused("[x 2, z 1]", "columns", rows("x", 1, 1, 2), rows("z", 1, 1));
     }
