@@ -48,11 +48,11 @@ public final class Markdown {
     }
 
     private void evidence(Postmortem p) {
-        if (p.regions().stream().anyMatch(part -> !part.metrics().isEmpty())) {
+        if (p.regions().stream().anyMatch(part -> !part.rates().isEmpty())) {
             heading("Evidence");
             out.append("Users whom each version failed, by what each region reported last.\n\n");
             table(List.of("region", "metric", "new version", "version before"), p.regions().stream()
-                    .flatMap(part -> part.metrics().stream().map(metric -> List.of(part.region().value(),
+                    .flatMap(part -> part.rates().stream().map(metric -> List.of(part.region().value(),
                             metric.name(), metric.canary().harmful() + " of " + metric.canary().trials(),
                             metric.stable().harmful() + " of " + metric.stable().trials()))));
         }

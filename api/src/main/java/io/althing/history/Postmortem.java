@@ -77,10 +77,16 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
             return vote.map(said -> Words.of(said.choice()) + (why.contains(said.basis()) ? "" : ": " + said.basis()))
                     .orElse("–");
         }
+
+        /** The metrics that count failed users. */
+        public List<Metric> rates() {
+            return metrics.stream().filter(metric -> metric.kind() == MetricRule.Kind.RATE).toList();
+        }
     }
 
     /** Users of both versions, and how many of them each failed by a rate; means and quantiles count no such users. */
-    public record Metric(String name, RegionEvidence.ArmCounts canary, RegionEvidence.ArmCounts stable) {}
+    public record Metric(String name, MetricRule.Kind kind, RegionEvidence.ArmCounts canary,
+            RegionEvidence.ArmCounts stable) {}
 
     /** What a region voted, and by what. */
     public record Voted(Vote.Choice choice, String basis) {}
@@ -152,8 +158,7 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
         List<Metric> metrics = story.stream().flatMap(entry -> entry.events().stream())
                 .flatMap(event -> evidence(event, region)).filter(evidence -> !evidence.metrics().isEmpty())
                 .reduce((before, last) -> last).stream().flatMap(evidence -> evidence.metrics().stream())
-                .filter(metric -> metric.kind() == MetricRule.Kind.RATE)
-                .map(metric -> new Metric(metric.name(), metric.canary(), metric.stable())).toList();
+                .map(metric -> new Metric(metric.name(), metric.kind(), metric.canary(), metric.stable())).toList();
         // a region keeps the word that it began with until something else is said of it
         String why = part.phase() != RegionRollout.Phase.WAITING && part.why().equals("waiting") ? "" : part.why();
         return new Part(region, Words.of(part.phase()), why,

@@ -220,8 +220,10 @@ class HistoryResourceTest {
                 rate.components(), uncounted, uncounted);
         findsHarm(rollout, Town.AP, new RegionEvidence(9, known.rollback(), known.promote(), List.of(rate, latency)));
 
-        assertThat(postmortem(rollout).getJsonArray("regions").getJsonObject(0).getJsonArray("metrics").encode())
-                .contains("accuracy").doesNotContain("latency_p95");
+        assertThat(postmortem(rollout).getJsonArray("regions").getJsonObject(0).getJsonArray("metrics")
+                .getJsonObject(1).getString("kind")).isEqualTo("quantile");
+        assertThat(region.anyone().with("Accept", "text/markdown").get("/v1/rollouts/" + rollout + "/postmortem")
+                .body()).contains("| accuracy |").doesNotContain("| latency_p95 |");
     }
 
     @Test
