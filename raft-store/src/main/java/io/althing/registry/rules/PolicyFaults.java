@@ -149,7 +149,8 @@ final class PolicyFaults {
             if (Schedule.parse(window.schedule()).isEmpty()) {
                 fault(at + ".schedule", window.schedule(),
                         "must have five fields as cron has them: minute, hour, day of"
-                                + " the month, month, day of the week; \"0 18 * * 5\" is every Friday at 18:00");
+                                + " the month, month, day of the week; \"0 18 * * 5\" is every Friday at 18:00."
+                                + " A range ascends, so write fri-sun as 5-7");
             } else if (!Schedule.parse(window.schedule()).get().comes()) {
                 fault(at + ".schedule", window.schedule(), "never comes; check day and month");
             }
