@@ -1,5 +1,7 @@
 package io.althing.policy;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -21,6 +23,9 @@ import java.util.Optional;
 public final class PolicySchema {
     private static final ObjectMapper MAPPER = new ObjectMapper()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+
+    /** The rule by which a value is not even of an alternative's kind. The validator reports each alternative's faults, and none of the choice. */
+    private static final Pattern OTHER_ALTERNATIVE = Pattern.compile("(.*/anyOf)/\\d+/(type|const|enum)");
 
     private final JsonNode text;
     private final Schema schema;
@@ -74,11 +79,12 @@ public final class PolicySchema {
         String at = path(error);
         JsonNode rule = Paths.at(text, "").at(pointer(error));
         String keyword = error.getKeyword();
-        if (keyword.equals("anyOf")) {
-            return Optional.of(document.faultAt(at, choices(rule)));
-        }
-        if (error.getEvaluationPath().toString().contains("/anyOf/")) {
-            return Optional.empty();
+        Matcher alternative = OTHER_ALTERNATIVE.matcher(pointer(error));
+        if (alternative.matches()) {
+            // a group of fields has its own faults
+            return error.getInstanceNode().isObject()
+                    ? Optional.empty()
+                    : Optional.of(document.faultAt(at, choices(text.at(alternative.group(1)))));
         }
         return Optional.of(switch (keyword) {
             case "additionalProperties", "unevaluatedProperties" ->

@@ -34,6 +34,8 @@ class PolicyRangesTest {
             {analysis: {alpha: {promote: 0e999999999}}} | far outside
             {gates: {approvals: {count: 2, deadline: 0s}}} | from 1s to 720h
             {rollback: {recovery: {window: 0s}}} | from 100ms to 24h
+            {rollback: {minor: gradual}} | must be immediate, or {gradual: …}
+            {rollback: {minor: {gradual: 50}}} | must be a list
             {partition: {after: 0ms}} | from 1s to 24h
             {accepts: {others: {minFirstPause: 999999999h}}} | from 0ms to 720h
             {strategy: {canary: {steps: [{setWeight: 5}, {pause: {duration: 999999999h}}, {setWeight: 100}]}}} | from 0ms to 720h
@@ -60,6 +62,11 @@ class PolicyRangesTest {
             bakeTime: 999999999h | from 0ms to 720h
             maxConcurrentRollouts: 0 | from 1 to 1000
             'rollbackVote: {untrustedRegions: -1}' | from 0 to 100
+            'rollbackVote: {quorum: {votes: 4294967298}}' | from 1 to 100000
+            'rollbackVote: {quorum: {votes: 1.5}}' | a whole number
+            'rollbackVote: {quorum: {votes: 1, of: 3}}' | is not a field
+            'rollbackVote: {quorum: most}' | must be majority, all, any, or {votes: …}
+            'rollbackVote: {quorum: 2}' | must be majority, all, any, or {votes: …}
             'rollbackVote: {deadline: 1ms}' | from 1s to 24h
             'rollbackVote: {alpha: 0.7}' | from 0.000000000001 to 0.5
             'rollbackVote: {votes: {eu-west: 5000}}' | from 0 to 1000
