@@ -23,7 +23,7 @@ final class Hindrances {
     private static final int FEW = 10;
 
     private final RolloutAnalysis.Matter matter;
-    /** The versions whose latest requests had no latencies; a check without requests changes nothing. */
+    /** The versions whose latest answers had no latencies; a check without answers changes nothing. */
     private final Set<Arm> untimed = EnumSet.noneOf(Arm.class);
     private LabelTrust labels;
     private LabelTrust latestLabels = LabelTrust.NONE;
@@ -103,7 +103,7 @@ final class Hindrances {
     private void noteLatencies(Arm arm, ArmWindow window) {
         if (!window.latencies().isEmpty()) {
             untimed.remove(arm);
-        } else if (window.requests() > 0) {
+        } else if (window.requests() > window.errors()) {
             untimed.add(arm);
         }
     }

@@ -29,9 +29,12 @@ final class ArmCounters {
     private long drainedErrors;
     private long drainedReturned;
 
-    void count(boolean failed, long nanos, Map<String, Double> business, Set<String> judged) {
-        values.add(business, judged);
+    void took(long nanos) {
         latencies.recordValue(Math.min(LONGEST_MICROS, Math.max(0, TimeUnit.NANOSECONDS.toMicros(nanos))));
+    }
+
+    void count(boolean failed, Map<String, Double> business, Set<String> judged) {
+        values.add(business, judged);
         requests.increment();
         if (failed) {
             errors.increment();

@@ -10,7 +10,7 @@ import java.util.TreeMap;
  * @param arrivals units routed to the arm, as whoever splits the traffic counted them; for the check of the sample ratio
  * @param requests requests answered or failed that count: in a rollout, the first of each unit in the step; mistakes of callers do not count
  * @param errors how many of them the version failed, even if stable answered in its place
- * @param latencies how long they took, ascending
+ * @param latencies how long they took, ascending; {@link QuickFailures} are not among them
  * @param labels the requests whose label window ended in this stretch
  * @param values business metrics, of requests that had any: at once if they came with the request, else when its label window ended
  * @param outcomes business metrics that came until the label window ended, and how many requests might have had one

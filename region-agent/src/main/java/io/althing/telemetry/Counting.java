@@ -163,7 +163,10 @@ final class Counting implements TrafficObserver.ArmObserver {
             case FURTHER, LEFT_OUT -> FeedbackJoin.Part.FURTHER;
         };
         if (meeting == StepUnits.Meeting.NEW) {
-            counters.count(request.failed(), request.worked(), mirrored ? Map.of() : request.measures().values(),
+            if (key.rollout().map(rollout -> telemetry.units(key.model(), rollout).quick.timed(request)).orElse(true)) {
+                counters.took(request.worked());
+            }
+            counters.count(request.failed(), mirrored ? Map.of() : request.measures().values(),
                     telemetry.judged(key.model()));
             sighted(request);
         } else if (meeting == StepUnits.Meeting.RETURNED) {

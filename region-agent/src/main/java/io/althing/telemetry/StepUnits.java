@@ -67,6 +67,7 @@ final class StepUnits {
     private final Delays delays = new Delays();
     /** Of requests that name no unit. */
     final Thinning unnamed = new Thinning();
+    final QuickFailures quick = new QuickFailures();
     final StepVisits visits = new StepVisits();
     private final Returns returns = new Returns();
     private UnitSample sample = UnitSample.ALL;

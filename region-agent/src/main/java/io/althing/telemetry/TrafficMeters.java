@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /**
  * The gateway's meters: {@code althing_gateway_requests_total}, {@code althing_gateway_errors_total} and
  * {@code althing_gateway_latency_seconds} by model, version and arm ({@code stable}, {@code canary}, {@code explicit}), and
- * {@code althing_gateway_answering_seconds}, the version's own part of it, with {@link Thinning};
+ * {@code althing_gateway_answering_seconds}, the version's own part of it, with {@link Thinning} and without {@link QuickFailures};
  * {@code althing_gateway_overloaded_total} by model; {@code althing_gateway_mirrored_total} by model, and whether both versions answered the same; {@code althing_traffic_weight}, the share of each version between 0 and 1.
  * Testers count as {@code explicit}, for they choose their version. Rollouts are not a tag, and of the versions that are no longer loaded only each model's last has
  * series, so that their number stays small.
@@ -48,6 +48,7 @@ public final class TrafficMeters implements TrafficObserver {
     private final Map<ModelName, VersionId> unloaded = new ConcurrentHashMap<>();
 
     private final Map<ModelName, Thinning> thinnings = new ConcurrentHashMap<>();
+    private final Map<ModelName, QuickFailures> failures = new ConcurrentHashMap<>();
 
     private record ArmMeters(Counter requests, Counter errors, Timer latency, Timer answering) {
         void answered(Answered request, boolean compared) {
@@ -81,12 +82,14 @@ public final class TrafficMeters implements TrafficObserver {
     public ArmObserver arm(ArmKey key) {
         ArmMeters own = meters(key, key.arm());
         Thinning thinning = thinnings.computeIfAbsent(key.model(), model -> new Thinning());
+        QuickFailures quick = failures.computeIfAbsent(key.model(), model -> new QuickFailures());
         return request -> {
             if (request.cause() == Cause.OVERRIDE) {
                 meters(key, Optional.empty()).answered(request, true);
             } else {
-                own.answered(request, request.cause() == Cause.MIRRORED || key.arm().isEmpty()
-                        || thinning.keeps(request, key.arm().get()));
+                boolean kept = request.cause() == Cause.MIRRORED || key.arm().isEmpty()
+                        || thinning.keeps(request, key.arm().get());
+                own.answered(request, kept && request.counts() && (key.arm().isEmpty() || quick.timed(request)));
             }
         };
     }

@@ -332,7 +332,7 @@ class TelemetryTest {
                 .map(writer -> CompletableFuture.runAsync(() -> {
                     TrafficObserver.ArmObserver arm = telemetry.arm(CANARY);
                     for (int i = 0; i < 2_000; i++) {
-                        arm.answered(answered(writer + "-" + i, i % 2 == 0, 1));
+                        arm.answered(answered(writer + "-" + i, i % 2 == 0, 1_000));
                     }
                 })).toList();
         ArmWindow total = ArmWindow.EMPTY;

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.canary.Arm;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
+import io.althing.serving.Answered;
 import io.althing.serving.ArmKey;
+import io.althing.serving.TrafficSplit.Cause;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.Optional;
@@ -22,5 +24,17 @@ class TrafficMetersTest {
                 .arm(new ArmKey(new ModelName("chat"), new VersionId("v1"), Optional.empty(), Optional.of(Arm.STABLE)));
 
         assertThat(meters.scrape()).containsPattern("althing_gateway_answering_seconds_bucket.*le=\"70.0\"");
+    }
+
+    @Test
+    void a_failure_at_once_is_an_error_and_no_time_of_answering() {
+        var meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        new TrafficMeters(meters)
+                .arm(new ArmKey(new ModelName("chat"), new VersionId("v1"), Optional.empty(), Optional.of(Arm.STABLE)))
+                .answered(new Answered("r", "u", Cause.BUCKET, true, 1_000, Optional.empty(), Optional.empty(),
+                        Optional.empty()));
+
+        assertThat(meters.get("althing.gateway.errors").counter().count()).isOne();
+        assertThat(meters.get("althing.gateway.answering").timer().count()).isZero();
     }
 }
