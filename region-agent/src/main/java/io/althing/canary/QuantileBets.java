@@ -1,6 +1,6 @@
 package io.althing.canary;
 
-/** Binomial betting mixtures on the share of values above a point being more, or less, than 1 − q. */
+/** Binomial betting mixtures on the share of values above a point being more, or less, than 1 − q. They go by the rarer side of the quantile. */
 final class QuantileBets {
 
     private static final double[] MORE = {1.1, 1.2, 1.4, 1.7, 2.2, 3.2, 5};
@@ -13,9 +13,11 @@ final class QuantileBets {
 
     private final double[][] more;
     private final double[][] less;
+    private final boolean low;
 
     QuantileBets(double q) {
-        double tail = 1 - q;
+        low = q < 0.5;
+        double tail = low ? q : 1 - q;
         more = table(tail, MORE);
         less = table(tail, LESS);
     }
@@ -26,7 +28,6 @@ final class QuantileBets {
             double bet = factors[i] > 1
                     ? Math.min(factors[i] * tail, (1 + tail) / 2 * (1 - 0.01 * (factors.length - i)))
                     : factors[i] * tail;
-            bet = factors[i] > 1 ? Math.max(bet, tail) : bet;
             logs[i] = new double[]{StrictMath.log(bet / tail), StrictMath.log1p(-bet) - StrictMath.log1p(-tail)};
         }
         return logs;
@@ -34,12 +35,12 @@ final class QuantileBets {
 
     /** Evidence that more than 1 − q lie above, if {@code above} of {@code n} did; both may be fractional. */
     double more(double above, double n) {
-        return evidence(more, above, n);
+        return low ? evidence(less, n - above, n) : evidence(more, above, n);
     }
 
     /** Evidence that fewer than 1 − q lie above. */
     double less(double above, double n) {
-        return evidence(less, above, n);
+        return low ? evidence(more, n - above, n) : evidence(less, above, n);
     }
 
     private static double evidence(double[][] table, double above, double n) {
