@@ -106,7 +106,7 @@ public final class FeedbackJoin {
     private final Map<String, JoinedRequest> firstOfUnit = new HashMap<>();
     private final Deque<JoinedRequest> undecided = new ArrayDeque<>();
     private final Deque<JoinedRequest> decided = new ArrayDeque<>();
-    private final JudgedRequests judged = new JudgedRequests();
+    private final JudgedRequests judged;
     private final Map<Fate, Long> fates = new EnumMap<>(Fate.class);
     private UnitSample sample = UnitSample.ALL;
     private long sampledAt;
@@ -121,6 +121,7 @@ public final class FeedbackJoin {
     public FeedbackJoin(Settings settings) {
         this.settings = settings;
         this.window = TimeUnit.NANOSECONDS.convert(settings.window());
+        this.judged = new JudgedRequests(window);
     }
 
     Settings settings() {
@@ -196,6 +197,7 @@ public final class FeedbackJoin {
         request.names().forEach(name -> latestOfName.put(name, request));
         latestOfUnit.put(prediction.unit(), request);
         undecided.addLast(request);
+        judged.came(request);
         if (first) {
             firstOfUnit.put(prediction.unit(), request);
         }
@@ -218,6 +220,7 @@ public final class FeedbackJoin {
     private boolean leaveOut(Predicate<JoinedRequest> which) {
         List<JoinedRequest> out = undecided.stream().filter(which).toList();
         out.forEach(this::forget);
+        judged.leaveOut(which);
         leftOut += out.size();
         return undecided.removeIf(which);
     }
@@ -374,6 +377,7 @@ public final class FeedbackJoin {
     }
 
     private void judgeOld(long now) {
+        judged.age(now);
         for (JoinedRequest oldest = undecided.peekFirst(); oldest != null
                 && now - oldest.assignedAt > window; oldest = undecided.peekFirst()) {
             undecided.removeFirst();
