@@ -25,6 +25,7 @@ final class MetricProcess {
     private final Optional<MixtureProcess> promote;
     private final EffectSize effect = new EffectSize();
     private final LabelGuard labels = new LabelGuard();
+    private final Silence silence = new Silence();
     private final Optional<MeanCounter> mean;
     private final Optional<GridEdges> edges;
     private final long[] openReturned = new long[Arm.values().length];
@@ -156,13 +157,15 @@ final class MetricProcess {
             unbet += joined - 1;
             return new MetricCounts(settings.name(), ArmCounts.NONE, ArmCounts.NONE);
         }
+        boolean stopped = settings.bad() == HarmDirection.DECREASE && silence.add(open, totals);
         Past guess = Past.of(past, scale);
         if (guess.n() >= Past.ENOUGH) {
             double rho = share(declared);
             BetProcess.Observed check = new BetProcess.Observed(open, past, guess, rho, joined + unbet, shifting);
             unbet = 0;
             rollback.close(check);
-            promote.filter(braid -> !offGrid() && !cumulative().blank(settings)).ifPresent(braid -> braid.close(check));
+            promote.filter(braid -> !stopped && !offGrid() && !cumulative().blank(settings))
+                    .ifPresent(braid -> braid.close(check));
         } else {
             closeFirst(joined);
         }
@@ -301,11 +304,12 @@ final class MetricProcess {
                 each.save(out);
             }
         }
+        silence.save(out);
     }
 
     /**
      * @param format of the snapshot: from 5 on it knows of units that prove nothing new, from 6 on what counts of means left over, from 7 on
-     *            of values below a quantile's grid and of its pools
+     *            of values below a quantile's grid and of its pools, from 8 on of values that stopped coming
      */
     void load(DataInput in, int format) throws IOException {
         for (Cells cells : new Cells[]{open, totals, past, step}) {
@@ -331,6 +335,9 @@ final class MetricProcess {
             for (ProportionalPools each : pools()) {
                 each.load(in);
             }
+        }
+        if (format >= 8) {
+            silence.load(in);
         }
     }
 }
