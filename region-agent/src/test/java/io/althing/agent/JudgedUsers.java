@@ -106,6 +106,10 @@ final class JudgedUsers {
         ask(user, 10, room, room, Optional.empty());
     }
 
+    void fail(String user, double millis) {
+        ask(user, millis, true, true, Optional.empty());
+    }
+
     private String ask(String user, double millis, boolean room, boolean failed, Optional<VersionId> servedBy) {
         boolean canary = onCanary(user);
         String id = "request-" + requests++;

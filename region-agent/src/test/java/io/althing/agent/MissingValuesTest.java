@@ -1,0 +1,80 @@
+package io.althing.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.agent.plan.AnalysisState.Finding;
+import java.util.Random;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A metric is judged by the values that say something of it, and by all of them. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class MissingValuesTest {
+    private final Random random = new Random(1);
+    private int seen;
+
+    private static JudgedUsers halved(String metrics) {
+        var users = new JudgedUsers("{abTest: {weight: 50, duration: 1h}}", metrics);
+        users.step(0, 5_000);
+        return users;
+    }
+
+    private Finding after(JudgedUsers users, int checks, int each, Consumer<String> visit) {
+        for (int user = 0; user < each; user++) {
+            visit.accept("user-" + seen++);
+        }
+        Finding found = users.check().finding();
+        return checks == 1 ? found : after(users, checks - 1, each, visit);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 1, CONTINUE", "true, 200, ROLLBACK", "true, 10000, ROLLBACK"})
+    void a_failure_is_no_fast_answer_but_a_time_out_is_a_slow_one(boolean ofCanary, double millis, Finding found) {
+        var users = halved("{name: error_rate, kind: rate, bad: increase, rollbackBeyond: {ratio: 2}, dryRun: "
+                + ofCanary
+                + "}, {name: latency, kind: quantile, quantile: 0.95, bad: increase, rollbackBeyond: {ratio: 1.2}}");
+
+        assertThat(after(users, 2, 1_000, user -> {
+            if (users.onCanary(user) == ofCanary) {
+                users.fail(user, millis);
+            } else {
+                users.ask(user);
+            }
+        })).isEqualTo(found);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.3, ROLLBACK", "1, PROMOTE"})
+    void the_lowest_hundredth_is_judged(double ofCanary, Finding found) {
+        var users = halved("{name: value, kind: quantile, quantile: 0.01, bad: decrease, rollbackBeyond: {ratio: 0.9},"
+                + " promoteWithin: {ratio: 0.4}}");
+        Consumer<String> visit = user -> users.value(users.ask(user),
+                (1 + random.nextDouble()) * (users.onCanary(user) ? ofCanary : 1));
+        after(users, 1, 100, visit);
+
+        assertThat(after(users, 1, 5_000, visit)).isEqualTo(found);
+    }
+
+    @Test
+    void values_without_a_window_do_not_wait_for_that_of_a_dry_run() {
+        var users = halved("{name: value, kind: mean, cap: 10, bad: increase},"
+                + " {name: revenue, kind: mean, cap: 500, bad: decrease, labelWindow: 12h, dryRun: true}");
+
+        assertThat(after(users, 2, 400, user -> users.value(users.ask(user), users.onCanary(user) ? 6 : 2)))
+                .isEqualTo(Finding.ROLLBACK);
+    }
+
+    @Test
+    void values_that_stop_coming_prove_nothing_until_they_come_again() {
+        var users = halved("{name: value, kind: rate, bad: decrease, labelWindow: 1m, promoteWithin: {absolute: 0.1}}");
+        Consumer<String> buying = user -> users.value(users.ask(user), random.nextDouble() < 0.2 ? 1 : 0);
+        after(users, 1, 100, buying);
+
+        assertThat(after(users, 3, 500, users::ask)).isEqualTo(Finding.CONTINUE);
+        assertThat(after(users, 3, 500, buying)).isEqualTo(Finding.PROMOTE);
+    }
+}
