@@ -38,7 +38,8 @@ public final class FeatureLevel {
 
     /**
      * From this level on, a rollback in a required region counts for later rollouts, a rollback in some regions does not guess a version that
-     * their users do not get, and an abort stops a version that was replaced while its rollout waited.
+     * their users do not get, and an abort stops a version that was replaced while its rollout waited. A version remains a way back
+     * if a departure ends its rollout, or the next rollout replaces it right after its monitoring.
      */
     public static final int REGIONAL_ROLLBACK = 7;
 

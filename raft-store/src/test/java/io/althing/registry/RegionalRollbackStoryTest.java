@@ -110,6 +110,30 @@ class RegionalRollbackStoryTest {
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.RECOVERED);
     }
 
+    @Test
+    void a_monitored_version_is_the_way_back_from_one_that_replaced_it_at_once() {
+        town = Town.serving(RegionalRollbackStoryTest::monitoring, g -> g);
+        town.promote(town.rollout(V2, AP), AP);
+        RegionPolicy p = Papers.regionPolicy(AP);
+        town.agrees(new RegionPolicy(AP, p.owner(), p.strategy(), List.of(new RegionPolicy.Step.SetWeight(10_000)),
+                p.analysis(), p.gates(), p.rollback(), p.partition(), p.accepts()));
+        town.promote(town.rollout(V3, AP), AP);
+
+        town.does(OPERATOR, town.rollback(Optional.of(V3)));
+        assertThat(town.target(AP).words()).isEqualTo("v2");
+    }
+
+    @Test
+    void a_hold_that_ends_a_rollout_before_its_approval_leaves_the_version_a_way_back() {
+        town.promote(town.rollout(V2, AP), AP);
+        town.promote(town.rollout(V3, AP), AP);
+        requested(V2, AP);
+        town.does(OPERATOR, new Command.HoldRegion(AP, "new machines"));
+
+        town.does(OPERATOR, town.rollback(Optional.of(V3)));
+        assertThat(town.target(AP).words()).isEqualTo("v2");
+    }
+
     private static RegionPolicy requiring(RegionPolicy policy) {
         return policy.region().equals(EU) ? policy.with(new RegionPolicy.Gates(1, 60_000, List.of(AP))) : policy;
     }

@@ -75,6 +75,12 @@ final class Departure {
         }
     }
 
+    /** Whether the rollout has just ended because its last region departed before it began. That is nobody's word against the version. */
+    static boolean ended(RegistryState state, Rollout rollout) {
+        return FeatureLevel.agreed(state) >= FeatureLevel.REGIONAL_ROLLBACK && Rollbacks.parts(state, rollout).stream()
+                .anyMatch(part -> part.step() < 0 && part.revision() == rollout.revision() && excused(state, part));
+    }
+
     private static boolean hasWayBack(RegistryState state, Rollout rollout, RegionRollout part) {
         return !part.unjudged(rollout.version()) && state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
                 .flatMap(target -> WayBack.of(state, target, rollout.version())).isPresent();

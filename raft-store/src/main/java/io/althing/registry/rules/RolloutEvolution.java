@@ -76,7 +76,8 @@ final class RolloutEvolution {
                                     new ActiveRollout(r.model(), r.id())));
         } else {
             if (event.state() == Rollout.State.ABORTED) {
-                draft.get(Table.ROLLOUTS, event.rollout().value()).ifPresent(r -> aborted(draft, r));
+                draft.get(Table.ROLLOUTS, event.rollout().value()).filter(r -> !Departure.ended(draft, r))
+                        .ifPresent(r -> aborted(draft, r));
             }
             draft.get(Table.ROLLOUTS, event.rollout().value())
                     .filter(r -> draft.get(Table.ACTIVE_ROLLOUTS, r.model().value())
@@ -130,7 +131,20 @@ final class RolloutEvolution {
         step(draft, e.rollout(), e.region(),
                 p -> p.advanced(e.step(), e.weightBasisPoints(), e.agreedMillis(), e.phase(), at.index()), at);
         draft.get(Table.ROLLOUTS, e.rollout().value())
-                .ifPresent(r -> Leftovers.rolledOut(draft, r.model(), r.version(), e.region()));
+                .ifPresent(r -> {
+                    Leftovers.rolledOut(draft, r.model(), r.version(), e.region());
+                    if (e.promoted() && FeatureLevel.agreed(draft) >= FeatureLevel.REGIONAL_ROLLBACK) {
+                        draft.get(Table.TARGETS, Table.key(r.model(), e.region()))
+                                .ifPresent(target -> replaced(draft, target, at));
+                    }
+                });
+    }
+
+    /** A rollout that goes all at once may replace a version as soon as its monitoring is over, before the region confirms it as the stable one. */
+    private static void replaced(Draft draft, ServingTarget target, Applied at) {
+        target.actual().filter(actual -> actual.weightBasisPoints() > 0 && target.fault().isEmpty())
+                .flatMap(ServingTarget.Actual::canary).filter(version -> target.stable().equals(Optional.of(version)))
+                .ifPresent(version -> served(draft, target.model(), target.region(), version, at));
     }
 
     /** A region takes a step or may take one: who saw the rollout before that does not decide on what comes after it. */
@@ -193,15 +207,17 @@ final class RolloutEvolution {
     static void actual(Draft draft, Event.ActualReported e, Applied at) {
         draft.update(Table.TARGETS, Table.key(e.model(), e.region()), t -> t.reported(e.actual()));
         Leftovers.confirmed(draft, e.model(), e.region());
-        e.actual().stable().ifPresent(version -> {
-            String key = Table.key(e.model(), e.region(), version);
-            Optional<Served> before = draft.get(Table.SERVED, key);
-            long first = before.map(Served::firstIndex).orElse(at.index());
-            draft.put(Table.SERVED, key, new Served(e.model(), e.region(), version, first, at.index(), false));
-            if (before.isEmpty()) {
-                forgetOldest(draft, Table.key(e.model(), e.region()) + "/");
-            }
-        });
+        e.actual().stable().ifPresent(version -> served(draft, e.model(), e.region(), version, at));
+    }
+
+    private static void served(Draft draft, ModelName model, Region region, VersionId version, Applied at) {
+        String key = Table.key(model, region, version);
+        Optional<Served> before = draft.get(Table.SERVED, key);
+        long first = before.map(Served::firstIndex).orElse(at.index());
+        draft.put(Table.SERVED, key, new Served(model, region, version, first, at.index(), false));
+        if (before.isEmpty()) {
+            forgetOldest(draft, Table.key(model, region) + "/");
+        }
     }
 
     /** Whoever looks for a way back reads all that a region served: the newest are enough. */
