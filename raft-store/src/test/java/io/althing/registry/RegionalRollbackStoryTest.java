@@ -71,6 +71,21 @@ class RegionalRollbackStoryTest {
     }
 
     @Test
+    void a_resume_does_not_make_a_version_whose_analysis_failed_the_way_back() {
+        town = Town.serving();
+        town.live(V2);
+        town.live(V3);
+        RolloutId retry = town.rollout(V2);
+        town.advance(retry, AP);
+        town.does(Town.agent(AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), retry, AP));
+        town.passes(31_000);
+        town.doesAt(OPERATOR, town.rollout(retry).revision(), new Command.ResumeRollout(retry, "go on"));
+
+        town.does(OPERATOR, town.rollback(Optional.of(V3)));
+        assertThat(town.target(EU).words()).isEqualTo("v1");
+    }
+
+    @Test
     void a_rollback_in_a_region_that_waits_for_the_newest_version_asks_which_is_meant() {
         town.live(V2);
         town.advance(town.rollout(V3), AP);

@@ -85,7 +85,7 @@ public final class RolloutEnd {
     }
 
     /** The region whose failed analysis opened one of the rollout's votes, if no vote has had a result since. */
-    private static Optional<Region> failedIn(RegistryState state, Rollout rollout) {
+    static Optional<Region> failedIn(RegistryState state, Rollout rollout) {
         return state.all(Table.ROLLBACK_VOTES, "").stream().filter(vote -> vote.rollout().equals(rollout.id()))
                 .sorted(Comparator.comparingLong(RollbackVote::revision).reversed())
                 .takeWhile(vote -> vote.result() == RollbackVote.Result.UNDECIDED)

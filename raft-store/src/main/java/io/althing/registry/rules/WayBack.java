@@ -47,9 +47,16 @@ final class WayBack {
     private static boolean doubted(RegistryState state, ModelName model, VersionId version) {
         return FeatureLevel.agreed(state) >= FeatureLevel.LATE_HARM && Rollbacks.running(state, model)
                 .filter(r -> r.version().equals(version))
-                .filter(r -> RollbackVoteDecisions.isOpen(state, r) || (r.state() == Rollout.State.PAUSED
-                        && RollbackVoteDecisions.undecided(state, r).isPresent()))
+                .filter(r -> RollbackVoteDecisions.isOpen(state, r)
+                        || (RollbackVoteDecisions.undecided(state, r).isPresent()
+                                && (r.state() == Rollout.State.PAUSED || failureStands(state, r))))
                 .isPresent();
+    }
+
+    /** A resume decides nothing about a failed analysis. */
+    private static boolean failureStands(RegistryState state, Rollout rollout) {
+        return FeatureLevel.agreed(state) >= FeatureLevel.REGIONAL_ROLLBACK
+                && RolloutEnd.failedIn(state, rollout).isPresent();
     }
 
     /** Whether nearly all users have left the stable version for the condemned one, and the stable one is quarantined. */
