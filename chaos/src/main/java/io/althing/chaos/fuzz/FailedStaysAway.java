@@ -41,9 +41,22 @@ final class FailedStaysAway implements Promise {
         targets.changed(moment, (before, target) -> {
             Optional<VersionId> was = before.flatMap(ServingTarget::stable);
             target.stable().filter(v -> !was.equals(Optional.of(v)) || now.contains(key(target.model(), v)))
-                    .ifPresent(v -> judge(target, v, wrong));
+                    .filter(v -> !lastChoice(moment, target, v)).ifPresent(v -> judge(target, v, wrong));
             target.canary().ifPresent(share -> judge(target, share.version(), wrong));
         });
+    }
+
+    /** A rollback of another version leads to one in doubt where there is no other, and that may end its rollout and so quarantine it. */
+    private static boolean lastChoice(Moment moment, ServingTarget target, VersionId version) {
+        return moment.events().stream().anyMatch(e -> e instanceof Event.ModelRolledBack back
+                && !back.version().equals(version))
+                && moment.events().stream().anyMatch(e -> e instanceof Event.VersionQuarantined failed
+                        && failed.version().equals(version))
+                && moment.state().all(Table.SERVED, Table.key(target.model(), target.region()) + "/").stream()
+                        .filter(served -> !served.retired())
+                        .flatMap(served -> moment.state().get(Table.VERSIONS, key(served.model(), served.version()))
+                                .stream())
+                        .allMatch(served -> served.quarantine().isPresent());
     }
 
     private static String key(ModelName model, VersionId version) {

@@ -34,6 +34,9 @@ final class StableUsersStay implements Promise {
                 .flatMap(part -> moment.past().rollout(e.rollout()))
                 .filter(r -> moment.past().target(r.model(), e.region()).filter(ServingTarget::confirmed).isEmpty())
                 .ifPresent(r -> named.add(r.version())));
+        // users never got a way back that the region cannot load
+        moment.each(Event.RegionCannotServe.class, e -> moment.past().target(e.model(), e.region())
+                .filter(t -> !t.lingering().isEmpty()).ifPresent(t -> named.add(e.version())));
         boolean stopped = moment.events().stream().anyMatch(Event.ServingStopped.class::isInstance);
         boolean sent = moment.command().filter(c -> c instanceof Command.RollbackModel back && back.to().isPresent())
                 .isPresent();
