@@ -4,6 +4,7 @@ import io.althing.canary.Effect;
 import io.althing.canary.Level;
 import io.althing.foresight.CheckForest;
 import io.althing.foresight.EarlyWarning;
+import io.althing.foresight.RequestWatch;
 import io.althing.policy.AnalysisSettings;
 import io.althing.registry.Boundary;
 import io.althing.registry.Finding;
@@ -28,7 +29,8 @@ final class Signals {
     static Map<Finding, String> of(RolloutAnalysis analysis, AgentStatus.Outlook outlook) {
         var found = new EnumMap<Finding, String>(Finding.class);
         outlook.requests().stream().flatMap(requests -> requests.findings().stream())
-                .filter(drift -> drift.logEvidence() >= STRONG).findFirst()
+                .filter(drift -> !drift.quantity().equals(RequestWatch.SCORE) && drift.logEvidence() >= STRONG)
+                .findFirst()
                 .ifPresent(drift -> found.put(Finding.DRIFT, moved(drift.quantity())
                         + "; by chance it would in fewer than 1 of 1000 rollouts"));
         if (unusual(outlook.anomaly())) {
@@ -45,7 +47,7 @@ final class Signals {
 
     private static String moved(String quantity) {
         return switch (quantity) {
-            case "score" -> "the canary's score differs from the stable version's";
+            case "answers" -> "the canary gives some answers far more or less often than the stable version";
             case "anomaly" -> "the canary gets more unusual requests than the stable version";
             default -> quantity + " has moved";
         };

@@ -1,5 +1,6 @@
 package io.althing.foresight;
 
+import io.althing.canary.AnswerShift;
 import io.althing.canary.Arm;
 import io.althing.canary.CanaryAnalysis;
 import io.althing.canary.CanarySettings;
@@ -36,7 +37,7 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
 /**
- * What a rollout's requests look like: whether the canary scores otherwise than stable, whether its requests are more unusual than
+ * What a rollout's requests look like: whether the canary answers or scores otherwise than stable, whether its requests are more unusual than
  * stable's (a random cut forest), and whether features and scores have moved away from what training showed. Each by bets that may be read
  * after every check. Each unit counts once, until there were some 90,000. The forest learns from the first of stable's requests, about 128 KiB of them, and stays as it is
  * then; so what is remembered is bounded, and {@link #snapshot} holds all of it. Not thread-safe.
@@ -45,7 +46,9 @@ import java.util.zip.InflaterInputStream;
  * largest number of the first output.
  */
 public final class RequestWatch {
-    private static final String SCORE = "score";
+    /** The finding that the versions' scores differ at all, as those of most retrained models do. */
+    public static final String SCORE = "score";
+    private static final String ANSWERS = "answers";
     private static final String ANOMALY = "anomaly";
     private static final int UNIT_BYTES = 16 << 10;
     private static final int LEARNED_BYTES = 128 << 10;
@@ -53,6 +56,7 @@ public final class RequestWatch {
     private static final int FORMAT = 1;
 
     private final CanaryAnalysis arms;
+    private final AnswerShift answers = new AnswerShift();
     private final Map<String, ReferenceDrift> drifts = new LinkedHashMap<>();
     private final CountedUnits units = new CountedUnits(UNIT_BYTES);
     private final Optional<ReferenceProfile> profile;
@@ -65,7 +69,7 @@ public final class RequestWatch {
     /**
      * What is shown of one comparison.
      *
-     * @param quantity {@code score} and {@code anomaly} compare the arms; {@code training: …} a quantity with training
+     * @param quantity {@code score}, {@code anomaly} and {@code answers} compare the arms; {@code training: …} a quantity with training
      * @param logEvidence ln of the largest evidence so far; without a difference it ever reaches ln E with probability at most 1/E
      * @param distance how far it has moved, as a population stability index; 0 where the arms are compared
      */
@@ -103,15 +107,19 @@ public final class RequestWatch {
             units.clear();
         }
         List<double[]> learn = new ArrayList<>();
+        List<AnswerShift.Answer> given = new ArrayList<>();
         for (Sighting sighting : sightings) {
             long unit = LongSet.hash(sighting.unit());
             if (!units.contains(unit)) {
                 units.add(unit);
                 seen++;
                 compare(sighting).ifPresent(learn::add);
+                sighting.prediction().ifPresent(
+                        prediction -> given.add(new AnswerShift.Answer(sighting.arm(), sighting.unit(), prediction)));
             }
         }
         arms.closeCheck(at);
+        answers.check(given);
         learn(learn);
         drifts.values().forEach(ReferenceDrift::evidence);
     }
@@ -176,6 +184,7 @@ public final class RequestWatch {
             for (ReferenceDrift drift : drifts.values()) {
                 drift.save(out);
             }
+            answers.save(out);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -244,6 +253,11 @@ public final class RequestWatch {
         for (ReferenceDrift drift : drifts.values()) {
             drift.load(in);
         }
+        byte[] rest = in.readAllBytes();
+        // snapshots of older builds end here
+        if (rest.length > 0) {
+            answers.load(new DataInputStream(new ByteArrayInputStream(rest)));
+        }
     }
 
     /** Units seen. */
@@ -257,6 +271,7 @@ public final class RequestWatch {
         for (String metric : List.of(SCORE, ANOMALY)) {
             findings.add(new Finding(metric, arms.evidence().of(metric).peak().rollback().toDouble(), 0));
         }
+        findings.add(new Finding(ANSWERS, answers.peak(), 0));
         drifts.values().stream().sorted((a, b) -> b.peak().compareTo(a.peak())).limit(most)
                 .forEach(drift -> findings.add(new Finding("training: " + drift.reference().name(),
                         drift.peak().toDouble(), drift.distance().psi())));

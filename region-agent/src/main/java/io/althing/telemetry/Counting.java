@@ -212,7 +212,8 @@ final class Counting implements TrafficObserver.ArmObserver {
     private void sighted(Answered request) {
         if (key.rollout().isPresent() && request.measures().sight().isPresent()) {
             telemetry.seen(key.model(), key.rollout().get())
-                    .add(new Sighting(request.unit(), key.arm().orElseThrow(), request.measures().sight().get()));
+                    .add(new Sighting(request.unit(), key.arm().orElseThrow(), request.measures().sight().get(),
+                            request.prediction()));
         }
     }
 }

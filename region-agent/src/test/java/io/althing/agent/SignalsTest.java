@@ -71,10 +71,17 @@ class SignalsTest {
 
     @Test
     void drift_between_the_versions_is_not_told_as_a_move_from_training() {
-        var requests = new AgentStatus.Requests(1_000, List.of(new RequestWatch.Finding("score", 10, 0)));
+        var requests = new AgentStatus.Requests(1_000, List.of(new RequestWatch.Finding("answers", 10, 0)));
 
         assertThat(found(10_000, 950_000, Optional.of(requests)).get(Finding.DRIFT))
-                .startsWith("the canary's score differs from the stable version's;");
+                .startsWith("the canary gives some answers far more or less often than the stable version;");
+    }
+
+    @Test
+    void a_retrained_model_that_is_only_more_or_less_sure_of_its_answers_is_no_drift() {
+        var requests = new AgentStatus.Requests(1_000, List.of(new RequestWatch.Finding("score", 10, 0)));
+
+        assertThat(found(10_000, 950_000, Optional.of(requests))).isEmpty();
     }
 
     @Test

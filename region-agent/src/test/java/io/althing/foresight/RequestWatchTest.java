@@ -3,6 +3,7 @@ package io.althing.foresight;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.althing.canary.AnswerShift;
 import io.althing.canary.Arm;
 import io.althing.canary.ArmCounts;
 import io.althing.canary.CheckCounts;
@@ -12,6 +13,10 @@ import io.althing.canary.ReferenceSketch;
 import io.althing.codec.RecordJson;
 import io.althing.serving.Measures;
 import io.althing.telemetry.Sighting;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +25,8 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -49,6 +56,25 @@ class RequestWatchTest {
     void a_canary_that_scores_otherwise_is_noticed() {
         assertThat(evidence(new Shift(0, false, 0.15))).hasEntrySatisfying("score",
                 log -> assertThat(log).isGreaterThan(ALARM));
+    }
+
+    @Test
+    void a_canary_that_answers_otherwise_is_noticed() {
+        assertThat(evidence(new Shift(0, false, 0.15)).get("answers")).isGreaterThan(ALARM);
+    }
+
+    @Test
+    void a_snapshot_that_holds_no_answers_is_restored() throws IOException {
+        RequestWatch watch = new RequestWatch(Optional.empty(), 1, Instant.EPOCH);
+        watch.check(check(0, new Shift(0, false, 0)), Instant.EPOCH);
+        var answers = new ByteArrayOutputStream();
+        new AnswerShift().save(new DataOutputStream(answers));
+        byte[] whole = new InflaterInputStream(new ByteArrayInputStream(watch.snapshot(json))).readAllBytes();
+        var older = new ByteArrayOutputStream();
+        try (var out = new DeflaterOutputStream(older)) {
+            out.write(whole, 0, whole.length - answers.size());
+        }
+        assertThat(RequestWatch.restore(json, older.toByteArray()).units()).isEqualTo(watch.units());
     }
 
     @Test
@@ -158,6 +184,6 @@ class RequestWatchTest {
         double second = shift.torn() ? random.nextGaussian() : common + 0.05 * random.nextGaussian();
         double score = Math.min(1, Math.max(0, 0.5 + shift.score() + 0.15 * random.nextGaussian()));
         return new Sighting(unit, arm, new Measures.Sight("x", new double[]{common + shift.feature(), second},
-                OptionalDouble.of(score)));
+                OptionalDouble.of(score)), Optional.of(score > 0.5 ? "yes" : "no"));
     }
 }
