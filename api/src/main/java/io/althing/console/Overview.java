@@ -88,6 +88,7 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
                 atPause(state, rollout, now).ifPresent(needs::add);
                 unrecovered(state, rollout).ifPresent(needs::add);
                 if (!rollout.ended(state)) {
+                    cutShort(state, rollout).forEach(needs::add);
                     journeys.add(Journey.of(state, rollout, now));
                 }
             });
@@ -164,6 +165,14 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
             case RUNNING, MONITORING, SUCCEEDED, SUCCEEDED_PARTLY, ROLLING_BACK, ROLLED_BACK, RECOVERED, ABORTED ->
                 Optional.empty();
         };
+    }
+
+    /** The rollout that escalated because this one began while its rollback was watched; only its reason links the two. */
+    private static Stream<Need> cutShort(RegistryState state, Rollout next) {
+        String why = "rollout " + next.id() + " began before ";
+        return state.all(Table.ROLLOUTS, "").stream()
+                .filter(former -> former.state() == Rollout.State.ESCALATED && former.why().startsWith(why))
+                .flatMap(former -> need(former).stream());
     }
 
     private static Optional<Need> atPause(RegistryState state, Rollout rollout, Clock now) {
