@@ -1,7 +1,7 @@
 package io.althing.console;
 
-import io.althing.codec.RecordJson;
 import io.althing.page.FieldChange;
+import io.althing.page.PolicyChanges;
 import io.althing.registry.Blob;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.LeftOut;
@@ -19,8 +19,6 @@ import java.util.Optional;
 
 /** What the regions agreed on, what is proposed, and who objects. */
 public record PoliciesPage(Frame frame, long active, Optional<PolicySet> candidate, List<File> files) {
-    private static final RecordJson JSON = new RecordJson();
-
     /** Copies the list. */
     public PoliciesPage {
         files = List.copyOf(files);
@@ -47,21 +45,19 @@ public record PoliciesPage(Frame frame, long active, Optional<PolicySet> candida
                 word(active.map(set -> set.global().equals(file.digest())), file.leftOut()),
                 active.isEmpty()
                         ? List.of()
-                        : changes(GlobalPolicy.class, Policies.global(state, now.active()), file.policy()),
+                        : PolicyChanges.between(GlobalPolicy.class, Policies.global(state, now.active()),
+                                file.policy()),
                 text(state, file.file()))));
         state.all(Table.REGION_POLICIES, "").forEach(file -> files.add(new File(file.policy().region().value(),
                 word(active.map(set -> file.digest().equals(set.files().get(file.policy().region()))), file.leftOut()),
                 active.isEmpty()
                         ? List.of()
-                        : changes(RegionPolicy.class, Policies.region(state, now.active(), file.policy().region()),
+                        : PolicyChanges.between(RegionPolicy.class,
+                                Policies.region(state, now.active(), file.policy().region()),
                                 file.policy()),
                 text(state, file.file()))));
         return new PoliciesPage(frame, now.active(), state.get(Table.POLICY_SETS, Table.ordinal(now.active() + 1)),
                 files);
-    }
-
-    private static <T> List<FieldChange> changes(Class<T> type, T active, T proposed) {
-        return FieldChange.between(JSON.toJson(type, active), JSON.toJson(type, proposed));
     }
 
     private static String word(Optional<Boolean> active, Optional<LeftOut> leftOut) {

@@ -2,9 +2,8 @@ package io.althing.cli;
 
 import io.althing.client.ExitCode;
 import io.althing.client.TextTable;
-import io.althing.codec.RecordJson;
 import io.althing.client.JsonNodes;
-import io.althing.page.FieldChange;
+import io.althing.page.PolicyChanges;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
@@ -21,8 +20,6 @@ import java.util.List;
  * @param faults what is wrong with all policies taken together
  */
 record PolicyDiff(List<Change> changes, List<Objection> objections, List<String> faults) {
-    private static final RecordJson JSON = new RecordJson();
-
     /** @param of a region, or {@code global} */
     record Change(String of, String field, String before, String after) {}
 
@@ -54,18 +51,15 @@ record PolicyDiff(List<Change> changes, List<Objection> objections, List<String>
         for (RegionPolicy policy : given.regions()) {
             RegionPolicy now = active.regions().stream().filter(its -> its.region().equals(policy.region())).findFirst()
                     .orElseGet(() -> Policies.builtIn(policy.region()));
-            if (!now.equals(policy)) {
-                changes.addAll(changes(policy.region().value(), RegionPolicy.class, now, policy));
+            if (changes.addAll(changes(policy.region().value(), RegionPolicy.class, now, policy))) {
                 objections.addAll(Objection.to(policy, voting));
             }
         }
         return new PolicyDiff(changes, objections, GivenPolicies.faults(then, regions));
     }
 
-    /** A time zone's offsets follow from its name. */
-    private static <T> List<Change> changes(String of, Class<T> type, T before, T after) {
-        return FieldChange.between(JSON.toJson(type, before), JSON.toJson(type, after)).stream()
-                .filter(change -> !change.field().contains(".offsets."))
+    private static <T extends Record> List<Change> changes(String of, Class<T> type, T before, T after) {
+        return PolicyChanges.between(type, before, after).stream()
                 .map(change -> new Change(of, change.field(), change.before(), change.after())).toList();
     }
 
