@@ -133,6 +133,11 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
         JsonNode link = agent.path("link");
         List<String> troubles = new ArrayList<>();
         agent.path("troubles").forEach(trouble -> troubles.add(trouble.asText()));
+        JsonNode faults = agent.path("policyFaults");
+        if (!faults.isEmpty()) {
+            troubles.add("its policy file does not count: " + faults.path(0).asText()
+                    + (faults.size() > 1 ? " (and " + (faults.size() - 1) + " more)" : ""));
+        }
         return link.path("up").asBoolean()
                 ? String.join("; ", troubles)
                 : "its agent has no quorum: " + link.path("trouble").asText();

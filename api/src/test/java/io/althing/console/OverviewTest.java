@@ -2,6 +2,8 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.althing.registry.Command;
 import io.althing.registry.Papers;
 import io.althing.registry.Region;
@@ -14,6 +16,7 @@ import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
 import io.althing.registry.VersionId;
 import io.althing.registry.Vote;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -44,6 +47,29 @@ class OverviewTest {
         assertThat(needs()).containsExactly(
                 "ap-south cannot serve digits v1: the file is damaged; it may still serve v2",
                 "us-east has not confirmed yet that it rolled digits v2 back");
+    }
+
+    @Test
+    void a_rollback_that_escalated_because_the_next_rollout_began_needs_a_person_while_that_one_runs() {
+        RolloutId first = town.rollout(Town.V2);
+        town.advance(first, Town.AP);
+        town.confirmAll();
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        town.confirmAll();
+        RolloutId next = town.rollout(Town.V3);
+        assertThat(needs()).containsExactly("digits v2: rollout " + next + " began before recovery was reported");
+        town.does(Town.OPERATOR, new Command.AbortRollout(next, "not now"));
+        assertThat(needs()).noneMatch(need -> need.startsWith("digits v2"));
+    }
+
+    @Test
+    void a_region_whose_policy_file_does_not_count_says_why() throws IOException {
+        var frame = new Frame("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        JsonNode agent = JsonMapper.builder().build().readTree("""
+                {"region": "eu-west", "link": {"up": true}, "policyFaults": ["p.yaml: too large", "another"]}""");
+        assertThat(Overview.of(town.state(), Optional.empty(), frame).with(List.of(agent), List.of()).lanes())
+                .extracting(Overview.Lane::health)
+                .contains("its policy file does not count: p.yaml: too large (and 1 more)");
     }
 
     /** A minor metric of v3 fails in ap-south, and the others keep the version. */

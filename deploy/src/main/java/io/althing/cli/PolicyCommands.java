@@ -175,6 +175,7 @@ final class PolicyCommands {
                 policySets(sets, out);
                 list(json, active(sets), out);
                 missing(json, cluster.endpoints().names(), out);
+                AgentFaults.of(client).forEach(out::println);
             });
         }
         String region = of.get().value();
@@ -190,6 +191,7 @@ final class PolicyCommands {
                                 + " What counts: althing policy show " + region + " -o json");
             }
             inactive(client, proposed).ifPresent(cluster.out()::println);
+            AgentFaults.of(client, of.get()).forEach(line -> cluster.out().println("# " + line));
         }
         cluster.out().flush();
         return ExitCode.OK;

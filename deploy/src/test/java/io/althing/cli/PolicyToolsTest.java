@@ -97,6 +97,50 @@ class PolicyToolsTest {
                 "eu-west objects: ap-south's spec.strategy.canary is 40 % at first, but eu-west has accepts.others.maxFirstWeight: 25 %");
     }
 
+    private int diff(String before, String after) throws IOException {
+        String file = """
+                apiVersion: althing.io/v1
+                kind: RegionPolicy
+                metadata: {region: us-east}
+                spec: {%s}
+                """;
+        Path path = Files.writeString(dir.resolve("us-east.yaml"), file.formatted(before));
+        var active = new ActivePolicies(1, global(), List.of(region("ap-south"), region("eu-west"),
+                ((PolicyFile.Result.ForRegion) PolicyFile.read(path)).policy()));
+        us.answer("GET /v1/policy-sets/active", 200,
+                new String(new RecordJson().write(ActivePolicies.class, active), StandardCharsets.UTF_8));
+        return ask("policy", "diff", Files.writeString(path, file.formatted(after)).toString());
+    }
+
+    @Test
+    void the_same_values_spelled_otherwise_are_no_difference() throws IOException {
+        String spec = "analysis: {interval: %s, alpha: {rollback: %s}}, validation: {dataset: 'sha256:"
+                + "ab".repeat(32) + "', require: {%s}}";
+        assertThat(diff(spec.formatted("60s", "0.10", "accuracy: '>= 0.90', latency_p95: '<= 50.0ms'"),
+                spec.formatted("1m", "1e-1", "latency_p95: '<= 0.05s', accuracy: '>= 0.9'"))).as("%s%s", out, err)
+                .isEqualTo(ExitCode.OK);
+        assertThat(out.toString()).doesNotContain("objects");
+    }
+
+    @Test
+    void texts_that_would_be_the_same_number_differ() throws IOException {
+        String spec = "overrides: [{header: x-app, value: '%s', arm: canary}]";
+        assertThat(diff(spec.formatted("1.1"), spec.formatted("1.10"))).as("%s", err).isEqualTo(ExitCode.REFUSED);
+    }
+
+    @Test
+    void a_file_that_has_not_reached_the_registry_is_shown_with_its_fault() throws IOException {
+        us.answer("GET /v1/policies", 200, "{}").answer("GET /v1/policy-sets", 200, "{}").answer("GET /v1/agents", 200,
+                "{\"items\": [{\"region\": \"us-east\", \"policyFaults\": [\"p.yaml: too large\"]}]}");
+        String line = "us-east: the file on its disk does not count: p.yaml: too large";
+        assertThat(ask("policy", "show")).as(err.toString()).isEqualTo(ExitCode.OK);
+        assertThat(out.toString()).contains(line);
+        us.answer("GET /v1/policies/us-east", 200, proposed(region("us-east"), ""));
+        us.answer("GET /v1/blobs/" + "ab".repeat(32), 200, Files.readString(POLICIES.resolve("us-east.yaml")));
+        assertThat(ask("policy", "show", "us-east")).isEqualTo(ExitCode.OK);
+        assertThat(out.toString()).contains("# " + line);
+    }
+
     @Test
     void a_preview_warns_of_a_file_whose_region_is_misspelt() throws IOException {
         assertThat(ask("policy", "preview", "digits", "v2", edited("eu-west.yaml", "eu-west", "eu-wset"))).isZero();

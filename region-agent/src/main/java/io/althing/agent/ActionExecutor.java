@@ -55,7 +55,7 @@ final class ActionExecutor {
 
     /** What lies on the agent's desk besides. */
     record Desk(Inbox inbox, RegistrySession contacts, RolloutAnalyses analyses, Map<RolloutId, Recovery> recovering,
-            Troubles troubles, Lease lease) {}
+            Troubles troubles, Lease lease, OwnPolicy policy) {}
 
     private final Region region;
     private final AgentParts parts;
@@ -309,6 +309,7 @@ final class ActionExecutor {
         lanes.add(tell.lane());
         desk.inbox().when(told, answer -> {
             lanes.remove(tell.lane());
+            desk.policy().heard(tell.command(), answer);
             heard(tell, answer);
         });
     }

@@ -22,7 +22,7 @@ import java.util.Optional;
  *
  * @param index the log index of the view it acts upon
  * @param traffic requests a second, by model
- * @param policyFaults what is wrong with the policy file as it lies on disk; empty if it is good
+ * @param policyFaults what is wrong with the policy file as it lies on disk, or why the registry refused it; empty if it is good
  * @param troubles what fails now, a sentence each; the agent goes on with everything else
  * @param publicKey of the key with which it signs, in base64
  */

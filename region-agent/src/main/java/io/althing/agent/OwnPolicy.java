@@ -1,13 +1,17 @@
 package io.althing.agent;
 
+import io.althing.agent.link.RegistryAnswer;
 import io.althing.agent.plan.AgentTime;
 import io.althing.files.AtRest;
 import io.althing.policy.PolicyFile;
+import io.althing.registry.Command;
 import io.althing.registry.Region;
+import io.althing.registry.Sha256;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
@@ -22,12 +26,17 @@ final class OwnPolicy {
     private static final Logger LOG = LoggerFactory.getLogger(OwnPolicy.class);
     private static final byte[] LINE = {'\n'};
     private static final Duration EVERY = Duration.ofSeconds(1);
+    /** Rules by which the registry refuses a proposal only because another one came first. */
+    private static final Set<String> OVERTAKEN = Set.of("replaced", "unchanged");
+    private static final int MOST_REFUSED = 64;
 
     private final AgentFiles files;
     private final Region region;
     private final Executor background;
     private Optional<PolicyFile.Result.ForRegion> good = Optional.empty();
     private List<String> faults = List.of();
+    /** By the file's digest: a refused file that comes back is not proposed again. */
+    private final Remembered<Sha256, String> refused = new Remembered<>(MOST_REFUSED);
     private Optional<PolicyFile.Result> taken = Optional.empty();
     private final AtRest<PolicyFile.Result> atRest = new AtRest<>();
     private Optional<Long> readAt = Optional.empty();
@@ -114,8 +123,20 @@ final class OwnPolicy {
         return good;
     }
 
+    /** Notes what the registry said, if it was to a proposal. A refusal that may pass is one of the agent's troubles. */
+    void heard(Command command, RegistryAnswer<Long> answer) {
+        if (!(command instanceof Command.ProposeRegionPolicy proposal)) {
+            return;
+        }
+        if (answer instanceof RegistryAnswer.Rejected<Long> no && !no.passing() && !OVERTAKEN.contains(no.rule())) {
+            refused.put(proposal.file().digest(), files.policyName() + ": the registry " + no.words());
+        } else if (answer.held().isPresent()) {
+            refused.remove(proposal.file().digest());
+        }
+    }
+
     /** What is wrong with the file as it lies there now. */
     List<String> faults() {
-        return faults;
+        return faults.isEmpty() ? good.map(own -> refused.get(own.file().digest())).stream().toList() : faults;
     }
 }

@@ -76,7 +76,7 @@ public final class RegionAgent implements AutoCloseable {
                         parts.background()));
         this.lease = new Lease(settings.name(), parts.journal().id());
         this.doing = new ActionExecutor(settings.region(), parts,
-                new ActionExecutor.Desk(inbox, contacts, analyses, recovering, troubles, lease));
+                new ActionExecutor.Desk(inbox, contacts, analyses, recovering, troubles, lease, policy));
     }
 
     /**

@@ -57,6 +57,8 @@ public final class FakeLink implements RegistryLink {
     private final List<Runnable> late = new ArrayList<>();
     /** Whether what is said under a term stays on its way until it is released. */
     boolean holdsFenced;
+    /** The answer to every proposal of a policy, in place of the registry's. */
+    Optional<RegistryAnswer<Long>> toProposals = Optional.empty();
     private Trouble trouble = Trouble.NONE;
     private Optional<RegionView> applied = Optional.empty();
 
@@ -140,6 +142,9 @@ public final class FakeLink implements RegistryLink {
     }
 
     private CompletableFuture<RegistryAnswer<Long>> tell(String requestId, Command command, Optional<Long> term) {
+        if (command instanceof Command.ProposeRegionPolicy && toProposals.isPresent()) {
+            return CompletableFuture.completedFuture(toProposals.get());
+        }
         if (trouble == Trouble.DOWN) {
             return unanswered();
         }

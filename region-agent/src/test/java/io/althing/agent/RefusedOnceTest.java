@@ -6,18 +6,20 @@ import static io.althing.agent.World.V1;
 import static io.althing.agent.World.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.agent.link.RegistryAnswer;
 import io.althing.registry.Event;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** For a while the key that is registered for a region is not the one that its agent has. */
+/** For a while the registry refuses what an agent says, as when the region's key is not the one that the agent has. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RefusedOnceTest {
     @Test
@@ -29,6 +31,23 @@ class RefusedOnceTest {
     @Test
     void a_restart_of_the_agent_meanwhile_changes_nothing(@TempDir Path directory) {
         harmUnderAWrongKey(directory, true);
+    }
+
+    @Test
+    void a_policy_file_that_the_registry_refused_is_at_fault_whenever_it_lies_there(@TempDir Path directory) {
+        try (World world = new World(directory)) {
+            world.serving();
+            World.Station station = world.station(AP);
+            station.link.toProposals = Optional.of(new RegistryAnswer.Rejected<>("invalid-field", "too large"));
+            for (int time = 0; time < 2; time++) {
+                world.writePolicy(AP, AP.value(), text -> text + "# more\n");
+                world.until("the refusal is shown", () -> !station.status().policyFaults().isEmpty());
+                assertThat(station.status().policyFaults()).singleElement().asString()
+                        .endsWith(": the registry refused (invalid-field): too large");
+                world.writePolicy(AP, AP.value());
+                world.until("the former file is back", () -> station.status().policyFaults().isEmpty());
+            }
+        }
     }
 
     private static void harmUnderAWrongKey(Path directory, boolean restarts) {

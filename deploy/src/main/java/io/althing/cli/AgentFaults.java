@@ -1,0 +1,48 @@
+package io.althing.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.client.ApiClient;
+import io.althing.client.ApiRequest;
+import io.althing.client.ApiResponse;
+import io.althing.client.UserError;
+import io.althing.registry.Region;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Why agents' policy files have not reached the registry, a line for each fault. Only the node that an agent talks to knows. */
+final class AgentFaults {
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    private AgentFaults() {}
+
+    /** Of all regions that answer. */
+    static List<String> of(ApiClient client) {
+        List<CompletableFuture<List<String>>> asked = client.places().stream()
+                .map(place -> CompletableFuture.supplyAsync(() -> at(client, place), Thread::startVirtualThread))
+                .toList();
+        return asked.stream().flatMap(lines -> lines.join().stream()).distinct().toList();
+    }
+
+    static List<String> of(ApiClient client, Region region) {
+        return of(client.asking(
+                client.places().stream().filter(place -> place.region().equals(region.value())).toList()));
+    }
+
+    private static List<String> at(ApiClient client, ApiClient.Place place) {
+        try {
+            ApiResponse answer = client.asking(List.of(place)).send(ApiRequest.get("/v1/agents").within(PATIENCE));
+            return answer.ok()
+                    ? answer.json().path("items").valueStream().flatMap(agent -> lines(agent).stream()).toList()
+                    : List.of();
+        } catch (UserError e) {
+            return List.of();
+        }
+    }
+
+    private static List<String> lines(JsonNode agent) {
+        String whose = Views.text(agent, "region") + (agent.has("name") ? ", agent " + Views.text(agent, "name") : "");
+        return agent.path("policyFaults").valueStream().map(fault -> whose + ": the file on its disk does not count: "
+                + String.join(" ", fault.asText().lines().toList())).toList();
+    }
+}
