@@ -1,5 +1,6 @@
 package io.althing.events;
 
+import java.util.concurrent.atomic.AtomicReference;
 import io.althing.audit.json.CanonicalJson;
 import io.althing.audit.json.Json;
 import io.althing.registry.Genesis;
@@ -28,8 +29,11 @@ final class CloudEvents {
 
     /** What a replica knows its cluster by. */
     static Supplier<String> cluster(RegistryStore store) {
-        return () -> store.read(new Consistency.Local(), state -> state.get(Table.GENESIS, Table.ONLY)).join().value()
-                .map(Genesis::clusterId).orElse("althing");
+        var known = new AtomicReference<Optional<String>>(Optional.empty());
+        return () -> known.updateAndGet(id -> id.or(
+                () -> store.read(new Consistency.Local(), state -> state.get(Table.GENESIS, Table.ONLY)).join().value()
+                        .map(Genesis::clusterId)))
+                .orElse("althing");
     }
 
     /**

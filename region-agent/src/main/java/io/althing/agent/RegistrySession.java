@@ -38,6 +38,8 @@ final class RegistrySession {
     private final Map<Freshness, Long> asked = new EnumMap<>(Freshness.class);
     private final Set<Freshness> wanted = EnumSet.allOf(Freshness.class);
     private long lastAsked;
+    /** Whether the agent wrote something that a view on its way may show already. */
+    private boolean written;
     private Optional<String> trouble = Optional.of("the registry was not heard yet");
 
     RegistrySession(RegistryLink link, Inbox inbox, Duration refresh, AgentTime start) {
@@ -64,6 +66,12 @@ final class RegistrySession {
     void askIfDue(AgentTime now, boolean atRest) {
         if (now.since(lastAsked).compareTo(atRest ? refresh.multipliedBy(AT_REST) : pace()) >= 0) {
             wanted.add(Freshness.LINEARIZABLE);
+        }
+        if (written && free(Freshness.LOCAL, now)) {
+            written = false;
+            if (!contact.linearizable() || view.filter(seen -> seen.index() >= contact.written()).isEmpty()) {
+                want();
+            }
         }
         for (Freshness freshness : List.copyOf(wanted)) {
             if (free(freshness, now)) {
@@ -136,7 +144,7 @@ final class RegistrySession {
     void wrote(long index) {
         contact = new LocalState.Contact(contact.freshAt(), contact.linearizable(),
                 Math.max(index, contact.written()));
-        want();
+        written = true;
     }
 
     Optional<RegionView> view() {

@@ -126,6 +126,9 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
 
     /** Why the region may not take the version: regions outside the rollout serve too many others. */
     static Optional<String> skew(RegistryState state, Rollout rollout, Optional<Integer> most, Region region) {
+        if (most.isEmpty()) {
+            return Optional.empty();
+        }
         List<VersionId> others = state.all(Table.TARGETS, rollout.model() + "/").stream()
                 .filter(t -> state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), t.region()))
                         .filter(p -> p.phase() != RegionRollout.Phase.ROLLED_BACK).isEmpty())

@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Listens to a stream of server-sent events on a thread of its own and calls back for each that may concern an agent. A broken stream is opened again a
+ * Listens to a stream of server-sent events on a thread of its own and calls back once for each audit entry that may concern an agent, since one view shows all that the entry changed. A broken stream is opened again a
  * second later, and says so at once: what was missed meanwhile the agent's next view has.
  */
 final class EventReader implements AutoCloseable {
@@ -64,11 +64,19 @@ final class EventReader implements AutoCloseable {
     }
 
     private void read(EventSource events) throws IOException {
+        Optional<String> told = Optional.empty();
         for (Optional<EventSource.Event> next = events.next(); next.isPresent() && !closed; next = events.next()) {
-            if (!OTHERS.matcher(next.get().data()).find()) {
+            Optional<String> entry = next.get().id().map(EventReader::entry);
+            if ((entry.isEmpty() || !entry.equals(told)) && !OTHERS.matcher(next.get().data()).find()) {
+                told = entry;
                 wake.run();
             }
         }
+    }
+
+    /** An event's id is its audit entry, a dot, and its place in that entry. */
+    private static String entry(String id) {
+        return id.split("\\.", 2)[0];
     }
 
     @Override
