@@ -47,11 +47,9 @@ final class RegisteredModel {
         } catch (IOException e) {
             throw new UserError(ExitCode.USAGE, file + " and its weights cannot be put into one temporary directory ("
                     + e + "); copy them into one directory, and register the copy", e);
-        } catch (LinkageError e) {
-            throw new UserError(ExitCode.USAGE,
-                    "models cannot be tried here, for ONNX Runtime is missing or does not load ("
-                            + (e.getCause() == null ? e : e.getCause()) + "); register with --untried and --io-schema",
-                    e);
+        } catch (ModelFile.Untried e) {
+            throw new UserError(ExitCode.USAGE, file + " cannot be tried here, for " + e.getMessage()
+                    + "; register with --untried and --io-schema", e);
         }
     }
 

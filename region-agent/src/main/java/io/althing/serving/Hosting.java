@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /** The versions that are loaded and warm. Safe for use by several threads. */
 final class Hosting {
-    private static final Logger LOG = LoggerFactory.getLogger(Hosting.class);
-
+    /** Not static: a {@link TrialProcess} would spend time on starting the log. */
+    private final Logger log = LoggerFactory.getLogger(Hosting.class);
     private final ModelRuntime runtime;
     private final GatewaySettings settings;
     private final GatewayParts.Chance chance;
@@ -54,7 +54,7 @@ final class Hosting {
             models.computeIfAbsent(model.value(), name -> new ConcurrentHashMap<>()).put(version.value(),
                     new HostedVersion(model, version, loaded, settings.limits(), chance, room));
         }
-        LOG.info("version {} of model {} is loaded and ready", version, model);
+        log.info("version {} of model {} is loaded and ready", version, model);
     }
 
     /** A version to be loaded, and what it was registered to read and write. */

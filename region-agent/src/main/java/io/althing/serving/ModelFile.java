@@ -7,15 +7,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** An ONNX file that is about to be registered, looked at and tried as a gateway will. */
 public final class ModelFile {
-    private static final Duration PATIENCE = GatewaySettings.Patience.USUAL;
+    /** This machine cannot try a model, which says nothing of the model. The message is a clause. */
+    public static final class Untried extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        Untried(String why, @Nullable Throwable cause) {
+            super(why, cause);
+        }
+    }
 
     private ModelFile() {}
 
@@ -36,7 +43,7 @@ public final class ModelFile {
     }
 
     /**
-     * Loads a model and asks it something; takes seconds.
+     * Loads a model in a process of its own and asks it something; takes seconds.
      *
      * @param declared what it will be registered to read and write; empty lists where nobody says
      * @param examples what it must answer as the library that trained it, as {@link Examples} describes
@@ -45,10 +52,10 @@ public final class ModelFile {
      * @throws IOException if its files lie apart and cannot be put into one temporary directory
      */
     public static ModelSchema tried(ModelName model, VersionId version, Path file, ModelSchema declared,
-            Optional<Path> examples) throws ModelLoadException, IOException {
+            Optional<Path> examples) throws ModelLoadException, Untried, IOException {
         SortedMap<String, Path> files = weights(file);
         if (!apart(file, files)) {
-            return loaded(model, version, file, declared, examples);
+            return TrialProcess.apart(new Hosting.Wanted(model, version, file, declared), examples);
         }
         files.put(file.getFileName().toString(), file);
         Path together = Files.createTempDirectory("althing-model-");
@@ -56,7 +63,8 @@ public final class ModelFile {
             for (Map.Entry<String, Path> each : files.entrySet()) {
                 place(each.getValue().toRealPath(), together.resolve(each.getKey()).normalize());
             }
-            return loaded(model, version, together.resolve(file.getFileName()), declared, examples);
+            return TrialProcess.apart(
+                    new Hosting.Wanted(model, version, together.resolve(file.getFileName()), declared), examples);
         } finally {
             Trees.delete(together);
         }
@@ -82,16 +90,6 @@ public final class ModelFile {
             Files.createLink(at, file);
         } catch (IOException | UnsupportedOperationException e) {
             Files.copy(file, at, StandardCopyOption.REPLACE_EXISTING);
-        }
-    }
-
-    private static ModelSchema loaded(ModelName model, VersionId version, Path file, ModelSchema declared,
-            Optional<Path> examples) throws ModelLoadException {
-        try (OnnxRuntimeModels runtime = new OnnxRuntimeModels(PATIENCE, examples);
-                LoadedModel loaded = Hosting.ready(runtime, new Hosting.Wanted(model, version, file, declared),
-                        examples,
-                        PATIENCE)) {
-            return loaded.schema();
         }
     }
 }

@@ -90,20 +90,12 @@ final class Sandbox {
     Process start(List<Path> files, String mainClass, List<String> arguments) throws IOException {
         Path home = Path.of(System.getProperty("java.home"));
         String classes = System.getProperty("java.class.path");
-        var command = new ArrayList<>(List.of(home.resolve("bin/java").toString(), "-XX:+IgnoreUnrecognizedVMOptions",
-                "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-XX:-UsePerfData",
-                "-XX:+UseSerialGC", "-XX:+UnlockExperimentalVMOptions", "-XX:+UseCompactObjectHeaders", "-Xms24m",
-                "-Xmn16m",
-                "-Xmx" + Math.max(64, memoryBytes / 4 >> 20) + "m", "-XX:+ExitOnOutOfMemoryError",
-                "-XX:-CreateCoredumpOnCrash", "-XX:+SuppressFatalErrorMessage"));
+        var command = new ArrayList<>(java(memoryBytes / 4));
         // in a namespace of its own nothing stays; here a killed process would leave what it unpacked
         Optional<Path> temporary = closed()
                 ? Optional.empty()
                 : Optional.of(Files.createTempDirectory("model").toAbsolutePath());
         temporary.ifPresent(own -> command.add("-Djava.io.tmpdir=" + own));
-        if (shortLived()) {
-            command.add("-XX:TieredStopAtLevel=1");
-        }
         var readable = new ArrayList<Path>(files);
         readable.add(home);
         if (closed()) {
@@ -125,6 +117,21 @@ final class Sandbox {
         Process process = builder.start();
         temporary.ifPresent(own -> process.onExit().thenRun(() -> delete(own)));
         return process;
+    }
+
+    /** How a command begins that starts Java for a model. A crash leaves neither a report nor a core dump. */
+    static List<String> java(long heapBytes) {
+        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+IgnoreUnrecognizedVMOptions",
+                "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-XX:-UsePerfData",
+                "-XX:+UseSerialGC", "-XX:+UnlockExperimentalVMOptions", "-XX:+UseCompactObjectHeaders", "-Xms24m",
+                "-Xmn16m",
+                "-Xmx" + Math.max(64, heapBytes >> 20) + "m", "-XX:+ExitOnOutOfMemoryError",
+                "-XX:-CreateCoredumpOnCrash", "-XX:+SuppressFatalErrorMessage"));
+        if (shortLived()) {
+            command.add("-XX:TieredStopAtLevel=1");
+        }
+        return command;
     }
 
     /**

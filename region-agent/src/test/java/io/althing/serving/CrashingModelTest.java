@@ -4,6 +4,8 @@ import static io.althing.serving.TrafficRouterContract.DIGITS;
 import static io.althing.serving.TrafficRouterContract.V1;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.UnixDomainSocketAddress;
@@ -31,6 +33,31 @@ class CrashingModelTest {
         assertThatThrownBy(() -> ModelProcess.start(crashing, directory.resolve("s"), 1, new TimeLimits(),
                 new Hosting.Wanted(DIGITS, V1, directory, ModelSchema.UNKNOWN)))
                 .hasMessageContaining("exit code 1, as when ONNX Runtime crashes");
+    }
+
+    @Test
+    void a_file_that_crashes_its_trial_before_a_registration_is_refused_with_cause_and_remedy() {
+        assertThatThrownBy(() -> trialEnded(1, TrialProcess.RUNS)).isInstanceOf(ModelLoadException.class)
+                .hasMessageContainingAll("ONNX Runtime crashes on it", "KNNImputer", "serve it by an upstream");
+    }
+
+    @Test
+    void a_file_is_not_blamed_for_a_machine_that_cannot_try_it() {
+        assertThatThrownBy(() -> trialEnded(1)).isInstanceOf(ModelFile.Untried.class)
+                .hasMessageContaining("Java does not start");
+        assertThatThrownBy(() -> trialEnded(137, TrialProcess.RUNS)).isInstanceOf(ModelFile.Untried.class)
+                .hasMessageContaining("out of memory");
+        assertThatThrownBy(() -> trialEnded(0, TrialProcess.RUNS, Frame.text(TrialProcess.NO_RUNTIME, "no glibc")))
+                .isInstanceOf(ModelFile.Untried.class).hasMessageContaining("does not load (no glibc)");
+    }
+
+    private static void trialEnded(int exit, Frame... frames) throws Exception {
+        var said = new ByteArrayOutputStream();
+        for (Frame frame : frames) {
+            frame.writeTo(new DataOutputStream(said));
+        }
+        TrialProcess.outcome(new Hosting.Wanted(DIGITS, V1, Path.of("model.onnx"), ModelSchema.UNKNOWN),
+                said.toByteArray(), exit);
     }
 
     /** Its exit is known only when the thread that started it waits for that, or has killed it. */

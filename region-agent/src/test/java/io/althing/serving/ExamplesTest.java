@@ -41,7 +41,8 @@ class ExamplesTest {
         Files.writeString(file, examples);
         Path onnx = Path.of(Objects
                 .requireNonNull(ExamplesTest.class.getResource("/outside/models/" + model + "/model.onnx")).toURI());
-        ModelFile.tried(new ModelName("model"), new VersionId("v1"), onnx, ModelSchema.UNKNOWN, Optional.of(file));
+        TrialProcess.here(new Hosting.Wanted(new ModelName("model"), new VersionId("v1"), onnx, ModelSchema.UNKNOWN),
+                Optional.of(file));
     }
 
     private String refusal(String examples) {

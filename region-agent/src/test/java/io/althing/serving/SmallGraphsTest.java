@@ -106,8 +106,12 @@ class SmallGraphsTest {
         return ((Tensor.Texts) answer("echo", new Tensor.Texts("x", new long[]{1}, new String[]{text}))).values()[0];
     }
 
+    private static ModelSchema tried(Path file, ModelSchema declared, Optional<Path> examples) throws Exception {
+        return TrialProcess.here(new Hosting.Wanted(DIGITS, V1, file, declared), examples);
+    }
+
     private static void register(String graph, Path directory, String inputs, String outputs) throws Exception {
-        ModelFile.tried(DIGITS, V1, file(graph), ModelSchema.UNKNOWN, Optional.of(Files.writeString(
+        tried(file(graph), ModelSchema.UNKNOWN, Optional.of(Files.writeString(
                 directory.resolve(Examples.NAME), "{\"inputs\": " + inputs + ", \"outputs\": " + outputs + "}")));
     }
 
@@ -167,7 +171,7 @@ class SmallGraphsTest {
     void a_model_that_fails_on_invented_values_is_refused_with_the_remedies() throws Exception {
         var twoRows = new ModelSchema(List.of(new TensorSpec("x", "FP32", List.of(2L, 1L))), List.of());
         Path file = file("best-three");
-        assertThatThrownBy(() -> ModelFile.tried(DIGITS, V1, file, twoRows, Optional.empty()))
+        assertThatThrownBy(() -> tried(file, twoRows, Optional.empty()))
                 .hasMessageContainingAll("--examples", "ioSchema");
     }
 
@@ -203,7 +207,7 @@ class SmallGraphsTest {
         Path examples = Files.writeString(directory.resolve(Examples.NAME),
                 "{\"inputs\": [50, 10, 50, 10], \"outputs\": [0.5, 0, 0.5, 0]}");
 
-        assertThat(ModelFile.tried(DIGITS, V1, file("list-of-counts"), ModelSchema.UNKNOWN, Optional.of(examples))
+        assertThat(tried(file("list-of-counts"), ModelSchema.UNKNOWN, Optional.of(examples))
                 .inputs().getFirst().shape()).containsExactly(4L);
     }
 
@@ -214,7 +218,7 @@ class SmallGraphsTest {
     }
 
     private static ModelSchema registered(String graph, long width) throws Exception {
-        return ModelFile.tried(DIGITS, V1, file(graph), new ModelSchema(List.of(), outputs(width)), Optional.empty());
+        return tried(file(graph), new ModelSchema(List.of(), outputs(width)), Optional.empty());
     }
 
     private static List<TensorSpec> outputs(long width) {

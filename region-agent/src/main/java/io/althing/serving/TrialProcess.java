@@ -1,0 +1,138 @@
+package io.althing.serving;
+
+import io.althing.registry.ModelName;
+import io.althing.registry.VersionId;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Tries a file in a process that ends with the trial, so that a crash of ONNX Runtime is one more reason to refuse it. Unlike a
+ * {@link ModelProcess} it has no bounds of memory or of an answer's size: those are each agent's own, and unknown where a version is registered.
+ * It reads the declared schema from its standard input, and writes two frames: that it runs, and what came of the trial.
+ */
+final class TrialProcess {
+    static final int SERVABLE = 0;
+    static final int REFUSED = 1;
+    static final int NO_RUNTIME = 2;
+    static final Frame RUNS = new Frame(3, new byte[0]);
+
+    /** What a JVM ends with under {@code -XX:+ExitOnOutOfMemoryError}, and after the signal by which Linux frees memory. */
+    private static final List<Integer> SHORT_OF_MEMORY = List.of(3, 128 + 9);
+    /** They may name another collector, or a port that this process has already. */
+    private static final List<String> OPTIONS = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+
+    private TrialProcess() {}
+
+    /** As {@link #here}, in a process of its own. */
+    static ModelSchema apart(Hosting.Wanted wanted, Optional<Path> examples)
+            throws ModelLoadException, ModelFile.Untried {
+        try {
+            var builder = new ProcessBuilder(command(wanted, examples)).redirectError(ProcessBuilder.Redirect.INHERIT);
+            OPTIONS.forEach(builder.environment()::remove);
+            Process process = builder.start();
+            try (var in = new DataOutputStream(process.getOutputStream())) {
+                new Frame(0, TensorBytes.of(wanted.declared())).writeTo(in);
+                in.flush();
+                byte[] said = process.getInputStream().readAllBytes();
+                return outcome(wanted, said, process.waitFor());
+            } finally {
+                process.destroyForcibly();
+            }
+        } catch (IOException e) {
+            throw new ModelFile.Untried("no process can be run for it (" + e + ")", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ModelFile.Untried("the trial was interrupted", e);
+        }
+    }
+
+    private static List<String> command(Hosting.Wanted wanted, Optional<Path> examples) {
+        var command = new ArrayList<>(Sandbox.java(Runtime.getRuntime().maxMemory()));
+        // the JVM's warnings would go between the frames
+        command.addAll(List.of("-Xlog:disable", "-XX:+DisplayVMOutputToStderr"));
+        System.getProperties().stringPropertyNames().stream().filter(TrialProcess::placesLibraries)
+                .forEach(name -> command.add("-D" + name + "=" + System.getProperty(name)));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), TrialProcess.class.getName(),
+                wanted.model().value(), wanted.version().value(), wanted.artifact().toString()));
+        examples.ifPresent(file -> command.add(file.toString()));
+        return command;
+    }
+
+    private static boolean placesLibraries(String property) {
+        return property.equals("java.library.path") || property.equals("java.io.tmpdir")
+                || property.startsWith("onnxruntime.") || property.startsWith("jna.");
+    }
+
+    /** What a process that wrote this and ended so has found. */
+    static ModelSchema outcome(Hosting.Wanted wanted, byte[] said, int exit)
+            throws ModelLoadException, ModelFile.Untried, IOException {
+        var frames = new DataInputStream(new ByteArrayInputStream(said));
+        if (next(frames).isEmpty()) {
+            throw new ModelFile.Untried("Java does not start a second time (exit code " + exit + ")", null);
+        }
+        Optional<Frame> result = next(frames);
+        if (result.isEmpty() && SHORT_OF_MEMORY.contains(exit)) {
+            throw new ModelFile.Untried(
+                    "the process that tried it was killed or ran out of memory (exit code " + exit + ")", null);
+        }
+        Frame last = result.orElseThrow(() -> new ModelLoadException(wanted.model(), wanted.version(),
+                "ONNX Runtime crashes on it (the process that tried it ended with exit code " + exit
+                        + "); export it without the step that causes this, such as scikit-learn's KNNImputer (a"
+                        + " SimpleImputer works), or serve it by an upstream"));
+        return switch (last.word()) {
+            case SERVABLE -> TensorBytes.schema(last.bytes());
+            case REFUSED -> throw new ModelLoadException(wanted.model(), wanted.version(), last.text());
+            default -> throw new ModelFile.Untried(
+                    "ONNX Runtime is missing or does not load (" + last.text() + ")", null);
+        };
+    }
+
+    private static Optional<Frame> next(DataInputStream frames) {
+        try {
+            return Optional.of(Frame.readFrom(frames, frames.available()));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Loads a model in this process and asks it as a gateway will; returns what it reads and writes. */
+    static ModelSchema here(Hosting.Wanted wanted, Optional<Path> examples) throws ModelLoadException {
+        try (var runtime = new OnnxRuntimeModels(GatewaySettings.Patience.USUAL, examples);
+                LoadedModel loaded = Hosting.ready(runtime, wanted, examples, GatewaySettings.Patience.USUAL)) {
+            return loaded.schema();
+        }
+    }
+
+    /** @param arguments the names of model and version, the model's file, and that of its examples if it has some */
+    public static void main(String[] arguments) throws IOException {
+        var out = new DataOutputStream(System.out);
+        System.setOut(System.err);
+        var wanted = new Hosting.Wanted(new ModelName(arguments[0]), new VersionId(arguments[1]), Path.of(arguments[2]),
+                TensorBytes.schema(Frame.readFrom(new DataInputStream(System.in), Integer.MAX_VALUE).bytes()));
+        ProcessHandle.current().parent()
+                .ifPresent(command -> command.onExit().thenRun(() -> Runtime.getRuntime().halt(1)));
+        RUNS.writeTo(out);
+        out.flush();
+        result(wanted, arguments.length > 3 ? Optional.of(Path.of(arguments[3])) : Optional.empty()).writeTo(out);
+        out.flush();
+        System.exit(0);
+    }
+
+    private static Frame result(Hosting.Wanted wanted, Optional<Path> examples) {
+        try {
+            return new Frame(SERVABLE, TensorBytes.of(here(wanted, examples)));
+        } catch (ModelLoadException e) {
+            return Frame.text(REFUSED, e.why());
+        } catch (LinkageError e) {
+            return Frame.text(NO_RUNTIME, String.valueOf(e.getCause() == null ? e : e.getCause()));
+        } catch (RuntimeException | Error e) {
+            return Frame.text(REFUSED, "its trial failed: " + e);
+        }
+    }
+}
