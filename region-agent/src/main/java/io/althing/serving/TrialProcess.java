@@ -26,6 +26,7 @@ final class TrialProcess {
     private static final List<Integer> SHORT_OF_MEMORY = List.of(3, 128 + 9);
     /** They may name another collector, or a port that this process has already. */
     private static final List<String> OPTIONS = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+    private static final List<String> DESCRIPTORS = List.of("/dev/stdin", "/dev/fd", "/proc/self");
 
     private TrialProcess() {}
 
@@ -36,9 +37,10 @@ final class TrialProcess {
             var builder = new ProcessBuilder(command(wanted, examples)).redirectError(ProcessBuilder.Redirect.INHERIT);
             OPTIONS.forEach(builder.environment()::remove);
             Process process = builder.start();
-            try (var in = new DataOutputStream(process.getOutputStream())) {
-                new Frame(0, TensorBytes.of(wanted.declared())).writeTo(in);
-                in.flush();
+            try {
+                try (var in = new DataOutputStream(process.getOutputStream())) {
+                    new Frame(0, TensorBytes.of(wanted.declared())).writeTo(in);
+                }
                 byte[] said = process.getInputStream().readAllBytes();
                 return outcome(wanted, said, process.waitFor());
             } finally {
@@ -52,16 +54,23 @@ final class TrialProcess {
         }
     }
 
-    private static List<String> command(Hosting.Wanted wanted, Optional<Path> examples) {
+    private static List<String> command(Hosting.Wanted wanted, Optional<Path> examples) throws IOException {
         var command = new ArrayList<>(Sandbox.java(Runtime.getRuntime().maxMemory()));
         // the JVM's warnings would go between the frames
         command.addAll(List.of("-Xlog:disable", "-XX:+DisplayVMOutputToStderr"));
         System.getProperties().stringPropertyNames().stream().filter(TrialProcess::placesLibraries)
                 .forEach(name -> command.add("-D" + name + "=" + System.getProperty(name)));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), TrialProcess.class.getName(),
-                wanted.model().value(), wanted.version().value(), wanted.artifact().toString()));
-        examples.ifPresent(file -> command.add(file.toString()));
+                wanted.model().value(), wanted.version().value(), forAnother(wanted.artifact())));
+        if (examples.isPresent()) {
+            command.add(forAnother(examples.get()));
+        }
         return command;
+    }
+
+    /** The name by which another process finds a file: it has descriptors of its own. */
+    private static String forAnother(Path file) throws IOException {
+        return (DESCRIPTORS.stream().anyMatch(file::startsWith) ? file.toRealPath() : file).toString();
     }
 
     private static boolean placesLibraries(String property) {
