@@ -92,6 +92,7 @@ public final class Examples {
     private Optional<String> compare(LoadedModel model, int limit, LongSupplier nanoClock)
             throws IOException, InferenceException {
         int different = 0;
+        int incomplete = 0;
         Optional<String> first = Optional.empty();
         int most = Math.min(limit, mostAtOnce);
         int atOnce = model instanceof UpstreamRelay ? 1 : most;
@@ -120,6 +121,7 @@ public final class Examples {
             for (int row = from; row < to; row++) {
                 Optional<String> difference = difference(answer, row, row - from, to - from);
                 different += difference.isPresent() ? 1 : 0;
+                incomplete += difference.isPresent() && lacksValue(row) ? 1 : 0;
                 first = first.or(() -> difference);
             }
             from = to;
@@ -127,8 +129,25 @@ public final class Examples {
         return different * ONE_IN > rows
                 ? Optional.of(different + " of " + rows
                         + " examples are answered otherwise than by the library that trained it: " + first.orElse("")
-                        + ". Export the model again, and compare the exported file with the library")
+                        + ". " + remedy(different, incomplete))
                 : Optional.empty();
+    }
+
+    private String remedy(int different, int incomplete) {
+        return (different - incomplete) * ONE_IN > rows
+                ? "Export the model again, and compare the exported file with the library"
+                : incomplete
+                        + " of them lack a value. Exports of scikit-learn's trees and forests read missing values otherwise"
+                        + " than the library: train such a model behind a SimpleImputer, and export the pipeline";
+    }
+
+    private boolean lacksValue(int row) throws IOException {
+        for (ExampleRows input : inputs.values()) {
+            if (input.values(row).stream().anyMatch(value -> value.isNull() || Double.isNaN(value.doubleValue()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether an answer to several examples has as many values as they do: else nothing tells which are whose. */

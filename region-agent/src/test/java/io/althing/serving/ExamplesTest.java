@@ -61,6 +61,14 @@ class ExamplesTest {
                 + " \"output_probability\": [[0.99437, 0.00563]]}}");
     }
 
+    @Test
+    void a_forest_that_differs_only_where_values_are_missing_is_refused_with_the_remedy_for_that() {
+        String rows = "{\"inputs\": [[-1, 0.2, -1, -0.5], [NaN, -1, 2, 0.6], [1.5, null, 2, 0.6]], \"outputs\": ";
+
+        assertThat(refusal(rows + "[0, 7, 7]}")).contains("2 of them lack a value", "SimpleImputer");
+        assertThat(refusal(rows + "[7, 7, 7]}")).contains("Export the model again").doesNotContain("SimpleImputer");
+    }
+
     /** A server that answers its input, and whose clock moves on by the time that this takes. */
     private static final class Echo implements UpstreamRelay {
         private final long millisARequest;
