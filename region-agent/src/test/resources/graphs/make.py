@@ -6,10 +6,13 @@ import onnx
 from onnx import TensorProto as T, helper, numpy_helper
 from onnx.helper import make_node as node, make_tensor_value_info as tensor
 
+ML = "ai.onnx.ml"
+
 
 def write(name, nodes, inputs, output, **weights):
     graph = helper.make_graph(nodes, name, inputs, [output], [numpy_helper.from_array(v, k) for k, v in weights.items()])
-    model = helper.make_model(graph, opset_imports=[helper.make_opsetid("", 17)], ir_version=8)
+    opsets = [helper.make_opsetid("", 17)] + [helper.make_opsetid(ML, 1)] * any(each.domain == ML for each in nodes)
+    model = helper.make_model(graph, opset_imports=opsets, ir_version=8)
     onnx.save(model, Path(__file__).with_name(name + ".onnx"))
 
 
@@ -51,3 +54,10 @@ write("list-of-counts", [node("Cast", ["x"], ["counts"], to=T.FLOAT), node("Clip
       [tensor("x", T.INT64, [4])], tensor("y", T.FLOAT, [4]), least=np.array(5, "f"))
 write("batch-of-categories", [node("Cast", ["x"], ["ids"], to=T.INT64), node("Gather", ["table", "ids"], ["y"])],
       [tensor("x", T.FLOAT, [4])], tensor("y", T.FLOAT, [4]), table=np.array([7, 8, 9], "f"))
+write("elements", [node("GatherElements", ["table", "x"], ["y"])], [tensor("x", T.INT64, ["n"])],
+      tensor("y", T.FLOAT, ["n"]), table=np.ones(10, "f"))
+for name, step in ("categories", "ArrayFeatureExtractor1"), ("neighbours", "knny_ArrayFeatureExtractor"):
+    write(name, [node("Cast", ["x"], ["ids"], to=T.INT64), node("ArrayFeatureExtractor", ["table", "ids"], ["y"], step, domain=ML)],
+          [column], tensor("y", T.FLOAT, [1, "n"]), table=np.ones((1, 3), "f"))
+write("binarized-root", [node("Sqrt", ["x"], ["root"]), node("Binarizer", ["root"], ["y"], domain=ML)], [column],
+      tensor("y", T.FLOAT, ["n", 1]))

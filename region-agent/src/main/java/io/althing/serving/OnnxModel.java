@@ -82,7 +82,7 @@ final class OnnxModel implements LoadedModel {
             return run(inputs, wanted, wanted.equals(allOutputs) ? Optional.empty() : MissingValues.of(request),
                     patience);
         } catch (OrtException e) {
-            throw OnnxReason.ofRequest(e)
+            throw OnnxReason.ofRequest(request, e)
                     .or(() -> check.unequalRows(request).map(rows -> rows + "; the model says: " + OnnxReason.of(e)))
                     .map(refused -> new InferenceException(Fault.REQUEST, refused, e))
                     .orElseGet(() -> new InferenceException(Fault.MODEL, "the model failed: " + OnnxReason.of(e), e));

@@ -48,13 +48,25 @@ final class OnnxReason {
                             "out of data bounds, idx=(-?\\d+) must be within the inclusive range \\[-?\\d+,(-?\\d+)]"),
                     "index $1 is outside a table of the model, which ends at $2; send ids and lengths that it was trained with"),
             new Known(Pattern.compile("GatherND node\\..*invalid index found, index = (-?\\d+)"),
-                    "index $1 is outside a table of the model; send ids and lengths that it was trained with"));
+                    "index $1 is outside a table of the model; send ids and lengths that it was trained with"),
+            new Known(Pattern.compile("GatherElements op: Out of range value in index tensor"),
+                    "an index is outside a table of the model; send ids and lengths that it was trained with"),
+            // skl2onnx's nearest neighbours (knn…) compute this index themselves, and those with a radius do so wrongly
+            new Known(Pattern.compile(
+                    "ArrayFeatureExtractor node\\. Name:'(?!knn).*index is out of range: Y\\[\\d+] \\((-?\\d+)\\) must be in \\[0, (\\d+)\\)"),
+                    "index $1 is none of the $2 categories or columns that the model was trained with; send those, counted from 0"));
+
+    /** Without a missing value in the request, the model has made the NaN itself. */
+    private static final List<Known> REFUSALS_OF_MISSING_VALUES = List.of(new Known(
+            Pattern.compile("Binarizer node\\..* is NaN|ArrayFeatureExtractor node\\..*\\(" + Long.MIN_VALUE + "\\)"),
+            "an input lacks a value, and this model does not read missing values; send what stood for it in training"));
 
     private OnnxReason() {}
 
     /** Why a model refuses what it was asked, if the failure is that. */
-    static Optional<String> ofRequest(OrtException e) {
-        return explained(REFUSALS, said(e));
+    static Optional<String> ofRequest(InferRequest request, OrtException e) {
+        return MissingValues.of(request).flatMap(missing -> explained(REFUSALS_OF_MISSING_VALUES, said(e)))
+                .or(() -> explained(REFUSALS, said(e)));
     }
 
     private static String said(OrtException e) {

@@ -68,6 +68,30 @@ class SmallGraphsTest {
     }
 
     @Test
+    void an_id_beyond_a_table_that_is_read_by_elements_is_the_callers_fault() {
+        assertRefused("an index is outside", "elements", new Tensor.Longs("x", new long[]{1}, new long[]{99}));
+    }
+
+    @Test
+    void a_category_that_naive_bayes_never_saw_is_the_callers_fault() {
+        assertRefused("index 7 is none of the 3 categories", "categories", rows("x", 1, 7));
+        assertRefused("index -1 is none of the 3 categories", "categories", rows("x", 1, -1));
+    }
+
+    @Test
+    void a_missing_value_that_a_binarizer_refuses_is_the_callers_fault() {
+        assertRefused("does not read missing values", "binarized-root", rows("x", 1, Float.NaN));
+    }
+
+    @Test
+    void a_nan_or_a_neighbour_that_the_model_computes_itself_is_its_own_fault() {
+        for (String graph : List.of("binarized-root", "neighbours")) {
+            assertThatThrownBy(() -> answer(graph, rows("x", 1, -1))).isInstanceOfSatisfying(InferenceException.class,
+                    e -> assertThat(e.fault()).isEqualTo(Fault.MODEL));
+        }
+    }
+
+    @Test
     void doubles_that_differ_in_the_last_bit_do_not_make_a_fixed_batch_a_ranker() {
         Tensor answer = new Tensor.Doubles("y", new long[]{1}, new double[]{0.3});
 
