@@ -124,8 +124,8 @@ final class TrialProcess {
         System.setOut(System.err);
         var wanted = new Hosting.Wanted(new ModelName(arguments[0]), new VersionId(arguments[1]), Path.of(arguments[2]),
                 TensorBytes.schema(Frame.readFrom(new DataInputStream(System.in), Integer.MAX_VALUE).bytes()));
-        ProcessHandle.current().parent()
-                .ifPresent(command -> command.onExit().thenRun(() -> Runtime.getRuntime().halt(1)));
+        var unusedEnd = ProcessHandle.current().parent()
+                .map(command -> command.onExit().thenRun(() -> Runtime.getRuntime().halt(1)));
         RUNS.writeTo(out);
         out.flush();
         result(wanted, arguments.length > 3 ? Optional.of(Path.of(arguments[3])) : Optional.empty()).writeTo(out);
