@@ -43,7 +43,13 @@ public final class FeatureLevel {
      */
     public static final int REGIONAL_ROLLBACK = 7;
 
-    private static final int OF_BUILD = Math.max(REGIONAL_ROLLBACK, CommandRules.newest(Command.class));
+    /**
+     * From this level on, a rollback soon after another must name its version, {@code --to} holds where a version leaves in steps, a region that has
+     * to keep a version leaves its rollout, one that departs keeps a version that all its users have, and a long rejection is shortened.
+     */
+    public static final int NAMED_WAY_BACK = 8;
+
+    private static final int OF_BUILD = Math.max(NAMED_WAY_BACK, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 
