@@ -43,6 +43,7 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
     /** How far the rollbacks of each journal are reported. */
     public static final Table<JournalMark> REPORTED_JOURNALS = audited("reported-journal", JournalMark.class);
     public static final Table<Leftover> LEFTOVERS = audited("leftover", Leftover.class);
+    public static final Table<LastRollback> LAST_ROLLBACKS = audited("last-rollback", LastRollback.class);
     public static final Table<Excuse> EXCUSES = audited("excuse", Excuse.class);
     public static final Table<Heartbeat> HEARTBEATS = housekeeping("heartbeat", Heartbeat.class);
     public static final Table<RegionAgents> AGENTS = housekeeping("agents", RegionAgents.class);
@@ -66,8 +67,8 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
                 EXCUSES, FEATURE_LEVEL,
                 GENESIS,
                 GLOBAL_POLICIES, HEARTBEATS,
-                JOURNAL_MARKS, LATEST_ROLLOUTS, LEFTOVERS, MEMBERS, MODELS, OPEN_ROLLBACK_VOTES, PINNED_GLOBALS,
-                PINNED_POLICIES,
+                JOURNAL_MARKS, LAST_ROLLBACKS, LATEST_ROLLOUTS, LEFTOVERS, MEMBERS, MODELS, OPEN_ROLLBACK_VOTES,
+                PINNED_GLOBALS, PINNED_POLICIES,
                 POLICY_STATE, REGIONS, REGION_POLICIES,
                 REGION_ROLLOUTS, REPORTED_JOURNALS, REQUESTS, REQUEST_BOUNDS, REQUEST_QUEUE, ROLLOUTS, SERVED, TAGS,
                 TARGETS, TOKENS,

@@ -36,7 +36,7 @@ class RolloutPageTest {
             "StuckRolloutsTest", "PolicyLimitsTest", "EmergencyStoryTest",
             "AwaitingApprovalStoryTest", "WayBackStoryTest", "LateVerdictTest", "OtherRegionsStoryTest",
             "PausedStoryTest", "RegionStoryTest", "RemovedRegionStoryTest", "ProvenHarmStoryTest",
-            "RegionalRollbackStoryTest");
+            "RegionalRollbackStoryTest", "NamedWayBackStoryTest");
 
     private final Transitions seen = new Transitions();
 

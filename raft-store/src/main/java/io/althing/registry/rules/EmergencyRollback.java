@@ -68,6 +68,7 @@ final class EmergencyRollback {
                 .or(() -> reach.regions().isEmpty() && !returns(asked.state(), command, version)
                         ? Optional.of(nowhere(asked.state(), command, version, reach.stuck()))
                         : Optional.empty())
+                .or(() -> UnnamedVersion.afterAnother(asked, command, version))
                 .orElseGet(() -> takenBack(asked, command, version, reach));
     }
 

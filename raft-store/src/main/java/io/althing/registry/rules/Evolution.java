@@ -125,6 +125,7 @@ final class Evolution {
                         .filter(v -> v.quarantine().isPresent() && v.revision() == at.index()).isPresent();
                 RolloutEvolution.retired(draft, e.model(), e.version(), everywhere ? List.of() : e.regions());
                 Leftovers.stopped(draft, e.model(), e.version(), e.kept().orElseGet(List::of));
+                RolloutEvolution.takenBack(draft, e, at);
             }
             case Event.ServingStopped e -> {
                 touched(draft, e.model(), at);

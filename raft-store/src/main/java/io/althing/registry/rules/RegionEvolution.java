@@ -36,6 +36,8 @@ final class RegionEvolution {
         served.forEach(s -> draft.delete(Table.SERVED, Table.key(s.model(), region, s.version())));
         draft.all(Table.LEFTOVERS, "").stream().filter(left -> left.region().equals(region))
                 .forEach(left -> draft.delete(Table.LEFTOVERS, Table.key(left.model(), region)));
+        draft.all(Table.LAST_ROLLBACKS, "").stream().filter(last -> last.region().equals(region))
+                .forEach(last -> draft.delete(Table.LAST_ROLLBACKS, Table.key(last.model(), region)));
         holdsNothing(draft, region, at);
         draft.delete(Table.REGION_POLICIES, region.value());
         draft.delete(Table.HEARTBEATS, region.value());

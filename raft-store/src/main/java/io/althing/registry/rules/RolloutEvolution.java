@@ -8,6 +8,7 @@ import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Finding;
 import io.althing.registry.JournalMark;
+import io.althing.registry.LastRollback;
 import io.althing.registry.ModelName;
 import io.althing.registry.OpenRollbackVoteRef;
 import io.althing.registry.Region;
@@ -133,6 +134,9 @@ final class RolloutEvolution {
         draft.get(Table.ROLLOUTS, e.rollout().value())
                 .ifPresent(r -> {
                     Leftovers.rolledOut(draft, r.model(), r.version(), e.region());
+                    draft.get(Table.LAST_ROLLBACKS, Table.key(r.model(), e.region()))
+                            .filter(last -> last.index() < at.index())
+                            .ifPresent(last -> draft.delete(Table.LAST_ROLLBACKS, Table.key(r.model(), e.region())));
                     if (e.promoted() && FeatureLevel.agreed(draft) >= FeatureLevel.REGIONAL_ROLLBACK) {
                         draft.get(Table.TARGETS, Table.key(r.model(), e.region()))
                                 .ifPresent(target -> replaced(draft, target, at));
@@ -239,6 +243,13 @@ final class RolloutEvolution {
                 .filter(model -> draft.get(Table.REGION_ROLLOUTS, Table.key(e.rollout(), e.region()))
                         .filter(part -> WayBack.leftWithNothing(model, part)).isPresent())
                 .ifPresent(model -> Leftovers.emptied(draft, model, e.region()));
+    }
+
+    static void takenBack(Draft draft, Event.ModelRolledBack e, Applied at) {
+        if (FeatureLevel.agreed(draft) >= FeatureLevel.NAMED_WAY_BACK) {
+            e.regions().forEach(region -> draft.put(Table.LAST_ROLLBACKS, Table.key(e.model(), region),
+                    new LastRollback(e.model(), region, e.version(), at.time(), at.index())));
+        }
     }
 
     static void stopped(Draft draft, Event.ServingStopped e) {

@@ -2,6 +2,7 @@ package io.althing.registry.rules;
 
 import io.althing.registry.Command;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.LastRollback;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Outcome;
@@ -12,6 +13,7 @@ import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +22,9 @@ import java.util.stream.Stream;
 
 /** Which version a person means who names none in a rollback, and when that person has to say it. */
 final class UnnamedVersion {
+    /** For so long after a rollback, another one may be an answer to the same harm. */
+    private static final Duration SAME_HARM = Duration.ofMinutes(10);
+
     private UnnamedVersion() {}
 
     static Optional<VersionId> meant(DecisionContext asked, Command.RollbackModel command) {
@@ -72,6 +77,22 @@ final class UnnamedVersion {
                         .filter(p -> p.phase() == RegionRollout.Phase.ROLLED_BACK && p.revision() == target.index()
                                 && !p.previous().equals(target.stable()))
                         .isPresent();
+    }
+
+    /** Another version has just been taken back from a region asked for: the one meant now may be the good one that took its place. */
+    static Optional<Outcome> afterAnother(DecisionContext asked, Command.RollbackModel command, VersionId meant) {
+        String regions = command.regions().isEmpty()
+                ? ""
+                : " --regions " + RolloutEnd.names(command.regions()).replace(" ", "");
+        return asked.state().all(Table.LAST_ROLLBACKS, command.model() + "/").stream()
+                .filter(last -> command.version().isEmpty() && !last.version().equals(meant))
+                .filter(last -> command.regions().isEmpty() || command.regions().contains(last.region()))
+                .filter(last -> asked.at().time().isBefore(last.at().plus(SAME_HARM)))
+                .max(Comparator.comparingLong(LastRollback::index))
+                .map(last -> DecisionContext.notNow("which-version", command.model() + " " + last.version()
+                        + " was rolled back " + Duration.between(last.at(), asked.at().time()).toSeconds()
+                        + " s ago. If " + meant + " does harm, too, name it: althing rollback " + command.model() + " "
+                        + meant + regions + command.to().map(to -> " --to " + to).orElse("") + " --reason TEXT"));
     }
 
     /** An older version came last, and users get a newer one as well: either may be meant, and a wrong guess brings the harmful one to everybody. */

@@ -1,0 +1,10 @@
+package io.althing.registry;
+
+import java.time.Instant;
+
+/**
+ * The version that a person took back from a region last. The row lasts until the region takes a later step in a rollout of the model.
+ *
+ * @param index log index of the rollback, which may itself end a monitoring
+ */
+public record LastRollback(ModelName model, Region region, VersionId version, Instant at, long index) {}
