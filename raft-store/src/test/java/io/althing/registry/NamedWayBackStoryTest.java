@@ -64,6 +64,90 @@ class NamedWayBackStoryTest {
         assertThat(town.target(US).words()).isEqualTo("v1");
     }
 
+    @Test
+    void a_region_that_departs_keeps_a_monitored_version_that_all_its_users_have() {
+        for (Runnable departure : departures()) {
+            RolloutId id = monitoredWith(0);
+            departure.run();
+            assertThat(town.target(AP).words()).isEqualTo("v2");
+
+            town.does(OPERATOR, new Command.AbortRollout(id, "doubts"));
+            assertThat(town.target(AP).words()).isEqualTo("v1");
+        }
+    }
+
+    @Test
+    void a_region_that_departs_goes_back_to_the_version_of_its_holdback() {
+        for (Runnable departure : departures()) {
+            monitoredWith(200);
+            departure.run();
+            assertThat(town.target(AP).words()).isEqualTo("v1");
+        }
+    }
+
+    @Test
+    void a_held_region_whose_agent_is_switched_off_keeps_the_version_that_all_its_users_had() {
+        for (Runnable silence : List.<Runnable>of(() -> town.absent(AP), () -> town.passes(301_000))) {
+            RolloutId id = monitoredWith(0);
+            town.does(OPERATOR, new Command.HoldRegion(AP, "new machines"));
+            for (Region region : List.of(EU, US)) {
+                town.monitored(id, region);
+                town.confirm(region);
+            }
+            silence.run();
+            assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
+            assertThat(town.target(AP).words()).isEqualTo("v2");
+        }
+    }
+
+    @Test
+    void an_absent_region_does_not_keep_a_version_that_failed_there_while_it_was_cut_off() {
+        for (boolean ended : new boolean[]{false, true}) {
+            RolloutId id = monitoredWith(0);
+            town.absent(AP);
+            for (Region region : ended ? List.of(EU, US) : List.<Region>of()) {
+                town.monitored(id, region);
+                town.confirm(region);
+            }
+            town.does(Town.agent(AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), id, AP));
+            assertThat(town.target(AP).words()).isEqualTo("v1");
+            assertThat(town.stored(V2).quarantine()).isPresent();
+        }
+    }
+
+    @Test
+    void a_hold_ends_no_monitoring_of_a_version_that_regions_vote_on() {
+        RolloutId id = monitoredWith(0);
+        town.does(OPERATOR, new Command.CallRollbackVote(id, "doubts"));
+        town.does(OPERATOR, new Command.HoldRegion(AP, "new machines"));
+        assertThat(town.target(AP).words()).isEqualTo("v1");
+    }
+
+    @Test
+    void a_hold_spares_no_region_the_wait_for_a_monitoring_that_it_requires() {
+        town = Town.serving(p -> p.with(new RegionPolicy.Monitoring(0, 86_400_000))
+                .with(new RegionPolicy.Gates(1, 60_000, List.of(), Actor.Role.APPROVER,
+                        p.region().equals(EU) ? List.of(AP) : List.of(), Optional.empty(), List.of())),
+                g -> g);
+        RolloutId id = town.rollout(V2, AP, EU);
+        town.promote(id, AP);
+        town.does(OPERATOR, new Command.HoldRegion(AP, "new machines"));
+        assertThat(town.part(id, EU).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
+    }
+
+    private List<Runnable> departures() {
+        return List.of(() -> town.does(OPERATOR, new Command.HoldRegion(AP, "new machines")), () -> town.absent(AP),
+                () -> {
+                    town.passes(300_000);
+                    town.does(Town.CONTROLLER, new Command.GiveUpRegion(AP));
+                });
+    }
+
+    private RolloutId monitoredWith(int holdback) {
+        town = Town.serving(p -> p.with(new RegionPolicy.Monitoring(holdback, 86_400_000)), g -> g);
+        return town.live(V2);
+    }
+
     /** ap-south has gone back from v3 to v2 by a rollout, and at noon a person takes v3 from us-east. */
     private void restoredInUs() {
         town.live(V2);

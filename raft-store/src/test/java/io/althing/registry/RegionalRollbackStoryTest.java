@@ -149,24 +149,6 @@ class RegionalRollbackStoryTest {
         assertThat(town.target(AP).words()).isEqualTo("v2");
     }
 
-    @Test
-    void a_region_that_departs_during_its_monitoring_goes_back_also_without_a_holdback() {
-        for (Runnable departure : departures()) {
-            town = Town.serving(p -> p.with(new RegionPolicy.Monitoring(0, 86_400_000)), g -> g);
-            town.live(V2);
-            departure.run();
-            assertThat(town.target(AP).words()).isEqualTo("v1");
-        }
-    }
-
-    private List<Runnable> departures() {
-        return List.of(() -> town.does(OPERATOR, new Command.HoldRegion(AP, "new machines")), () -> town.absent(AP),
-                () -> {
-                    town.passes(300_000);
-                    town.does(Town.CONTROLLER, new Command.GiveUpRegion(AP));
-                });
-    }
-
     private static RegionPolicy requiring(RegionPolicy policy) {
         return policy.region().equals(EU) ? policy.with(new RegionPolicy.Gates(1, 60_000, List.of(AP))) : policy;
     }

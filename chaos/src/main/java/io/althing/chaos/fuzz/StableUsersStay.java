@@ -2,6 +2,7 @@ package io.althing.chaos.fuzz;
 
 import io.althing.registry.Command;
 import io.althing.registry.Event;
+import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
@@ -18,6 +19,8 @@ import java.util.function.Consumer;
  * version which is taken back, or a person names another with {@code --to}. Nobody is left without a version by a rollback.
  */
 final class StableUsersStay implements Promise {
+    private static final int EVERYBODY = 10_000;
+
     @Override
     public String name() {
         return "users-of-the-stable-version-keep-it";
@@ -53,7 +56,8 @@ final class StableUsersStay implements Promise {
                     Optional<VersionId> now = moment.state().get(Table.TARGETS, Table.key(r.model(), e.region()))
                             .flatMap(ServingTarget::stable);
                     boolean failed = before.equals(Optional.of(r.version())) && (voted || withAnother(moment, e, r));
-                    if (before.isPresent() && !failed && !named.contains(before.get()) && !now.equals(before)) {
+                    if (before.isPresent() && !failed && !named.contains(before.get()) && !now.equals(before)
+                            && !hadAllUsers(moment, r, e.region(), now)) {
                         wrong.accept(e.region() + " left a rollout, and its users of " + before.get() + " get "
                                 + now.map(VersionId::value).orElse("nothing") + " (" + moment.action() + ")");
                     }
@@ -72,6 +76,14 @@ final class StableUsersStay implements Promise {
                 wrong.accept(e.region() + " is to serve nothing after a rollback that nobody said so of");
             }
         }));
+    }
+
+    /** Whether a region that departs had confirmed this version for all users, so that the stable one had none. */
+    private static boolean hadAllUsers(Moment moment, Rollout rollout, Region region, Optional<VersionId> version) {
+        return moment.events().stream().anyMatch(e -> e instanceof Event.RegionExcused x && x.region().equals(region))
+                && moment.past().target(rollout.model(), region).flatMap(ServingTarget::actual)
+                        .filter(a -> a.weightBasisPoints() == EVERYBODY && a.canary().equals(version))
+                        .isPresent();
     }
 
     /** Whether the region leaves this waiting rollout because it leaves another one of the same version, which is judged by itself. */

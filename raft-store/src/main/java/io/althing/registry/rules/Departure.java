@@ -9,11 +9,13 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What follows when a region is put on hold or becomes absent: it returns to its stable versions, and the others go on without it. */
+/** What follows when a region is put on hold or becomes absent: its canaries end, and the others go on without it. */
 final class Departure {
     /** So many versions become ready in one audit entry. */
     private static final int MOST_READY = 100;
@@ -68,11 +70,31 @@ final class Departure {
             Succession.leave(story, rollout, part.region()::equals, why);
         } else if (part.phase() == RegionRollout.Phase.WAITING) {
             story.add(new Event.RegionRolledBack(rollout.id(), part.region(), false, false, part.lastCheck(), why));
+        } else if (switched(story.state(), rollout, part) && mayEndMonitoring(story.state(), rollout, part)) {
+            story.addAll(RolloutSteps.monitored(rollout, part, part.stepSince()));
         } else if (part.compares()
                 || (unfinished(story.state(), rollout, part) && hasWayBack(story.state(), rollout, part))) {
             story.addAll(
                     WayBack.leave(story.state(), part, rollout.model(), rollout.version(), WayBack.Harm.NONE, why));
         }
+    }
+
+    /** Whether the region's last word is that all its users get the version, with the one before only loaded beside it. */
+    static boolean switched(RegistryState state, Rollout rollout, RegionRollout part) {
+        return FeatureLevel.agreed(state) >= FeatureLevel.NAMED_WAY_BACK && part.full()
+                && part.weightBasisPoints() == PolicyRules.FULL
+                && state.get(Table.TARGETS, Table.key(rollout.model(), part.region())).flatMap(ServingTarget::actual)
+                        .filter(actual -> actual.weightBasisPoints() == PolicyRules.FULL)
+                        .flatMap(ServingTarget.Actual::canary).equals(Optional.of(rollout.version()));
+    }
+
+    /** Not while a vote or a person decides about the version, nor while another region waits for what this monitoring shows. */
+    private static boolean mayEndMonitoring(RegistryState state, Rollout rollout, RegionRollout part) {
+        return part.phase() == RegionRollout.Phase.MONITORING && StepGates.halted(state, rollout).isEmpty()
+                && (waived(state, rollout.id(), part.region()) || Rollbacks.parts(state, rollout).stream()
+                        .filter(other -> other.phase() == RegionRollout.Phase.WAITING)
+                        .noneMatch(other -> ModelPolicies.of(state, rollout, other).gates().requiresMonitored()
+                                .contains(part.region())));
     }
 
     /** Whether the rollout has just ended because its last region departed before it began. That is nobody's word against the version. */
@@ -82,8 +104,9 @@ final class Departure {
     }
 
     private static boolean hasWayBack(RegistryState state, Rollout rollout, RegionRollout part) {
-        return !part.unjudged(rollout.version()) && state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
-                .flatMap(target -> WayBack.of(state, target, rollout.version())).isPresent();
+        return !part.unjudged(rollout.version()) && !switched(state, rollout, part)
+                && state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
+                        .flatMap(target -> WayBack.of(state, target, rollout.version())).isPresent();
     }
 
     /** Whatever waits for a number of regions is counted again without the absent one. */

@@ -206,12 +206,15 @@ public final class RolloutEnd {
     }
 
     /**
-     * Ends a rollout that only silent regions hold up: they go back to what they served or, without a way back, serve the version when they can.
+     * Ends a rollout that only silent regions hold up: they go back to what they served, unless all their users have the version or there is no way back.
      * If that leaves no region with the version, the rollout is rolled back like any other.
      */
     private static List<Event> without(DecisionContext asked, Rollout rollout, List<Region> silent) {
         List<Region> again = silent.stream()
-                .filter(region -> !WayBack.keeps(asked.state(), rollout.model(), region, rollout.version())).toList();
+                .filter(region -> !WayBack.keeps(asked.state(), rollout.model(), region, rollout.version()))
+                .filter(region -> asked.state().get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), region))
+                        .filter(p -> !p.compares() && Departure.switched(asked.state(), rollout, p)).isEmpty())
+                .toList();
         String why = "not confirmed in time by " + names(silent) + (again.isEmpty()
                 ? ""
                 : "; to try again: althing rollout start " + rollout.model() + " " + rollout.version() + " --regions "

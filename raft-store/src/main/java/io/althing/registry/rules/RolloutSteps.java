@@ -82,7 +82,10 @@ final class RolloutSteps {
 
     /** The region's monitoring is over: the holdback gets the version, too. Its last step remains the one before. */
     static List<Event> monitored(DecisionContext asked, Rollout rollout, RegionRollout part) {
-        long since = asked.follows(FeatureLevel.RULES) ? part.stepSince() : asked.agreed();
+        return monitored(rollout, part, asked.follows(FeatureLevel.RULES) ? part.stepSince() : asked.agreed());
+    }
+
+    static List<Event> monitored(Rollout rollout, RegionRollout part, long since) {
         return List.of(new Event.RegionAdvanced(rollout.id(), part.region(), part.step(), PolicyRules.FULL,
                 since, RegionRollout.Phase.PROMOTED), stable(rollout, part.region()));
     }

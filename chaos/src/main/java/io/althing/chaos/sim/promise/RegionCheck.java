@@ -34,6 +34,8 @@ public final class RegionCheck {
     private final Map<RollbackVoteId, Set<Region>> undecided = new LinkedHashMap<>();
     private final Map<String, Long> journals = new HashMap<>();
     private final Set<List<Object>> reported = new HashSet<>();
+    /** Parts of rollouts that have confirmed their canary for all users: its promotion moves nobody. */
+    private final Set<String> switched = new HashSet<>();
     private Optional<Set<Region>> votedOnCandidate = Optional.empty();
 
     /** @param broken is told the name of each broken promise and what was seen */
@@ -72,7 +74,15 @@ public final class RegionCheck {
     private void rollouts(Event event) {
         switch (event) {
             case Event.RolloutRequested e -> e.scope().forEach(region -> active(region, "joins a rollout"));
-            case Event.RegionAdvanced e -> active(e.region(), "takes a step");
+            case Event.RegionAdvanced e -> {
+                if (!e.promoted() || !switched.remove(Table.key(e.rollout(), e.region()))) {
+                    active(e.region(), "takes a step");
+                }
+            }
+            case Event.ActualReported e -> Optional.ofNullable(targets.get(Table.key(e.model(), e.region())))
+                    .flatMap(Event.TargetChanged::canary)
+                    .filter(share -> share.live() == Ladder.FULL && e.actual().weightBasisPoints() == Ladder.FULL)
+                    .ifPresent(share -> switched.add(Table.key(share.rollout(), e.region())));
             case Event.TargetChanged e -> targets.put(Table.key(e.model(), e.region()), e);
             case Event.LocalRollbackReported e -> journalled(e.region(), e.rollback());
             default -> {
