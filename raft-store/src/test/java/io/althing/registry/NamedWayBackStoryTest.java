@@ -148,6 +148,36 @@ class NamedWayBackStoryTest {
         return town.live(V2);
     }
 
+    @Test
+    void a_region_that_the_version_leaves_in_steps_goes_to_the_one_that_a_person_names() {
+        leavingAp(V2);
+        town.does(OPERATOR, new Command.RollbackModel(DIGITS, Optional.of(V3), Optional.of(V1), List.of(), "harm"));
+        assertThat(town.target(AP).words()).isEqualTo("v1");
+    }
+
+    @Test
+    void a_region_that_the_version_leaves_in_steps_is_sent_to_none_that_it_never_served() {
+        leavingAp(V1);
+        assertThat(town.refused(OPERATOR,
+                new Command.RollbackModel(DIGITS, Optional.of(V3), Optional.of(V2), List.of(), "harm")).detail())
+                .contains("ap-south never served it");
+    }
+
+    private void leavingAp(VersionId stable) {
+        town = Town.serving(p -> new RegionPolicy(p.region(), p.owner(), p.strategy(), p.steps(), p.analysis(),
+                p.gates(), new RegionPolicy.Rollback(2_000, List.of(500, 0)), p.partition(), p.accepts()), g -> g);
+        if (!stable.equals(V1)) {
+            town.live(stable);
+        }
+        RolloutId id = town.rollout(V3);
+        town.advance(id, AP);
+        town.confirm(AP);
+        Command.OpenRollbackVote harm = Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), id, AP);
+        town.does(Town.agent(AP), new Command.OpenRollbackVote(harm.rollbackVote(), id, AP, harm.evidence(),
+                harm.basis(), true, harm.checkCounts(), harm.journal(), harm.signature()));
+        assertThat(town.part(id, AP).gradual()).isTrue();
+    }
+
     /** ap-south has gone back from v3 to v2 by a rollout, and at noon a person takes v3 from us-east. */
     private void restoredInUs() {
         town.live(V2);

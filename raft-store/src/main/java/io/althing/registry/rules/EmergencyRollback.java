@@ -57,6 +57,8 @@ final class EmergencyRollback {
             return FirstEmergencyRollback.rollback(asked, command, version);
         }
         Reach reach = reach(asked.state(), command, version);
+        List<ServingTarget> sent = Stream.concat(reach.back().stream(), redirected(asked, command, reach).stream())
+                .toList();
         return unfit(asked, command.regions(), command.reason())
                 .or(() -> command.version().isPresent()
                         ? Optional.empty()
@@ -64,7 +66,7 @@ final class EmergencyRollback {
                                 .or(() -> reach.regions().isEmpty() || !reach.leaving().isEmpty()
                                         ? Optional.empty()
                                         : UnnamedVersion.onlyElsewhere(asked, command, version)))
-                .or(() -> command.to().flatMap(to -> unfitGoal(asked, model, reach.back(), version, to)))
+                .or(() -> command.to().flatMap(to -> unfitGoal(asked, model, sent, version, to)))
                 .or(() -> reach.regions().isEmpty() && !returns(asked.state(), command, version)
                         ? Optional.of(nowhere(asked.state(), command, version, reach.stuck()))
                         : Optional.empty())
@@ -85,6 +87,14 @@ final class EmergencyRollback {
                         .filter(p -> p.phase() == RegionRollout.Phase.WAITING).map(RegionRollout::region).toList(),
                 asked(state, command, own.stream(), stuck).filter(p -> Rollbacks.leaving(state, command.model(), p))
                         .map(RegionRollout::region).toList());
+    }
+
+    /** Targets of regions that the version leaves in steps, for another version than the one that the person names. */
+    private static List<ServingTarget> redirected(DecisionContext asked, Command.RollbackModel command, Reach reach) {
+        return served(asked.state(), command.model()).stream()
+                .filter(t -> asked.follows(FeatureLevel.NAMED_WAY_BACK) && command.to().isPresent())
+                .filter(t -> reach.leaving().contains(t.region()) && !reach.back().contains(t))
+                .filter(t -> !t.stable().equals(command.to())).toList();
     }
 
     /** The rollouts' parts in the regions asked for that can leave the version. */
@@ -223,7 +233,7 @@ final class EmergencyRollback {
         List<RegionRollout> ahead = ahead(asked.state(), command, version, reach.back());
         Rollbacks.running(asked.state(), model)
                 .ifPresent(r -> ahead.forEach(part -> story.addAll(RolloutSteps.monitored(asked, r, part))));
-        List<ServingTarget> behind = reach.back().stream()
+        List<ServingTarget> behind = Stream.concat(reach.back().stream(), redirected(asked, command, reach).stream())
                 .filter(t -> ahead.stream().noneMatch(p -> p.region().equals(t.region()))).toList();
         List<Event.TargetChanged> targets = behind.stream().map(t -> {
             Optional<VersionId> goal = command.to().or(() -> WayBack.orCanary(asked.state(), t, version));
