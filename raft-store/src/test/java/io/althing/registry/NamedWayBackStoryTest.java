@@ -178,6 +178,34 @@ class NamedWayBackStoryTest {
         assertThat(town.part(id, AP).gradual()).isTrue();
     }
 
+    @Test
+    void a_wave_that_was_rolled_back_lets_no_later_one_begin_though_a_region_has_to_keep_the_version() {
+        RolloutId id = town.rollout(V2);
+        town.promote(id, AP);
+        town.does(OPERATOR, town.rollback(Optional.of(V1), AP));
+        town.advance(id, US);
+        town.does(OPERATOR, town.rollback(Optional.of(V2), AP, US));
+        assertThat(town.target(AP).words()).isEqualTo("v2");
+        assertThat(town.part(id, AP).why()).contains("ap-south served no other version");
+        assertThat(town.part(id, EU).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
+    }
+
+    @Test
+    void a_region_that_has_to_keep_a_version_leaves_its_rollout_that_waits_for_approval() {
+        town = Town.serving(p -> p.with(new RegionPolicy.Monitoring(200, 86_400_000)), g -> g);
+        RolloutId first = town.rollout(V2, AP, US);
+        town.promote(first, AP);
+        town.promote(first, US);
+        town.monitored(first, AP);
+        town.confirm(AP);
+        town.does(OPERATOR, town.rollback(Optional.of(V1), AP));
+        var next = new RolloutId(town.ulid());
+        town.does(OPERATOR, new Command.RequestRollout(next, DIGITS, V2, List.of(), "better"));
+        town.does(OPERATOR, town.rollback(Optional.of(V2), AP, US));
+        assertThat(town.part(next, AP).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
+        assertThat(town.part(next, EU).phase()).isEqualTo(RegionRollout.Phase.WAITING);
+    }
+
     /** ap-south has gone back from v3 to v2 by a rollout, and at noon a person takes v3 from us-east. */
     private void restoredInUs() {
         town.live(V2);

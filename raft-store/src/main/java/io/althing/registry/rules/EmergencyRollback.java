@@ -251,7 +251,10 @@ final class EmergencyRollback {
         });
         Succession.beside(asked.state(), model, version)
                 .ifPresent(rollout -> Succession.leave(story, rollout,
-                        region -> everywhere || reach.regions().contains(region), why));
+                        region -> everywhere || reach.regions().contains(region)
+                                || (asked.follows(FeatureLevel.NAMED_WAY_BACK)
+                                        && Reach.regions(reach.stuck()).contains(region)),
+                        why));
         targets.forEach(story::add);
         return story.accepted();
     }
@@ -301,12 +304,18 @@ final class EmergencyRollback {
         List<Region> stuck = Reach.regions(reach.stuck());
         List<Region> left = Rollbacks.parts(story.state(), rollout).stream()
                 .filter(p -> p.phase() != RegionRollout.Phase.ROLLED_BACK).map(RegionRollout::region).toList();
-        if (runs(rollout) && !left.isEmpty() && stuck.containsAll(left)) {
-            String kept = why + "; " + Rollbacks.keeping(rollout, left);
+        List<Region> keep = left.stream().filter(stuck::contains).toList();
+        boolean last = keep.equals(left);
+        if (!runs(rollout) || keep.isEmpty()
+                || (!last && FeatureLevel.agreed(story.state()) < FeatureLevel.NAMED_WAY_BACK)) {
+            return;
+        }
+        String kept = why + "; " + Rollbacks.keeping(rollout, keep);
+        if (last) {
             Rollbacks.closeRollbackVote(story.state(), rollout, why).ifPresent(story::add);
-            Rollbacks.parts(story.state(), rollout).stream().filter(p -> left.contains(p.region()))
-                    .forEach(p -> story.add(new Event.RegionRolledBack(rollout.id(), p.region(), false, false,
-                            p.lastCheck(), kept)));
+        }
+        takeOut(story, rollout, keep, List.of(), kept);
+        if (last) {
             story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.ABORTED, kept));
         }
     }
