@@ -35,6 +35,14 @@ class LongReasonTest {
 
     /** The same for v2 after them. */
     private RolloutId replaced() {
+        List<Region> regions = agreed(0);
+        RolloutId id = town.rollout(Town.V2);
+        regions.forEach(region -> town.advance(id, region));
+        return id;
+    }
+
+    /** They serve v1, and their policies ask for so many approvals. */
+    private List<Region> agreed(int approvals) {
         List<Region> regions = town.rollout(everywhere()).scope();
         regions.forEach(town::confirm);
         GlobalPolicy usual = Papers.global().policy();
@@ -42,23 +50,26 @@ class LongReasonTest {
                 new GlobalPolicy(List.of(regions), usual.barrier(), 0, 1, GlobalPolicy.QuorumRule.MAJORITY,
                         usual.rollbackVote()),
                 Blob.of(new byte[1])));
-        regions.forEach(r -> town.does(Town.agent(r), Papers.policy(Papers.approvedBy(0, Papers.regionPolicy(r)))));
+        regions.forEach(
+                r -> town.does(Town.agent(r), Papers.policy(Papers.approvedBy(approvals, Papers.regionPolicy(r)))));
         town.does(Town.CONTROLLER, new Command.AssembleCandidate(1, 600_000));
         regions.forEach(r -> town.does(Town.agent(r), Papers.accept(r, 1, 1)));
-        RolloutId id = town.rollout(Town.V2);
-        regions.forEach(region -> town.advance(id, region));
-        return id;
+        return regions;
     }
 
     private List<Event> fits(Command command) {
         List<Event> events = town.does(Town.OPERATOR, command);
+        fit(events);
+        assertThat(events).filteredOn(Event.TargetChanged.class::isInstance).hasSize(32);
+        return events;
+    }
+
+    private void fit(List<Event> events) {
         Sha256 digest = Blob.of(new byte[1]).digest();
         byte[] entry = ENTRIES.entry(town.asked().getLast(), new Applied(1, Town.NOON, Town.NOON),
                 new Outcome.Accepted(events),
                 () -> new AuditEntryCodec.Change(digest, digest, new EntryLinks(List.of(), List.of()))).orElseThrow();
         assertThat(entry.length).isLessThan(EntryBundle.MAX_ENTRY_BYTES - 2_000);
-        assertThat(events).filteredOn(Event.TargetChanged.class::isInstance).hasSize(32);
-        return events;
     }
 
     @Test
@@ -73,6 +84,16 @@ class LongReasonTest {
         RolloutId id = replaced();
         fits(new Command.AbortRollout(id, REASON));
         assertThat(town.rollout(id).why()).isEqualTo("aborted by olga: " + REASON);
+    }
+
+    @Test
+    void a_rejection_fits_and_keeps_its_comment() {
+        agreed(1);
+        var id = new RolloutId(town.ulid());
+        town.does(Town.OPERATOR, new Command.RequestRollout(id, Town.DIGITS, Town.V2, List.of(), "better"));
+        fit(town.doesAt(Town.APPROVER, town.rollout(id).revision(),
+                new Command.ApproveRollout(id, Command.ApprovalMeaning.REJECT, REASON)));
+        assertThat(town.rollout(id).why()).isEqualTo("rejected by anna: " + REASON);
     }
 
     @Test

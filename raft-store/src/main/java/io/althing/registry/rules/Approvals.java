@@ -169,10 +169,13 @@ public final class Approvals {
             return DecisionContext.invalid("comment", "",
                     "say why the rollout is rejected; it is kept in the audit log");
         }
-        String why = "rejected by " + asked.actor().id() + ": " + command.comment();
+        String by = "rejected by " + asked.actor().id() + ": ";
+        String why = by + command.comment();
         var story = new Unfolding(asked);
         if (asked.follows(FeatureLevel.RULES)) {
-            Succession.leave(story, rollout, region -> true, why);
+            Succession.leave(story, rollout, region -> true,
+                    asked.follows(FeatureLevel.NAMED_WAY_BACK) ? by + Reasons.repeated(asked, command.comment()) : why,
+                    why);
         } else {
             story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.ABORTED, why));
         }

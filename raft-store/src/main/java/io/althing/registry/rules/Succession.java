@@ -49,13 +49,18 @@ final class Succession {
 
     /** Some regions leave a rollout that waits for approvals; without any others it ends. */
     static void leave(Unfolding story, Rollout beside, Predicate<Region> which, String why) {
+        leave(story, beside, which, why, why);
+    }
+
+    /** The same where each region repeats only a part of the whole reason. */
+    static void leave(Unfolding story, Rollout beside, Predicate<Region> which, String why, String whole) {
         Rollbacks.parts(story.state(), beside).stream()
                 .filter(p -> which.test(p.region()) && p.phase() != RegionRollout.Phase.ROLLED_BACK)
                 .forEach(p -> story.add(new Event.RegionRolledBack(beside.id(), p.region(), false, false,
                         p.lastCheck(), why)));
         if (Rollbacks.parts(story.state(), beside).stream()
                 .allMatch(p -> p.phase() == RegionRollout.Phase.ROLLED_BACK)) {
-            story.add(new Event.RolloutMoved(beside.id(), Rollout.State.ABORTED, why));
+            story.add(new Event.RolloutMoved(beside.id(), Rollout.State.ABORTED, whole));
         }
     }
 
