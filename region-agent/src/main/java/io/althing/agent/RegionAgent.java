@@ -39,6 +39,7 @@ import org.slf4j.LoggerFactory;
 public final class RegionAgent implements AutoCloseable {
     /** How often people see how analyses go. */
     private static final Duration SHOW = Duration.ofSeconds(1);
+    /** Passes follow each other much faster during a rollback; what only keeps count is done this often at most. */
     private static final Duration NOTE = Duration.ofMillis(100);
     private static final Duration SHOW_AT_REST = Duration.ofSeconds(10);
     private static final Logger LOG = LoggerFactory.getLogger(RegionAgent.class);
@@ -59,6 +60,7 @@ public final class RegionAgent implements AutoCloseable {
     private boolean settled;
     private long shownAt;
     private long notedAt;
+    private long watchedAt;
     private volatile Optional<AgentStatus> status = Optional.empty();
     private volatile Runnable waker = () -> {};
     private volatile Optional<ScheduledExecutorService> thread = Optional.empty();
@@ -74,6 +76,7 @@ public final class RegionAgent implements AutoCloseable {
                 new RolloutAnalyses.Learned(new Foresight(parts.json(), settings.files(), parts.background()),
                         parts.host(),
                         parts.background()));
+        this.watchedAt = parts.clock().now().nanos();
         this.lease = new Lease(settings.name(), parts.journal().id());
         this.doing = new ActionExecutor(settings.region(), parts,
                 new ActionExecutor.Desk(inbox, contacts, analyses, recovering, troubles, lease, policy));
@@ -235,6 +238,10 @@ public final class RegionAgent implements AutoCloseable {
     }
 
     private void watchRecovery(AgentTime now) {
+        if (now.since(watchedAt).compareTo(NOTE) < 0) {
+            return;
+        }
+        watchedAt = now.nanos();
         contacts.view().ifPresent(view -> view.rollouts().stream().filter(
                 part -> recovering.containsKey(part.rollout().id()))
                 .forEach(part -> troubles.attempt("watching users of model " + part.rollout().model(), now,

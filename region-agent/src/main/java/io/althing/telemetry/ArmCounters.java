@@ -24,6 +24,8 @@ final class ArmCounters {
     private final LongAdder returned = new LongAdder();
     private final ValueTally values = new ValueTally();
     private final Recorder latencies = new Recorder(LONGEST_MICROS, DIGITS);
+    /** Set after a latency is recorded and cleared before they are drained: clearing an empty histogram costs as much as a full one. */
+    private volatile boolean timed;
     private @Nullable Histogram recycled;
     private long drainedRequests;
     private long drainedErrors;
@@ -31,6 +33,9 @@ final class ArmCounters {
 
     void took(long nanos) {
         latencies.recordValue(Math.min(LONGEST_MICROS, Math.max(0, TimeUnit.NANOSECONDS.toMicros(nanos))));
+        if (!timed) {
+            timed = true;
+        }
     }
 
     void count(boolean failed, Map<String, Double> business, Set<String> judged) {
@@ -60,12 +65,7 @@ final class ArmCounters {
     synchronized ArmWindow drain() {
         long errorsNow = errors.sum();
         long requestsNow = requests.sum();
-        Histogram interval = latencies.getIntervalHistogram(recycled);
-        recycled = interval;
-        List<LatencyCount> counts = new ArrayList<>();
-        for (HistogramIterationValue value : interval.recordedValues()) {
-            counts.add(new LatencyCount(value.getValueIteratedTo(), value.getCountAddedInThisIterationStep()));
-        }
+        List<LatencyCount> counts = timed ? drainLatencies() : List.of();
         long returnedNow = returned.sum();
         long news = requestsNow - drainedRequests;
         ArmWindow window = new ArmWindow(news + others.sumThenReset(), news, errorsNow - drainedErrors, counts,
@@ -75,5 +75,16 @@ final class ArmCounters {
         drainedRequests = requestsNow;
         drainedErrors = errorsNow;
         return window;
+    }
+
+    private List<LatencyCount> drainLatencies() {
+        timed = false;
+        Histogram interval = latencies.getIntervalHistogram(recycled);
+        recycled = interval;
+        List<LatencyCount> counts = new ArrayList<>();
+        for (HistogramIterationValue value : interval.recordedValues()) {
+            counts.add(new LatencyCount(value.getValueIteratedTo(), value.getCountAddedInThisIterationStep()));
+        }
+        return counts;
     }
 }
