@@ -125,14 +125,38 @@ class NamedWayBackStoryTest {
 
     @Test
     void a_hold_spares_no_region_the_wait_for_a_monitoring_that_it_requires() {
-        town = Town.serving(p -> p.with(new RegionPolicy.Monitoring(0, 86_400_000))
-                .with(new RegionPolicy.Gates(1, 60_000, List.of(), Actor.Role.APPROVER,
-                        p.region().equals(EU) ? List.of(AP) : List.of(), Optional.empty(), List.of())),
-                g -> g);
+        apIsMonitoredFirst();
         RolloutId id = town.rollout(V2, AP, EU);
         town.promote(id, AP);
         town.does(OPERATOR, new Command.HoldRegion(AP, "new machines"));
         assertThat(town.part(id, EU).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
+    }
+
+    @Test
+    void a_hold_ends_no_monitoring_that_a_region_outside_the_rollout_still_requires() {
+        apIsMonitoredFirst();
+        town.promote(town.rollout(V2, AP), AP);
+        town.does(OPERATOR, new Command.HoldRegion(AP, "new machines"));
+        town.confirm(AP);
+        assertThat(town.refused(OPERATOR,
+                new Command.RequestRollout(new RolloutId(town.ulid()), DIGITS, V2, List.of(EU), "better")).detail())
+                .contains("requires that ap-south has monitored v2");
+    }
+
+    @Test
+    void a_held_region_keeps_the_version_if_the_region_that_requires_its_monitoring_does_not_serve_the_model() {
+        apIsMonitoredFirst();
+        town.does(OPERATOR, new Command.StopServing(DIGITS, List.of(EU), "not needed"));
+        town.promote(town.rollout(V2, AP), AP);
+        town.does(OPERATOR, new Command.HoldRegion(AP, "new machines"));
+        assertThat(town.target(AP).words()).isEqualTo("v2");
+    }
+
+    private void apIsMonitoredFirst() {
+        town = Town.serving(p -> p.with(new RegionPolicy.Monitoring(0, 86_400_000))
+                .with(new RegionPolicy.Gates(1, 60_000, List.of(), Actor.Role.APPROVER,
+                        p.region().equals(EU) ? List.of(AP) : List.of(), Optional.empty(), List.of())),
+                g -> g);
     }
 
     private List<Runnable> departures() {

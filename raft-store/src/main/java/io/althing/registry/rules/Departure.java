@@ -3,7 +3,9 @@ package io.althing.registry.rules;
 import io.althing.registry.Event;
 import io.althing.registry.Excuse;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.PolicyState;
 import io.althing.registry.Region;
+import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
@@ -91,10 +93,19 @@ final class Departure {
     /** Not while a vote or a person decides about the version, nor while another region waits for what this monitoring shows. */
     private static boolean mayEndMonitoring(RegistryState state, Rollout rollout, RegionRollout part) {
         return part.phase() == RegionRollout.Phase.MONITORING && StepGates.halted(state, rollout).isEmpty()
-                && (waived(state, rollout.id(), part.region()) || Rollbacks.parts(state, rollout).stream()
-                        .filter(other -> other.phase() == RegionRollout.Phase.WAITING)
-                        .noneMatch(other -> ModelPolicies.of(state, rollout, other).gates().requiresMonitored()
-                                .contains(part.region())));
+                && (waived(state, rollout.id(), part.region()) || yetToBegin(state, rollout)
+                        .noneMatch(policy -> policy.gates().requiresMonitored().contains(part.region())));
+    }
+
+    /** The policies of the regions that wait in the rollout, and of those outside it that serve another version of the model. */
+    private static Stream<RegionPolicy> yetToBegin(RegistryState state, Rollout rollout) {
+        long active = state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial).active();
+        return Stream.concat(
+                Rollbacks.parts(state, rollout).stream().filter(p -> p.phase() == RegionRollout.Phase.WAITING)
+                        .map(p -> ModelPolicies.of(state, rollout, p)),
+                EmergencyRollback.served(state, rollout.model()).stream()
+                        .filter(t -> !rollout.scope().contains(t.region()) && !t.names(rollout.version()))
+                        .map(t -> ModelPolicies.of(state, active, t.region(), rollout.model())));
     }
 
     /** Whether the rollout has just ended because its last region departed before it began. That is nobody's word against the version. */
