@@ -230,6 +230,17 @@ class NamedWayBackStoryTest {
         assertThat(town.part(next, EU).phase()).isEqualTo(RegionRollout.Phase.WAITING);
     }
 
+    @Test
+    void an_abort_advises_no_rollback_for_a_region_that_has_to_keep_the_version() {
+        RolloutId id = town.rollout(V2);
+        town.promote(id, AP);
+        town.does(OPERATOR, town.rollback(Optional.of(V1), AP));
+        town.does(OPERATOR, town.rollback(Optional.of(V2), AP, EU));
+        town.does(OPERATOR, new Command.AbortRollout(id, "doubts"));
+        assertThat(town.rollout(id).why()).contains("althing model stop digits --regions ap-south")
+                .doesNotContain("althing rollback");
+    }
+
     /** ap-south has gone back from v3 to v2 by a rollout, and at noon a person takes v3 from us-east. */
     private void restoredInUs() {
         town.live(V2);

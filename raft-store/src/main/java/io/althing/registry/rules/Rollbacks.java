@@ -118,16 +118,20 @@ final class Rollbacks {
                 + ". To end it: althing rollout abort " + next.id()).orElse("");
     }
 
-    /** Names the regions that keep the aborted version because an earlier rollout brought it. */
+    /** Names the other regions that keep the aborted version: for want of another, or because an earlier rollout brought it. */
     private static String earlier(DecisionContext after, Rollout rollout, List<Region> stuck) {
-        List<Region> regions = after.state().all(Table.TARGETS, rollout.model() + "/").stream()
+        List<Region> serving = after.state().all(Table.TARGETS, rollout.model() + "/").stream()
                 .filter(t -> t.names(rollout.version()) && !stuck.contains(t.region())).map(ServingTarget::region)
                 .toList();
-        return regions.isEmpty() || !after.follows(FeatureLevel.REGIONS)
-                ? ""
-                : "; an earlier rollout brought " + rollout.version() + " to " + RolloutEnd.names(regions)
-                        + ", where it is still served. To roll it back there: "
-                        + command(rollout.model(), rollout.version());
+        List<Region> kept = serving.stream().filter(region -> after.follows(FeatureLevel.NAMED_WAY_BACK)
+                && WayBack.keeps(after.state(), rollout.model(), region, rollout.version())).toList();
+        List<Region> regions = serving.stream().filter(region -> !kept.contains(region)).toList();
+        return (kept.isEmpty() ? "" : "; " + keeping(rollout, kept))
+                + (regions.isEmpty() || !after.follows(FeatureLevel.REGIONS)
+                        ? ""
+                        : "; an earlier rollout brought " + rollout.version() + " to " + RolloutEnd.names(regions)
+                                + ", where it is still served. To roll it back there: "
+                                + command(rollout.model(), rollout.version()));
     }
 
     /** Whether the version leaves the region in steps and still has some of its users. */
