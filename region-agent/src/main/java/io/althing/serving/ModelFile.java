@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** An ONNX file that is about to be registered, looked at and tried as a gateway will. */
 public final class ModelFile {
+    private static final String ENDING = ".onnx";
+
     /** This machine cannot try a model, which says nothing of the model. The message is a clause. */
     public static final class Untried extends Exception {
         private static final long serialVersionUID = 1L;
@@ -54,6 +56,11 @@ public final class ModelFile {
     public static ModelSchema tried(ModelName model, VersionId version, Path file, ModelSchema declared,
             Optional<Path> examples) throws ModelLoadException, Untried, IOException {
         SortedMap<String, Path> files = weights(file);
+        Optional<String> mistaken = mistakenFor(file.getFileName().toString(), files);
+        if (mistaken.isPresent()) {
+            throw new ModelLoadException(model, version, "its weights '" + mistaken.get() + "' would be taken for a"
+                    + " model; give the model's file, and no other, a name that ends in " + ENDING);
+        }
         if (!apart(file, files)) {
             return TrialProcess.apart(new Hosting.Wanted(model, version, file, declared), examples);
         }
@@ -68,6 +75,13 @@ public final class ModelFile {
         } finally {
             Trees.delete(together);
         }
+    }
+
+    /** An agent takes the file with ONNX's ending for the model, or else the first by name. */
+    private static Optional<String> mistakenFor(String model, SortedMap<String, Path> weights) {
+        return weights.keySet().stream().filter(name -> !name.equals(model))
+                .filter(name -> name.endsWith(ENDING) || (!model.endsWith(ENDING) && name.compareTo(model) < 0))
+                .findFirst();
     }
 
     /** Whether only symbolic links keep the runtime from finding the weights; a gateway has plain files in one directory. */
