@@ -27,6 +27,7 @@ write("indexed", [node("GatherND", ["table", "x"], ["y"])], [tensor("x", T.INT64
       tensor("y", T.FLOAT, ["n", 2]), table=np.ones((10, 2), "f"))
 write("columns", [node("Concat", ["x", "z"], ["y"], axis=1)], [column, tensor("z", T.FLOAT, ["n", 1])],
       tensor("y", T.FLOAT, ["n", 2]))
+write("logarithm", [node("Log", ["x"], ["y"])], [column], tensor("y", T.FLOAT, ["n", 1]))
 write("echo", [node("Identity", ["x"], ["y"])], [tensor("x", T.STRING, ["n"])], tensor("y", T.STRING, ["n"]))
 write("single", [node("Squeeze", ["x"], ["y"])], [tensor("x", T.FLOAT, [1, 1])], tensor("y", T.FLOAT, []))
 write("shares", [node("Softmax", ["x"], ["y"], axis=0)], [column], tensor("y", T.FLOAT, ["n", 1]))

@@ -150,6 +150,34 @@ public final class Examples {
         return false;
     }
 
+    /**
+     * Why callers would get no answer to the examples from a model that answers as they say, a clause; empty if they would. NaN for a missing value is a
+     * refusal and no failure.
+     */
+    static Optional<String> failures(Path file, ModelSchema schema) throws IOException {
+        Examples examples = read(file, schema);
+        List<Integer> failing = new ArrayList<>();
+        for (int row = 0; row < examples.rows; row++) {
+            if (examples.expectsNoNumber(row) && !examples.lacksValue(row)) {
+                failing.add(row + 1);
+            }
+        }
+        return failing.size() * ONE_IN > examples.rows
+                ? Optional.of("the answers to " + failing.size() + " of " + examples.rows
+                        + " examples hold NaN or an infinite number, first that to example " + failing.getFirst()
+                        + ", and callers would get 500 for them; mask scores with a large number, and export the model again")
+                : Optional.empty();
+    }
+
+    private boolean expectsNoNumber(int row) throws IOException {
+        for (ExampleRows output : outputs.values()) {
+            if (output.values(row).stream().anyMatch(value -> !Double.isFinite(value.doubleValue()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Whether an answer to several examples has as many values as they do: else nothing tells which are whose. */
     private boolean divisible(Map<String, Tensor> answer, int from, int asked) throws IOException {
         for (Map.Entry<String, ExampleRows> output : outputs.entrySet()) {

@@ -114,7 +114,23 @@ final class TrialProcess {
     static ModelSchema here(Hosting.Wanted wanted, Optional<Path> examples) throws ModelLoadException {
         try (var runtime = new OnnxRuntimeModels(GatewaySettings.Patience.USUAL, examples);
                 LoadedModel loaded = Hosting.ready(runtime, wanted, examples, GatewaySettings.Patience.USUAL)) {
+            if (examples.isPresent()) {
+                requireAnswerable(wanted, examples.get(), loaded.schema());
+            }
             return loaded.schema();
+        }
+    }
+
+    /** Agents do not ask this: a version that answers some of its users must load again after an upgrade. */
+    private static void requireAnswerable(Hosting.Wanted wanted, Path examples, ModelSchema schema)
+            throws ModelLoadException {
+        try {
+            Optional<String> failures = Examples.failures(examples, schema);
+            if (failures.isPresent()) {
+                throw new ModelLoadException(wanted.model(), wanted.version(), failures.get());
+            }
+        } catch (IOException e) {
+            throw ModelLoadException.forNow(wanted.model(), wanted.version(), "its examples cannot be read: " + e, e);
         }
     }
 

@@ -267,4 +267,26 @@ class SmallGraphsTest {
                     .containsExactly(0.5f, 0.5f);
         }
     }
+
+    @Test
+    void a_version_whose_examples_callers_would_get_500_for_is_not_registered(@TempDir Path directory) {
+        assertThatThrownBy(() -> register("logarithm", directory, "[1, 0, 0]", "[0, -Infinity, -Infinity]"))
+                .isInstanceOf(ModelLoadException.class).hasMessageContainingAll("2 of 3", "example 2", "500");
+    }
+
+    @Test
+    void examples_may_have_no_number_as_the_answer_to_a_missing_value(@TempDir Path directory) throws Exception {
+        register("logarithm", directory, "[1, NaN, null]", "[0, NaN, NaN]");
+    }
+
+    @Test
+    void a_registered_version_loads_though_its_examples_have_infinite_answers(@TempDir Path directory)
+            throws Exception {
+        Path examples = Files.writeString(directory.resolve(Examples.NAME),
+                "{\"inputs\": [1, 0], \"outputs\": [0, -Infinity]}");
+        try (var runtime = new OnnxRuntimeModels()) {
+            Hosting.ready(runtime, new Hosting.Wanted(DIGITS, V1, file("logarithm"), ModelSchema.UNKNOWN),
+                    Optional.of(examples), GatewaySettings.Patience.USUAL).close();
+        }
+    }
 }
