@@ -137,13 +137,18 @@ final class FixedBatch implements LoadedModel {
         long end = System.nanoTime() + patience.toNanos();
         List<List<Tensor>> answers = new ArrayList<>();
         for (int row = 0; row < rows; row += batch) {
+            long left = end - System.nanoTime();
+            if (left <= 0) {
+                throw new InferenceException(Fault.LATE, "the model answered " + row + " of " + rows + " rows within "
+                        + patience.toMillis() + " ms and was stopped");
+            }
             int from = row;
             int[] picked = IntStream.range(0, batch).map(i -> Math.min(from + i, rows - 1)).toArray();
             answers.add(model.infer(
                     new InferRequest(request.id(),
                             request.inputs().stream().map(tensor -> Rows.pick(tensor, picked)).toList(),
                             request.outputs()),
-                    Duration.ofNanos(Math.max(1, end - System.nanoTime()))));
+                    Duration.ofNanos(left)));
         }
         requireOneShape(answers);
         int[] asked = IntStream.range(0, rows).toArray();

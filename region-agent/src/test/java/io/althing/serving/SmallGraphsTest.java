@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.althing.serving.InferenceException.Fault;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -287,6 +288,17 @@ class SmallGraphsTest {
         try (var runtime = new OnnxRuntimeModels()) {
             Hosting.ready(runtime, new Hosting.Wanted(DIGITS, V1, file("logarithm"), ModelSchema.UNKNOWN),
                     Optional.of(examples), GatewaySettings.Patience.USUAL).close();
+        }
+    }
+
+    @Test
+    void a_fixed_batch_is_asked_no_further_rows_once_the_time_is_over() throws Exception {
+        try (var runtime = new OnnxRuntimeModels();
+                LoadedModel model = runtime.load(DIGITS, V1, file("batch-of-categories"))) {
+            InferRequest many = InferRequest.of(new Tensor.Floats("x", new long[]{9}, new float[9]));
+
+            assertThatThrownBy(() -> model.infer(many, Duration.ofNanos(1))).isInstanceOfSatisfying(
+                    InferenceException.class, e -> assertThat(e.fault()).isEqualTo(Fault.LATE));
         }
     }
 }
