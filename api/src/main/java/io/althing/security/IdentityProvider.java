@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,11 +52,11 @@ final class IdentityProvider {
     /**
      * What it published.
      *
-     * @param issuer as its tokens write it
+     * @param issuers as its tokens write it; never empty
      * @param keys none until it was heard
      * @param userinfo whom to ask about a token
      */
-    record Published(String issuer, JWKSet keys, Optional<URI> userinfo, Instant read) {}
+    record Published(List<String> issuers, JWKSet keys, Optional<URI> userinfo, Instant read) {}
 
     /** What the provider says of a token. */
     enum Word {
@@ -67,7 +68,7 @@ final class IdentityProvider {
     IdentityProvider(URI issuer, HttpClient http) {
         this.issuer = issuer;
         this.http = http;
-        this.published = new Published(issuer.toString(), new JWKSet(), Optional.empty(), Instant.MIN);
+        this.published = new Published(List.of(issuer.toString()), new JWKSet(), Optional.empty(), Instant.MIN);
     }
 
     Published published() {
@@ -91,7 +92,7 @@ final class IdentityProvider {
                 .thenCompose(text -> {
                     JsonNode described = json(text);
                     return get(URI.create(described.path("jwks_uri").asText()))
-                            .thenApply(keys -> new Published(spelling(described), keys(keys),
+                            .thenApply(keys -> new Published(issuers(described), keys(keys),
                                     Optional.ofNullable(described.path("userinfo_endpoint").textValue())
                                             .filter(address -> !address.isBlank()).map(discovery::resolve),
                                     now));
@@ -139,6 +140,12 @@ final class IdentityProvider {
             case TimeoutException late -> "no whole answer within " + PATIENCE.toSeconds() + " s";
             default -> failure.toString();
         };
+    }
+
+    /** AD FS writes another one into its access tokens, and publishes that as well. */
+    private List<String> issuers(JsonNode described) {
+        return Stream.concat(Stream.of(spelling(described)),
+                Stream.ofNullable(described.path("access_token_issuer").textValue())).toList();
     }
 
     /** Issuers are compared to the letter, and some end in a slash that people leave out. */

@@ -103,7 +103,8 @@ final class TokenClaims {
 
     /** Access tokens of Amazon Cognito name no audience, but the client they were given to. */
     private DefaultJWTClaimsVerifier<SecurityContext> rules(JWTClaimsSet claims, Published known) {
-        var wanted = new JWTClaimsSet.Builder().issuer(known.issuer());
+        var wanted = new JWTClaimsSet.Builder().issuer(known.issuers().stream()
+                .filter(issuer -> issuer.equals(claims.getIssuer())).findFirst().orElse(known.issuers().getFirst()));
         boolean byClient = claims.getAudience().isEmpty() && claims.getClaim("client_id") != null;
         if (byClient) {
             wanted.claim("client_id", settings.audience());

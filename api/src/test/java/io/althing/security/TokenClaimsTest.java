@@ -57,7 +57,7 @@ class TokenClaimsTest {
         var settings = new OpenId.Settings(URI.create(ISSUER), "althing", name, Optional.of(groups),
                 Map.of(Actor.Role.OPERATOR, List.of("sre")));
         return new TokenClaims(settings, () -> NOW).read(token,
-                new Published(ISSUER, new JWKSet(key.toPublicJWK()), Optional.empty(), NOW)).actor();
+                new Published(List.of(ISSUER), new JWKSet(key.toPublicJWK()), Optional.empty(), NOW)).actor();
     }
 
     @ParameterizedTest
