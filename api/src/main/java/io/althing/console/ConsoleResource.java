@@ -8,6 +8,7 @@ import io.althing.history.Happened;
 import io.althing.history.History;
 import io.althing.history.LogEntry;
 import io.althing.history.RolloutRows;
+import io.althing.history.Story;
 import io.althing.http.Anonymous;
 import io.althing.http.ApiContext;
 import io.althing.http.Problem;
@@ -22,6 +23,7 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Event;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
+import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
 import io.althing.search.AuditSearch;
@@ -36,6 +38,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,12 +102,7 @@ public final class ConsoleResource implements Resource {
         page(routes, "/console/rollouts/:rollout", context -> {
             RolloutId id = Problems.parse("rollout", context.pathParam("rollout"), RolloutId::new);
             return new Draft<>("rollout", "Rollout", "overview", (state, frame) -> RolloutPage.of(state, id, frame),
-                    page -> page.with(Figures.of(agents.everywhere(), id),
-                            Shares.of(
-                                    events(AuditSearch.Order.OLDEST_FIRST,
-                                            EntryFilter.ALL.with(EntryField.ROLLOUT, id.value())),
-                                    api.clock().instant()),
-                            happened(EntryFilter.ALL.with(EntryField.ROLLOUT, id.value()), STORY)));
+                    this::told);
         });
         page(routes, "/console/rollouts/:rollout/postmortem", context -> {
             RolloutId id = Problems.parse("rollout", context.pathParam("rollout"), RolloutId::new);
@@ -115,9 +113,7 @@ public final class ConsoleResource implements Resource {
         page(routes, "/console/models/:model", context -> {
             ModelName model = Problems.parse("model", context.pathParam("model"), ModelName::new);
             return new Draft<>("model", model.value(), "overview", (state, frame) -> ModelPage.of(state, model, frame),
-                    page -> versions(page).with(events(AuditSearch.Order.NEWEST_FIRST, EntryFilter.ALL
-                            .with(EntryField.MODEL, model.value()).with(EntryField.ACTION, "report-actual")).reversed(),
-                            api.clock().instant())
+                    page -> versions(page).with(serving(model), api.clock().instant())
                             .with(history.success(Optional.of(model), api.clock().instant().minus(History.USUAL))));
         });
         page(routes, "/console/policies", context -> new Draft<>("policies", "Policies", "policies",
@@ -138,14 +134,34 @@ public final class ConsoleResource implements Resource {
         routes.stream(HttpMethod.GET, "/console/assets/:file", Assets::send);
     }
 
+    private RolloutPage told(RolloutPage page) {
+        Rollout rollout = page.journey().rollout();
+        return page.with(Figures.of(agents.everywhere(), rollout.id()),
+                Shares.of(story(rollout, AuditSearch.Order.OLDEST_FIRST, MANY).flatMap(Happened::events).toList(),
+                        api.clock().instant()),
+                story(rollout, AuditSearch.Order.NEWEST_FIRST, STORY).map(Happened::of).toList());
+    }
+
+    private Stream<LogEntry> story(Rollout rollout, AuditSearch.Order order, int most) {
+        AuditSearch.Page found = search.find(new AuditSearch.Query(
+                EntryFilter.ALL.with(EntryField.ROLLOUT, rollout.id().value()), order, Optional.empty(), most));
+        return Story.own(rollout, found.entries().stream()
+                .map(entry -> new LogEntry(entry.index(), codec.read(entry.bytes()))).toList()).stream();
+    }
+
     private List<Happened> happened(EntryFilter filter, int most) {
         return Happened.in(search.find(new AuditSearch.Query(filter, AuditSearch.Order.NEWEST_FIRST, Optional.empty(),
                 most)), codec).toList();
     }
 
-    private List<Happened.Dated> events(AuditSearch.Order order, EntryFilter filter) {
-        return Happened.events(search.find(new AuditSearch.Query(filter, order, Optional.empty(), MANY)), codec)
-                .toList();
+    /** What regions reported of the model lately, and which were removed; oldest first. */
+    private List<Happened.Dated> serving(ModelName model) {
+        return Stream.of(EntryFilter.ALL.with(EntryField.MODEL, model.value()).with(EntryField.ACTION, "report-actual"),
+                EntryFilter.ALL.with(EntryField.EVENT, AuditEntryCodec.eventType(Event.RegionRemoved.class)))
+                .flatMap(filter -> Happened.events(search.find(
+                        new AuditSearch.Query(filter, AuditSearch.Order.NEWEST_FIRST, Optional.empty(), MANY)), codec)
+                        .toList().reversed().stream())
+                .sorted(Comparator.comparing(Happened.Dated::at)).toList();
     }
 
     /** The page with the newest versions, which the log finds faster than the state: that has them by name. */

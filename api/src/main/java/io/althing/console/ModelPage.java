@@ -103,7 +103,7 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
         return new ModelPage(frame, model, versions, more, serving, history, lately);
     }
 
-    /** With a band for each region, from what its agent reported, oldest first. */
+    /** With a band for each region, from what its agent reported until it was removed, oldest first. */
     ModelPage with(List<Happened.Dated> reports, Instant now) {
         Map<String, List<Span>> regions = new TreeMap<>();
         for (Happened.Dated dated : reports) {
@@ -114,6 +114,9 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
                 if (spans.isEmpty() || !spans.getLast().version().equals(stable)) {
                     spans.add(new Span(dated.at(), stable));
                 }
+            } else if (dated.event() instanceof Event.RegionRemoved removed) {
+                Optional.ofNullable(regions.get(removed.region().value()))
+                        .ifPresent(spans -> spans.add(new Span(dated.at(), Optional.empty())));
             }
         }
         return new ModelPage(frame, model, versions, more, serving, regions.isEmpty() ? "" : bands(regions, now),

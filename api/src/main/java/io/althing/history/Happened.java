@@ -46,10 +46,13 @@ public record Happened(long auditIndex, Instant time, Optional<Region> region, S
 
     /** The events of a page, each with its time. */
     public static Stream<Dated> events(AuditSearch.Page page, AuditEntryCodec codec) {
-        return page.entries().stream().flatMap(entry -> {
-            AuditEntryCodec.Entry read = codec.read(entry.bytes());
-            return read.events().stream().map(event -> new Dated(read.at().time(), event));
-        });
+        return page.entries().stream()
+                .flatMap(entry -> events(new LogEntry(entry.index(), codec.read(entry.bytes()))));
+    }
+
+    /** The events of an entry, each with its time. */
+    public static Stream<Dated> events(LogEntry entry) {
+        return entry.events().stream().map(event -> new Dated(entry.time(), event));
     }
 
     /** An event and when it happened. */

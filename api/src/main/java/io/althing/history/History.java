@@ -19,8 +19,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What happened, by this replica's audit log and rows. Any thread; blocks while it reads. */
 public final class History {
@@ -50,7 +52,7 @@ public final class History {
     public Postmortem postmortem(RolloutRows rows) {
         Rollout rollout = rows.rollout();
         List<LogEntry> since = since(rollout);
-        List<Period> periods = Periods.all(rollout.model(), since, rollouts(since)).stream()
+        List<Period> periods = Periods.all(rollout.model(), withRemovals(since), rollouts(since)).stream()
                 .filter(period -> period.rollout().equals(Optional.of(rollout.id()))).toList();
         List<LogEntry> failures = log.all(of(rollout.model()).with(EntryField.VERSION, rollout.version().value())
                 .between(Optional.empty(), Optional.of(rollout.requestedAt())),
@@ -60,7 +62,7 @@ public final class History {
 
     /** Which versions regions served, newest first; with an instant those that they served then. */
     public List<Period> periods(ModelName model, Optional<Instant> at) {
-        List<LogEntry> entries = log.all(of(model), SERVING);
+        List<LogEntry> entries = withRemovals(log.all(of(model), SERVING));
         Map<RolloutId, Rollout> rollouts = rollouts(entries);
         return at.map(instant -> Periods.at(instant, model, entries, rollouts))
                 .orElseGet(() -> Periods.all(model, entries, rollouts));
@@ -87,6 +89,14 @@ public final class History {
         List<LogEntry> entries = log.all(filter,
                 List.of(Event.TargetChanged.class, Event.ActualReported.class, Event.RegionRecovery.class));
         return SuccessRates.of(rollouts, entries, clock.instant());
+    }
+
+    /** A region that was lost reports no end of what it served, and its removal need not name the model. */
+    private List<LogEntry> withRemovals(List<LogEntry> entries) {
+        var all = new TreeMap<Long, LogEntry>();
+        Stream.concat(entries.stream(), log.all(EntryFilter.ALL, List.of(Event.RegionRemoved.class)).stream())
+                .forEach(entry -> all.put(entry.auditIndex(), entry));
+        return List.copyOf(all.values());
     }
 
     private static EntryFilter of(ModelName model) {

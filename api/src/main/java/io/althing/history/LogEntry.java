@@ -5,6 +5,7 @@ import io.althing.registry.Actor;
 import io.althing.registry.Event;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** An entry of the audit log and its place there. */
@@ -22,6 +23,12 @@ public record LogEntry(long auditIndex, AuditEntryCodec.Entry entry) {
     /** The events of one kind. */
     public <E extends Event> Stream<E> events(Class<E> type) {
         return entry.events().stream().filter(type::isInstance).map(type::cast);
+    }
+
+    /** The same with these of its events. */
+    LogEntry only(Predicate<Event> kept) {
+        return new LogEntry(auditIndex, new AuditEntryCodec.Entry(entry.at(), entry.requestId(), entry.actor(),
+                entry.action(), events().stream().filter(kept).toList(), entry.blobs(), entry.before(), entry.after()));
     }
 
     /** Who asked, as people read it. */

@@ -39,7 +39,7 @@ final class Periods {
     /**
      * All periods, newest first.
      *
-     * @param entries in which targets of the model changed or were reported, oldest first
+     * @param entries in which targets of the model changed or were reported, or regions were removed, oldest first
      * @param rollouts those that the entries name
      */
     static List<Period> all(ModelName model, List<LogEntry> entries, Map<RolloutId, Rollout> rollouts) {
@@ -65,6 +65,9 @@ final class Periods {
                     if (!since.isAfter(last)) {
                         reported(report, since);
                     }
+                } else if (event instanceof Event.RegionRemoved removed && !entry.time().isAfter(last)) {
+                    Optional.ofNullable(serving.remove(removed.region())).ifPresent(
+                            versions -> versions.values().forEach(period -> over.add(period.until(entry.time()))));
                 }
             }
         }

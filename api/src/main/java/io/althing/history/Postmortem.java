@@ -137,10 +137,10 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
                 .anyMatch(moved -> moved.state() == state)).map(LogEntry::time).reduce((before, last) -> last);
     }
 
-    /** The entry after which the rollout went no further. */
+    /** The entry after which the version neither went further nor was judged any more. */
     private static Optional<LogEntry> decision(List<LogEntry> story) {
         return story.stream().filter(entry -> entry.events(Event.RolloutMoved.class)
-                .anyMatch(moved -> !moved.state().active())).findFirst();
+                .anyMatch(moved -> !moved.state().active() && !moved.state().analysed())).findFirst();
     }
 
     private static String decider(LogEntry entry) {

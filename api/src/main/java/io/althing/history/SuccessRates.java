@@ -74,7 +74,7 @@ final class SuccessRates {
      * That a version was taken back in a region.
      *
      * @param decided the entry that did
-     * @param confirmed when the region reported that it serves the version no more
+     * @param confirmed when the region reported that it serves this target or a later one
      * @param recovered what it said of its users, if it watched them
      */
     private record Rollback(ModelName model, Region region, LogEntry decided, Optional<Instant> confirmed,
@@ -104,7 +104,7 @@ final class SuccessRates {
 
         private Rollback with(LogEntry entry, Event.ActualReported report) {
             return confirmed.isEmpty() && report.model().equals(model) && report.region().equals(region)
-                    && report.actual().index() == decided.entry().at().index()
+                    && report.actual().index() >= decided.entry().at().index()
                             ? new Rollback(model, region, decided, Optional.of(entry.time()), recovered)
                             : this;
         }

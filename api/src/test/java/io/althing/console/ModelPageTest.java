@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.history.Happened;
 import io.althing.registry.Command;
+import io.althing.registry.Event;
 import io.althing.registry.Town;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,6 +35,17 @@ class ModelPageTest {
         var reports = new ArrayList<>(confirmed(0));
         town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "no longer needed"));
         reports.addAll(confirmed(50));
+
+        assertThat(page().with(reports, Instant.ofEpochSecond(100)).history()).containsOnlyOnce("<rect")
+                .contains("width='294.0'");
+    }
+
+    @Test
+    void a_region_that_was_removed_is_not_shown_as_serving_until_now() {
+        town.live(Town.V2);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        var reports = new ArrayList<>(confirmed(0));
+        reports.add(new Happened.Dated(Instant.ofEpochSecond(50), new Event.RegionRemoved(Town.AP, "gone")));
 
         assertThat(page().with(reports, Instant.ofEpochSecond(100)).history()).containsOnlyOnce("<rect")
                 .contains("width='294.0'");

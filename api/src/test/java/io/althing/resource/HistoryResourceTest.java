@@ -6,7 +6,7 @@ import io.althing.registry.Blob;
 import io.althing.registry.Command;
 import io.althing.registry.JournalRef;
 import io.althing.registry.MetricRule;
-import io.althing.registry.MetricRule;
+import io.althing.registry.NodeId;
 import io.althing.registry.Papers;
 import io.althing.registry.Region;
 import io.althing.registry.RegionEvidence;
@@ -343,6 +343,44 @@ class HistoryResourceTest {
         assertThat(said(items("/v1/success-rates").getFirst(), "rollouts")).isEqualTo("1 of 2 too-few 99.5");
         assertThat(said(items("/v1/success-rates").getFirst(), "rollbacks")).isEqualTo("1 of 1 too-few 99.8");
         assertThat(items("/v1/success-rates?since=" + Instant.now())).isEmpty();
+    }
+
+    @Test
+    void a_rollout_that_begins_while_a_rollback_is_watched_is_not_told_the_end_of_the_other() {
+        register(Town.V3);
+        String bad = rollout("v2", "better");
+        advance(bad, Town.AP);
+        takeBack("harm");
+        String fix = rollout("v3", "mended");
+        advance(fix, Town.AP);
+        assertThat(postmortem(fix).containsKey("decidedBy")).isFalse();
+        assertThat(postmortem(fix).getJsonArray("timeline").encode()).doesNotContain("escalated", "did not recover");
+        assertThat(region.anyone().get("/console/rollouts/" + fix).body()).contains("canary at 10 %")
+                .doesNotContain("escalated");
+        assertThat(postmortem(bad).getJsonArray("timeline").encode()).contains("escalated").doesNotContain(" v3");
+    }
+
+    @Test
+    void a_region_that_was_lost_serves_nothing_once_it_is_removed() {
+        String rollout = rollout("v2", "better");
+        advance(rollout, Town.AP);
+        Stream.of(Town.OPERATOR, Town.ADMIN)
+                .forEach(who -> region.propose(who, new Command.DeclareRegionAbsent(Town.AP, "fire")));
+        region.propose(Town.ADMIN, new Command.RecordMembership(new NodeId("node-ap-south"), Town.AP, "127.0.0.1:10",
+                Command.MembershipChange.REMOVED, ""));
+        region.propose(Town.ADMIN, new Command.RemoveRegion(Town.AP, "gone"));
+        assertThat(told(items(HISTORY + "?at=" + Instant.now()), "region")).containsExactly("eu-west", "us-east");
+        assertThat(postmortem(rollout).getJsonObject("exposure").containsKey("to")).isTrue();
+    }
+
+    @Test
+    void a_report_of_a_later_target_confirms_a_rollback() {
+        String aborted = rollout("v2", "better");
+        advance(aborted, Town.AP);
+        region.propose(Town.OPERATOR, new Command.AbortRollout(new RolloutId(aborted), "wrong day"));
+        region.propose(Town.ADMIN, new Command.RenewTargets(Town.DIGITS, "restored"));
+        confirm(Town.AP);
+        assertThat(said(items("/v1/success-rates").getFirst(), "rollbacks")).startsWith("1 of 1");
     }
 
     private static String said(JsonObject rate, String of) {
