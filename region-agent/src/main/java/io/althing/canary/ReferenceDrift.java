@@ -13,7 +13,7 @@ import org.apache.commons.math3.special.Gamma;
  * with a mixture of Dirichlet laws around the training shares as the alternative.
  *
  * <p>
- * The null is that training and live values are exchangeable and seldom equal. A live value then falls between any two
+ * The null is that training and live values are exchangeable. If they are seldom equal, a live value falls between any two
  * neighbours among the training values and the earlier live ones with the same probability, so the cells fill like Pólya's urn with
  * the training counts as its first balls. The urn's law, not the training shares, is bet against; so a small training set only costs
  * power. Evidence may be read after every value. Values must be of independent units. Not thread-safe.
@@ -21,6 +21,8 @@ import org.apache.commons.math3.special.Gamma;
 public final class ReferenceDrift {
 
     private static final double[] CONCENTRATIONS = {30, 100, 300, 1_000, 3_000, 10_000};
+    private static final double[] TIMES_OUTSIDE = {1, 10, 100, 1_000};
+    private static final double[] OUTSIDE_WEIGHTS = {0.7, 0.1, 0.1, 0.1};
 
     private final ReferenceSketch reference;
     private final double[] edges;
@@ -106,28 +108,44 @@ public final class ReferenceDrift {
         if (live.length == 1 || n == 0) {
             return LogWealth.ONE;
         }
-        double[] alternatives = new double[CONCENTRATIONS.length];
-        double[] weights = new double[CONCENTRATIONS.length];
-        Arrays.fill(weights, 1.0 / weights.length);
-        for (int c = 0; c < alternatives.length; c++) {
-            double[] balls = new double[live.length];
-            for (int i = 0; i < balls.length; i++) {
-                balls[i] = CONCENTRATIONS[c] * shares[i];
-            }
-            alternatives[c] = logProbability(balls);
-        }
-        return LogWealth.of(Logs.mix(weights, alternatives) - logProbability(urn));
+        int from = reference.counts().getFirst() == 0 ? 1 : 0;
+        int to = live.length - (reference.counts().getLast() == 0 ? 1 : 0);
+        return LogWealth.of(inside(from, to) + outside(from, to));
     }
 
-    /** ln of the probability that an urn of these balls yields the live cells, in their order. */
-    private double logProbability(double[] balls) {
+    /** ln of the evidence in how the values within training's range are spread. No alternative is narrower than the null: a close fit is no drift. */
+    private double inside(int from, int to) {
+        long[] counts = Arrays.copyOfRange(live, from, to);
+        double balls = Arrays.stream(urn).sum();
+        double[] alternatives = Arrays.stream(CONCENTRATIONS).map(most -> Math.min(most, balls))
+                .map(concentration -> logProbability(
+                        Arrays.stream(shares, from, to).map(share -> concentration * share).toArray(), counts))
+                .toArray();
+        double[] weights = new double[CONCENTRATIONS.length];
+        Arrays.fill(weights, 1.0 / weights.length);
+        return Logs.mix(weights, alternatives) - logProbability(Arrays.copyOfRange(urn, from, to), counts);
+    }
+
+    /** ln of the evidence that too many values lie beyond training's range. Too few prove nothing: a category never does. */
+    private double outside(int from, int to) {
+        long within = Arrays.stream(live, from, to).sum();
+        double balls = Arrays.stream(urn, from, to).sum();
+        double beyond = Arrays.stream(urn).sum() - balls;
+        long[] counts = {within, n - within};
+        double[] alternatives = Arrays.stream(TIMES_OUTSIDE)
+                .map(times -> logProbability(new double[]{balls / times, beyond}, counts)).toArray();
+        return Logs.mix(OUTSIDE_WEIGHTS, alternatives) - logProbability(new double[]{balls, beyond}, counts);
+    }
+
+    /** ln of the probability that an urn of these balls yields these counts, in their order. */
+    private static double logProbability(double[] balls, long[] counts) {
         double all = Arrays.stream(balls).sum();
-        double log = Gamma.logGamma(all) - Gamma.logGamma(all + n);
+        double log = Gamma.logGamma(all) - Gamma.logGamma(all + Arrays.stream(counts).sum());
         for (int i = 0; i < balls.length; i++) {
-            if (live[i] > 0 && balls[i] == 0) {
+            if (counts[i] > 0 && balls[i] == 0) {
                 return Double.NEGATIVE_INFINITY;
             }
-            log += live[i] == 0 ? 0 : Gamma.logGamma(balls[i] + live[i]) - Gamma.logGamma(balls[i]);
+            log += counts[i] == 0 ? 0 : Gamma.logGamma(balls[i] + counts[i]) - Gamma.logGamma(balls[i]);
         }
         return log;
     }

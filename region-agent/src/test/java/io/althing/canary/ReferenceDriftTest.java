@@ -79,6 +79,16 @@ class ReferenceDriftTest {
         assertThat(until(new ReferenceDrift(ReferenceSketch.of("pixel", zeros)), () -> -1.0, 100)).isLessThan(30);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 5})
+    void categories_as_in_training_are_no_drift_however_many_users_come(int categories) {
+        var drift = new ReferenceDrift(ReferenceSketch.of("kind",
+                IntStream.range(0, 200).mapToDouble(i -> i % categories).toArray()));
+        IntStream.range(0, 200_000).forEach(i -> drift.observe(i % categories));
+
+        assertThat(drift.evidence().toDouble()).isLessThan(TWENTY);
+    }
+
     @Test
     void distances_are_near_nothing_without_drift_and_grow_with_it() {
         ReferenceDrift same = trained(20_000);
