@@ -6,7 +6,9 @@ import io.althing.canary.MetricCounts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * How unusual a check is among the earlier checks of its rollout: a random cut forest over the canary-minus-stable differences of all metrics
@@ -21,7 +23,30 @@ public final class CheckForest {
     private final long seed;
     private final Deque<float[]> window = new ArrayDeque<>();
     private final List<Double> scores = new ArrayList<>();
+    private final Map<String, Usual> usual = new HashMap<>();
     private List<RandomCutForest> forest = List.of();
+
+    /** A metric's difference in the checks so far. Without taking it off, a steady one would seem to jump whenever the canary gets more users. */
+    private static final class Usual {
+        private double sum;
+        private double weights;
+
+        /** Takes in a check, and gives its distance from those before in units of its own error. */
+        double surprise(MetricCounts counts) {
+            double canary = counts.canary().n();
+            double stable = counts.stable().n();
+            if (canary == 0 || stable == 0) {
+                return 0;
+            }
+            double error = Features.error(counts.canary(), counts.stable());
+            double difference = Features.difference(counts.canary(), counts.stable()) * error;
+            double expected = weights == 0 ? difference : sum / weights;
+            double weight = canary * stable / (canary + stable);
+            sum += weight * difference;
+            weights += weight;
+            return (difference - expected) / error;
+        }
+    }
 
     /**
      * Where the newest check stands.
@@ -47,7 +72,7 @@ public final class CheckForest {
         if (window.size() > SHINGLE) {
             window.removeFirst();
         }
-        if (window.size() < SHINGLE) {
+        if (window.size() < SHINGLE || check.metrics().isEmpty()) {
             return new Rank(0, 1, 0);
         }
         float[] point = joined();
@@ -67,10 +92,11 @@ public final class CheckForest {
         return new Rank(score, higher / (double) scores.size(), scores.size());
     }
 
-    private static float[] differences(List<MetricCounts> metrics) {
+    private float[] differences(List<MetricCounts> metrics) {
         float[] differences = new float[metrics.size()];
         for (int m = 0; m < differences.length; m++) {
-            differences[m] = (float) Features.difference(metrics.get(m).canary(), metrics.get(m).stable());
+            differences[m] = (float) usual.computeIfAbsent(metrics.get(m).metric(), name -> new Usual())
+                    .surprise(metrics.get(m));
         }
         return differences;
     }

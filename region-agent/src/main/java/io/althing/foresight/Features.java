@@ -67,11 +67,18 @@ final class Features {
         if (!canary.cells().isEmpty()) {
             double ratio = Readings.quantile(canary, QUANTILE)
                     / Math.max(1e-9, Readings.quantile(stable, QUANTILE));
-            return Math.log(Math.max(1e-9, ratio)) * Math.sqrt((double) canary.n());
+            return Math.log(Math.max(1e-9, ratio)) / error(canary, stable);
+        }
+        return (Readings.badShare(canary) - Readings.badShare(stable)) / error(canary, stable);
+    }
+
+    /** The unit of {@link #difference}, for arms that both have counts. */
+    static double error(ArmCounts canary, ArmCounts stable) {
+        if (!canary.cells().isEmpty()) {
+            return 1 / Math.sqrt((double) canary.n());
         }
         double share = (canary.bad() + stable.bad() + 0.5) / (canary.n() + stable.n() + 1.0);
-        double error = Math.sqrt(share * (1 - share) * (1.0 / canary.n() + 1.0 / stable.n()));
-        return (Readings.badShare(canary) - Readings.badShare(stable)) / error;
+        return Math.sqrt(share * (1 - share) * (1.0 / canary.n() + 1.0 / stable.n()));
     }
 
     /** Counts with the same difference to any others, of one value at most. */

@@ -28,6 +28,7 @@ import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -144,7 +145,7 @@ public final class RequestWatch {
         }
         OptionalDouble score = sighting.sight().score();
         score.ifPresent(s -> arms.record(sighting.arm(), SCORE, s));
-        boolean fits = row.length == features;
+        boolean fits = row.length == features && Arrays.stream(row).allMatch(Double::isFinite);
         if (fits && witness.get().ready()) {
             arms.record(sighting.arm(), ANOMALY, witness.get().score(row));
         }
@@ -159,7 +160,7 @@ public final class RequestWatch {
 
     private void drift(String quantity, double value) {
         ReferenceDrift drift = drifts.get(quantity);
-        if (drift != null) {
+        if (drift != null && Double.isFinite(value)) {
             drift.observe(value);
         }
     }

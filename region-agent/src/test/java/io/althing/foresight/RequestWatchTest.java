@@ -145,6 +145,30 @@ class RequestWatchTest {
         assertThat(forest.check(check(82, 30, 22)).share()).isLessThan(0.05);
     }
 
+    @Test
+    void a_steadily_better_canary_is_no_anomaly_when_it_gets_more_users() {
+        CheckForest forest = new CheckForest(1);
+        for (int check = 1; check <= 40; check++) {
+            forest.check(check(check, random.nextInt(6), 360 + random.nextInt(40)));
+        }
+        var wider = new MetricCounts("error_rate", ArmCounts.rate(1_000, 25), ArmCounts.rate(1_000, 200));
+
+        assertThat(forest.check(new CheckCounts(41, 2, 5_000, List.of(wider))).score()).isLessThan(2);
+    }
+
+    @Test
+    void a_row_with_a_missing_value_counts_by_its_other_values() {
+        var watch = new RequestWatch(Optional.of(profile()), 1, Instant.EPOCH);
+        List<Sighting> seen = new ArrayList<>();
+        for (int i = 0; i < 200; i++) {
+            double[] row = i % 2 == 0 ? new double[]{9, Double.NaN} : new double[]{Double.NaN, 0};
+            seen.add(new Sighting("u" + i, Arm.CANARY, new Measures.Sight("x", row, OptionalDouble.empty())));
+        }
+        watch.check(seen, Instant.EPOCH);
+
+        assertThat(watch.findings(1).getLast().logEvidence()).isGreaterThan(10);
+    }
+
     private static CheckCounts check(int index, int canaryBad, int stableBad) {
         return new CheckCounts(index, 1, 500,
                 List.of(new MetricCounts("error_rate", ArmCounts.rate(100, canaryBad),
