@@ -16,7 +16,15 @@ final class MetricWords {
         }
         boolean rate = rule.kind() == MetricRule.Kind.RATE;
         double scale = rate ? 100 : 1;
-        return String.format(Locale.ROOT, "%s %+.2f%s (%+.2f to %+.2f)", rule.name(), scale * effect.estimateValue(),
-                rate ? " points" : "", scale * effect.lowValue(), scale * effect.highValue());
+        String number = "%+." + (rate ? 2 : decimals(effect)) + "f";
+        return String.format(Locale.ROOT, "%s " + number + "%s (" + number + " to " + number + ")", rule.name(),
+                scale * effect.estimateValue(), rate ? " points" : "", scale * effect.lowValue(),
+                scale * effect.highValue());
+    }
+
+    /** Two, or as many as give a small mean's interval two digits. */
+    private static int decimals(Effect effect) {
+        double largest = Math.max(Math.abs(effect.lowValue()), Math.abs(effect.highValue()));
+        return Math.clamp((long) Math.ceil(1 - Math.log10(largest)), 2, 9);
     }
 }

@@ -60,6 +60,14 @@ class MissingValuesTest {
     }
 
     @Test
+    void the_difference_of_small_means_is_shown_with_its_digits() {
+        var users = halved("{name: value, kind: mean, cap: 0.01, bad: increase}");
+        after(users, 1, 400, user -> users.value(users.ask(user), users.onCanary(user) ? 0.004 : 0.001));
+
+        assertThat(users.check().figures()).startsWith("value +0.0030 (");
+    }
+
+    @Test
     void values_without_a_window_do_not_wait_for_that_of_a_dry_run() {
         var users = halved("{name: value, kind: mean, cap: 10, bad: increase},"
                 + " {name: revenue, kind: mean, cap: 500, bad: decrease, labelWindow: 12h, dryRun: true}");
