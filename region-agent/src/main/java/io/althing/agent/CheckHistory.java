@@ -1,10 +1,12 @@
 package io.althing.agent;
 
+import io.althing.agent.plan.Gating;
 import io.althing.canary.Check;
 import io.althing.canary.CheckCounts;
 import io.althing.canary.EvidenceReplay;
 import io.althing.canary.JoinedChecks;
 import io.althing.foresight.Trace;
+import io.althing.registry.MetricRule;
 import io.althing.registry.RegionEvidence;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.evidence.LogWealth;
@@ -67,7 +69,9 @@ final class CheckHistory {
         return List.copyOf(path.values());
     }
 
+    /** Without the metrics of a dry run, since signals are made of it. */
     Trace trace() {
-        return new Trace(checks, List.copyOf(wealth.values()));
+        Set<String> gating = Gating.metrics(policy).stream().map(MetricRule::name).collect(Collectors.toSet());
+        return new Trace(checks.stream().map(check -> check.only(gating)).toList(), List.copyOf(wealth.values()));
     }
 }

@@ -11,7 +11,6 @@ import io.althing.canary.Check;
 import io.althing.canary.CheckCounts;
 import io.althing.canary.MetricCounts;
 import io.althing.canary.StepStart;
-import io.althing.canary.Thompson;
 import io.althing.canary.Verdict;
 import io.althing.codec.RecordJson;
 import io.althing.foresight.RequestWatch;
@@ -254,9 +253,7 @@ final class RolloutAnalysis {
     private void choose(RegionPolicy.Step.Explore explore, AgentTime now) {
         if (now.since(chosenAt).toMillis() >= matter.policy().analysis().intervalMillis()) {
             chosenAt = now.nanos();
-            totals().stream().filter(counts -> counts.metric().equals(explore.metric())).findFirst()
-                    .ifPresent(counts -> chosen = (int) Math.round(
-                            StepStart.FULL * Thompson.share(counts.canary(), counts.stable())));
+            chosen = (int) Math.round(StepStart.FULL * analysis.better(explore.metric()));
         }
     }
 

@@ -38,6 +38,7 @@ public final class CanaryAnalysis {
     private int step;
     private int weight;
     private boolean arrivalsTold;
+    private boolean shifting;
     private Optional<Instant> startedAt = Optional.empty();
     private LogWealth peak = LogWealth.ONE;
     private Set<String> waived = Set.of();
@@ -213,7 +214,8 @@ public final class CanaryAnalysis {
         }
         List<MetricCounts> counts = new ArrayList<>();
         metrics.values().forEach(m -> counts.add(m.close(weight / (double) StepStart.FULL, joined)));
-        return judged(new CheckCounts(checks, step, weight, counts), time, silent);
+        Optional<Boolean> shifted = shifting ? Optional.of(true) : Optional.empty();
+        return judged(new CheckCounts(checks, step, weight, counts, shifted), time, silent);
     }
 
     /** The last closed check once more, as after {@link #restore}, from its counts and its time; nothing is counted or bet. */
@@ -256,7 +258,13 @@ public final class CanaryAnalysis {
 
     /** Whether the canary's share may be another in each check from now on, as under a bandit. Not part of a snapshot. */
     public void shifting(boolean share) {
+        shifting = share;
         metrics.values().forEach(m -> m.shifting(share));
+    }
+
+    /** Thompson sampling: the probability that the canary is the better version by a rate, compared within each check. */
+    public double better(String metric) {
+        return metrics.containsKey(metric) ? process(metric).better() : 0.5;
     }
 
     /** The clock was set forward by so much since the last call with a time. */

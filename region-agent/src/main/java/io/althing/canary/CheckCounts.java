@@ -3,6 +3,8 @@ package io.althing.canary;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * The counts of one check: all that another region needs to recompute the evidence.
@@ -16,16 +18,29 @@ import java.util.Map;
  * @param metrics
  *            in the order of the settings; a metric whose check stayed open (one arm silent) has no counts here and more
  *            in a later check
+ * @param shifting
+ *            true where the share may be another in each check, as under a bandit; else absent
  */
-public record CheckCounts(long index, int step, int weight, List<MetricCounts> metrics) {
+public record CheckCounts(long index, int step, int weight, List<MetricCounts> metrics, Optional<Boolean> shifting) {
 
     public CheckCounts {
         metrics = List.copyOf(metrics);
     }
 
+    /** Of a step with a fixed share. */
+    public CheckCounts(long index, int step, int weight, List<MetricCounts> metrics) {
+        this(index, step, weight, metrics, Optional.empty());
+    }
+
     /** Both as one, if the other is the next of the same step and weight. */
     CheckCounts plus(CheckCounts next) {
-        return new CheckCounts(next.index, step, weight, totals(List.of(this, next)));
+        return new CheckCounts(next.index, step, weight, totals(List.of(this, next)), shifting);
+    }
+
+    /** The same with these metrics alone. */
+    public CheckCounts only(Set<String> names) {
+        return new CheckCounts(index, step, weight,
+                metrics.stream().filter(counts -> names.contains(counts.metric())).toList(), shifting);
     }
 
     /** What several showed together, per metric. */

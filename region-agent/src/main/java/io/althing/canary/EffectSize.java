@@ -4,6 +4,7 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.Optional;
+import org.apache.commons.math3.special.Erf;
 
 /**
  * The difference of the arms' means, stratified by check with Mantel–Haenszel weights, and its confidence sequence.
@@ -38,15 +39,25 @@ final class EffectSize {
             return Optional.empty();
         }
         double estimate = differenceSum / weightSum;
-        double variance = (variance(totals, Arm.CANARY, scale) * canarySpread
-                + variance(totals, Arm.STABLE, scale) * stableSpread) / (weightSum * weightSum);
-        double information = 1 / variance;
+        double information = 1 / variance(totals, scale);
         double bound = 2 * StrictMath.log(1 / ALPHA);
         double tuned = bound / (planned * planned) / (bound + StrictMath.log1p(bound));
         double halfWidth = StrictMath
                 .sqrt((information + tuned) * (StrictMath.log((information + tuned) / tuned) + bound)) / information;
         double unit = scale instanceof Scale.Linear linear ? linear.high() - linear.low() : 1;
         return Optional.of(Effect.of(estimate * unit, halfWidth * unit));
+    }
+
+    /** The probability that the canary's mean is the higher one, in the normal approximation and with a flat prior. */
+    double higher(Cells totals, Scale scale) {
+        return weightSum == 0
+                ? 0.5
+                : Erf.erfc(-differenceSum / weightSum / StrictMath.sqrt(2 * variance(totals, scale))) / 2;
+    }
+
+    private double variance(Cells totals, Scale scale) {
+        return (variance(totals, Arm.CANARY, scale) * canarySpread
+                + variance(totals, Arm.STABLE, scale) * stableSpread) / (weightSum * weightSum);
     }
 
     private static double mean(long[] counts, Scale scale) {

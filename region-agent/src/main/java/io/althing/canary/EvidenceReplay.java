@@ -37,6 +37,7 @@ public final class EvidenceReplay {
             if (first || check.step() != before.step() || check.weight() != before.weight()) {
                 analysis.beginStep(new StepStart(check.step(), check.weight(), time));
             }
+            analysis.shifting(check.shifting().orElse(false));
             check.metrics().stream().filter(m -> known.contains(m.metric())).forEach(analysis::record);
             time = time.plus(Duration.ofSeconds(1));
             judged.add(analysis.closeCheck(time, check.index()));

@@ -10,12 +10,13 @@ import java.util.stream.Stream;
  */
 public record MetricCounts(String metric, ArmCounts canary, ArmCounts stable) {
 
-    /** Whether less is worse and neither version has shown more than 0, as when the values never arrive. */
+    /** Whether both versions have shown nothing but the worst: a rate's harm for all users, or 0 where less is worse, as when the values never arrive. */
     boolean blank(MetricSettings settings) {
-        return settings.bad() == HarmDirection.DECREASE && canary.n() + stable.n() > 0
+        return canary.n() + stable.n() > 0
                 && Stream.of(canary, stable).allMatch(arm -> settings.kind() instanceof MetricKind.Rate
                         ? arm.bad() == arm.n()
-                        : arm.cells().stream().allMatch(cell -> cell.cell() == 0));
+                        : settings.bad() == HarmDirection.DECREASE
+                                && arm.cells().stream().allMatch(cell -> cell.cell() == 0));
     }
 
     MetricCounts plus(MetricCounts other) {

@@ -159,12 +159,13 @@ final class MetricProcess {
         }
         boolean stopped = settings.bad() == HarmDirection.DECREASE && silence.add(open, totals);
         Past guess = Past.of(past, scale);
+        boolean outage = scale instanceof Scale.Binary && Outage.in(open, past, totals, badCell());
         if (guess.n() >= Past.ENOUGH) {
             double rho = share(declared);
             BetProcess.Observed check = new BetProcess.Observed(open, past, guess, rho, joined + unbet, shifting);
             unbet = 0;
             rollback.close(check);
-            promote.filter(braid -> !stopped && !offGrid() && !cumulative().blank(settings))
+            promote.filter(braid -> !stopped && !outage && !offGrid() && !cumulative().blank(settings))
                     .ifPresent(braid -> braid.close(check));
         } else {
             closeFirst(joined);
@@ -174,7 +175,9 @@ final class MetricProcess {
         }
         MetricCounts used = counts(open);
         totals.addAll(open);
-        past.addAll(open);
+        if (!outage) {
+            past.addAll(open);
+        }
         step.addAll(open);
         open.clear();
         generation++;
@@ -245,6 +248,12 @@ final class MetricProcess {
                 promote.map(MixtureProcess::peak).orElse(LogWealth.ONE));
         return new MetricEvidence(settings.name(), rollback.wealth(), promote.map(MixtureProcess::wealth), peak,
                 effect());
+    }
+
+    /** The probability that the canary's rate or mean is the better one. */
+    double better() {
+        double higher = effect.higher(totals, scale);
+        return settings.bad() == HarmDirection.INCREASE ? 1 - higher : higher;
     }
 
     private Optional<Effect> effect() {

@@ -41,9 +41,7 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
                 judged = true;
                 if (!now.waived().contains(metric.name())
                         && !evidence.of(metric.name()).peak().promote().atLeast(bound(settings.alpha().promote()))) {
-                    open.add(metric.name() + (counts(metric).blank(metric)
-                            ? " (0 for all users of both versions; check that it is sent under this name)"
-                            : ""));
+                    open.add(metric.name() + (counts(metric).blank(metric) ? blank(metric) : ""));
                 }
             }
         }
@@ -61,6 +59,12 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
             return new Verdict.NoData("no observation of the canary in this check");
         }
         return new Verdict.Continue(missing(open, enough));
+    }
+
+    private static String blank(MetricSettings metric) {
+        return metric.bad() == HarmDirection.DECREASE
+                ? " (0 for all users of both versions; check that it is sent under this name)"
+                : " (100 % in both versions)";
     }
 
     private Verdict.Rollback rollback() {

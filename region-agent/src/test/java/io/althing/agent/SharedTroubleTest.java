@@ -1,0 +1,101 @@
+package io.althing.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.agent.plan.AgentTime;
+import io.althing.agent.plan.AnalysisState.Finding;
+import io.althing.agent.plan.CheckRecord;
+import io.althing.canary.EvidenceReplay;
+import io.althing.canary.MetricCounts;
+import io.althing.codec.RecordJson;
+import io.althing.telemetry.ArmWindow;
+import io.althing.telemetry.ArmWindows;
+import io.althing.telemetry.LabelCounts;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+/** What hits both versions speaks neither for nor against the canary. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class SharedTroubleTest {
+    private static final String QUARTER = "{abTest: {weight: 25}}";
+    private static final String ERRORS = "{name: error_rate, kind: rate, bad: increase,"
+            + " rollbackBeyond: {absolute: 0.001}, promoteWithin: {absolute: 0.01}}";
+    private static final String LATENCY = "{name: latency, kind: quantile, quantile: 0.95, bad: increase,"
+            + " rollbackBeyond: {ratio: 1.2}}";
+
+    private long seconds;
+
+    private RolloutAnalysis analysis(String strategy, String metrics) {
+        var analysis = new RolloutAnalysis(JudgedUsers.matter(strategy, metrics, "30s"), 0);
+        analysis.enter(0, 2_500, later());
+        return analysis;
+    }
+
+    private AgentTime later() {
+        seconds += 30;
+        return new AgentTime(seconds * 1_000_000_000, Instant.EPOCH.plusSeconds(seconds));
+    }
+
+    private static ArmWindow arm(int users, double failing, long millis) {
+        return new ArmWindow(users, Math.round(users * failing),
+                List.of(new ArmWindow.LatencyCount(millis * 1_000, users)), LabelCounts.NONE);
+    }
+
+    private Finding after(RolloutAnalysis analysis, int checks, double ofStable, double ofCanary) {
+        for (int check = 0; check < checks; check++) {
+            analysis.check(new ArmWindows(arm(300, ofStable, 20), arm(100, ofCanary, 20)), later());
+        }
+        return analysis.state().finding();
+    }
+
+    @Test
+    void a_harmless_canary_is_proven_soon_after_an_outage_of_both() {
+        var analysis = analysis(QUARTER, ERRORS);
+        assertThat(after(analysis, 3, 0, 0)).isEqualTo(Finding.CONTINUE);
+        assertThat(after(analysis, 2, 1, 1)).isEqualTo(Finding.CONTINUE);
+
+        assertThat(after(analysis, 10, 0, 0)).isEqualTo(Finding.PROMOTE);
+    }
+
+    @Test
+    void a_canary_that_mends_what_broke_the_stable_version_for_good_is_proven() {
+        var analysis = analysis(QUARTER, ERRORS);
+        after(analysis, 2, 0, 0);
+
+        assertThat(after(analysis, 5, 0.6, 0)).isEqualTo(Finding.PROMOTE);
+    }
+
+    @Test
+    void versions_that_both_fail_every_user_prove_nothing() {
+        var analysis = analysis(QUARTER, ERRORS);
+
+        assertThat(after(analysis, 20, 1, 1)).isEqualTo(Finding.CONTINUE);
+        assertThat(analysis.state().words()).contains("error_rate (100 % in both versions)");
+    }
+
+    @Test
+    void other_regions_find_no_harm_in_a_slow_spell_of_both_under_a_bandit() {
+        var analysis = analysis("{bandit: {metric: error_rate}}", ERRORS + ", " + LATENCY);
+        for (int check = 0; check < 10; check++) {
+            analysis.check(new ArmWindows(arm(10_000, 0, 20), arm(10_000, 0, 20)), later());
+        }
+        analysis.check(new ArmWindows(arm(4_000, 0, 200), arm(7_000, 0, 200)), later());
+        var json = new RecordJson();
+
+        assertThat(EvidenceReplay.replay(analysis.matter().settings(), List.of(),
+                CheckRecord.read(json, analysis.checkCounts(json)).checks()).getLast().evidence().peak().toDouble())
+                .isLessThan(1);
+    }
+
+    @Test
+    void no_signal_is_made_of_a_dry_run() {
+        var analysis = analysis(QUARTER, ERRORS + ", " + LATENCY.replace("kind:", "dryRun: true, kind:"));
+        after(analysis, 1, 0, 0);
+
+        assertThat(analysis.trace().checks().getFirst().metrics()).extracting(MetricCounts::metric)
+                .containsExactly("error_rate");
+    }
+}
