@@ -29,7 +29,8 @@ public final class Examples {
     /** More rows than the one or two that models are exported with. */
     private static final int FEW = 3;
     private static final Duration BRIEF = Duration.ofMillis(500);
-    private static final long LARGEST = 16L << 20;
+    /** The most bytes of a file that an agent reads. */
+    public static final long LARGEST = 16L << 20;
 
     private final Map<String, ExampleRows> inputs;
     private final Map<String, ExampleRows> outputs;

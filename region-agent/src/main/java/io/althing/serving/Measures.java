@@ -36,15 +36,12 @@ public record Measures(Map<String, Double> values, Optional<Sight> sight) {
             return Optional.empty();
         }
         Tensor first = inputs.getFirst();
-        if (first.shape().length > 1 && first.shape()[0] != 1) {
+        if (first instanceof Tensor.Texts || (first.shape().length > 1 && first.shape()[0] != 1)) {
             return Optional.empty();
         }
         double[] features = new double[first.size()];
         for (int i = 0; i < features.length; i++) {
             features[i] = number(first, i);
-            if (!Double.isFinite(features[i])) {
-                return Optional.empty();
-            }
         }
         return Optional.of(new Sight(first.name(), features,
                 outputs.isEmpty() ? OptionalDouble.empty() : score(outputs.getFirst())));
