@@ -200,6 +200,10 @@ final class VersionCommands {
 
     /** What can be checked of examples without the model. */
     private static void needExamples(Path file) {
+        if (file.toFile().length() > Examples.LARGEST) {
+            throw UserError.usage(file + " is larger than the " + (Examples.LARGEST >> 20)
+                    + " MiB of examples that agents read; write fewer rows");
+        }
         JsonNode examples = jsonWithNaN(file);
         if (examples.path("inputs").isEmpty() || examples.path("outputs").isEmpty()) {
             throw UserError.usage(file + " holds no examples; write {\"inputs\": rows, \"outputs\": answers}");

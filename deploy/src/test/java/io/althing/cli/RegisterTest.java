@@ -185,6 +185,17 @@ class RegisterTest {
     }
 
     @Test
+    void examples_too_large_for_agents_are_refused_also_without_a_trial() throws Exception {
+        Path large = Files.writeString(directory.resolve("large.json"),
+                "{\"inputs\": [[1]], \"outputs\": [1]}" + " ".repeat(16 << 20));
+        try (var region = new FakeRegion("us-east")) {
+            assertThat(register(region, MODELS.resolve("sklearn-default/model.onnx"), "--untried", "--examples",
+                    large.toString())).isEqualTo(2);
+        }
+        assertThat(told.toString()).contains("large.json is larger than the 16 MiB");
+    }
+
+    @Test
     void a_profile_that_powershell_saved_is_sent_as_agents_read_it() throws Exception {
         Path model = MODELS.resolve("sklearn-default/model.onnx");
         Path profile = Files.writeString(directory.resolve("profile.json"), "{\"schema\":1,\"sketches\":[]}");
