@@ -114,7 +114,7 @@ final class RolloutCommands {
     int show(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout) {
         ApiClient client = cluster.reader();
         return cluster.print(client.need(ApiRequest.get("/v1/rollouts/" + rollout)), (json, out) -> {
-            Views.rollout(json, out);
+            Views.rollout(json, RolloutShares.read(client, json), out);
             json.path("waits").properties().stream()
                     .filter(wait -> Views.text(wait.getValue(), "rule").endsWith("evidence"))
                     .forEach(wait -> analysis(client, wait.getKey(), rollout)

@@ -6,7 +6,6 @@ import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.EventStream;
 import io.althing.client.ExitCode;
-import io.althing.client.Listing;
 import io.althing.client.Narration;
 import io.althing.client.UserError;
 import java.io.IOException;
@@ -20,7 +19,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** Shows one rollout's events until it has ended. */
@@ -63,14 +61,14 @@ final class RolloutWatch {
                 List<String> unconfirmed = ended.isEmpty() && behind.isEmpty() ? unconfirmed(now.json()) : behind;
                 outlasted |= !behind.isEmpty();
                 votes.addAll(now.json().path("rollout").findValuesAsText("rollbackVote"));
-                now.json().path("parts").forEach(part -> shares.put(part.path("region").asText(),
-                        part.path("weightBasisPoints").asInt()));
+                RolloutShares served = RolloutShares.read(client, now.json());
+                now.json().path("parts").forEach(part -> shares.put(part.path("region").asText(), served.live(part)));
                 if (lastSeen.isEmpty() || ended.isPresent()) {
                     if (cluster.json()) {
                         cluster.writeNext(now.json());
                         cluster.out().flush();
                     } else {
-                        cluster.print(now, Views::rollout);
+                        cluster.print(now, (json, out) -> Views.rollout(json, served, out));
                     }
                 }
                 if (ended.isPresent()) {
@@ -136,11 +134,6 @@ final class RolloutWatch {
         }
     }
 
-    private static Stream<JsonNode> targets(ApiClient client, JsonNode whole) {
-        return Listing.all(client, "/v1/models/" + Views.text(whole.path("rollout"), "model") + "/serving")
-                .path("items").valueStream();
-    }
-
     /** The regions that have yet to confirm the version of a rollout that has succeeded: the next one ends a monitoring without them. */
     private static List<String> behind(ApiClient client, JsonNode whole) {
         if (!Views.text(whole.path("rollout"), "state").equals("succeeded")) {
@@ -148,7 +141,7 @@ final class RolloutWatch {
         }
         String version = Views.text(whole.path("rollout"), "version");
         List<String> regions = whole.path("parts").valueStream().map(part -> Views.text(part, "region")).toList();
-        return targets(client, whole)
+        return RolloutShares.targets(client, whole).stream()
                 .filter(target -> Views.text(target, "stable").equals(version) && !target.path("confirmed").asBoolean()
                         && !Views.text(target.path("actual"), "stable").equals(version))
                 .map(target -> Views.text(target, "region")).filter(regions::contains).toList();
@@ -158,7 +151,7 @@ final class RolloutWatch {
     private int stillServed(ApiClient client, JsonNode whole) {
         String model = Views.text(whole.path("rollout"), "model");
         String version = Views.text(whole.path("rollout"), "version");
-        List<String> serving = targets(client, whole)
+        List<String> serving = RolloutShares.targets(client, whole).stream()
                 .filter(target -> Views.text(target, "stable").equals(version)
                         || Views.text(target.path("canary"), "rollout").equals(rollout))
                 .map(target -> Views.text(target, "region")).toList();
@@ -219,7 +212,9 @@ final class RolloutWatch {
             Narration.of(event).ifPresent(line -> out.println(event.json().path("time").asText() + "  " + line));
             share(event).ifPresent(share -> {
                 shares.put(event.data().path("region").asText(), share);
-                out.println(lanes());
+                if (!event.data().path("gradual").asBoolean()) {
+                    out.println(lanes());
+                }
             });
         }
         out.flush();

@@ -121,7 +121,7 @@ final class Views {
         }
     }
 
-    static void rollout(JsonNode json, PrintWriter out) {
+    static void rollout(JsonNode json, RolloutShares shares, PrintWriter out) {
         rolloutHead(json.path("rollout"), out);
         TextTable table = new TextTable("REGION", "PHASE", "WEIGHT", "STEP", "PASSED", "RECOVERY", "WAITS FOR");
         json.path("parts").forEach(p -> {
@@ -131,7 +131,7 @@ final class Views {
                 case "rolled-back" -> text(p, "why");
                 default -> text(wait, "detail");
             };
-            table.row(text(p, "region"), text(p, "phase"), percent(p.path("weightBasisPoints").asInt()),
+            table.row(text(p, "region"), text(p, "phase"), shares.text(p),
                     text(p, "step"), p.path("passed").asInt(-1) < 0 ? "-" : text(p, "passed"), text(p, "recovery"),
                     why);
         });

@@ -30,7 +30,9 @@ public final class Narration {
             case "step-passed" -> say(region, ": step ", text(d, "step"), " passed",
                     d.path("promotable").asBoolean() ? ", evidence suffices to promote" : "");
             case "pause-lifted" -> say(region, ": a person passed the pause");
-            case "region-rolled-back" -> say(region, ": rolled back", because(text(d, "why")));
+            case "region-rolled-back" -> say(region, d.path("gradual").asBoolean()
+                    ? ": rolls back in steps, so users may get the version a while longer"
+                    : ": rolled back", because(text(d, "why")));
             case "region-recovery" ->
                 say(region, d.path("recovered").asBoolean() ? ": users recovered" : ": users did NOT recover");
             case "actual-reported" -> say(region, " now serves ", text(d.path("actual"), "stable"), canary(d));

@@ -47,4 +47,12 @@ class NarrationTest {
         assertThat(said("target-changed", target))
                 .contains("us-east: v2 gets copies of 50 % of the requests; users get none of its answers");
     }
+
+    @Test
+    void a_version_that_leaves_in_steps_is_not_said_to_be_gone() throws Exception {
+        assertThat(said("region-rolled-back", new Event.RegionRolledBack(ROLLOUT, US, true, true, 1, "slow")))
+                .contains("us-east: rolls back in steps, so users may get the version a while longer (slow)");
+        assertThat(said("region-rolled-back", new Event.RegionRolledBack(ROLLOUT, US, true, false, 1, "slow")))
+                .contains("us-east: rolled back (slow)");
+    }
 }

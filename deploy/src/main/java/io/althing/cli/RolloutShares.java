@@ -1,0 +1,65 @@
+package io.althing.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.althing.client.ApiClient;
+import io.althing.client.Listing;
+import io.althing.client.UserError;
+import java.util.List;
+
+/**
+ * What users get of a rollout's version. The weight of a region's part does not tell: it counts copies of requests, and is 0 as soon as a rollback begins.
+ *
+ * @param targets the regions' targets for the rollout's model
+ */
+record RolloutShares(JsonNode rollout, List<JsonNode> targets) {
+    /** The parts' weights stand alone if the targets cannot be read. */
+    static RolloutShares read(ApiClient client, JsonNode whole) {
+        try {
+            return new RolloutShares(whole.path("rollout"), targets(client, whole));
+        } catch (UserError e) {
+            return new RolloutShares(whole.path("rollout"), List.of());
+        }
+    }
+
+    static List<JsonNode> targets(ApiClient client, JsonNode whole) {
+        return Listing.all(client, "/v1/models/" + Views.text(whole.path("rollout"), "model") + "/serving")
+                .path("items").valueStream().toList();
+    }
+
+    /** The share of users who are meant to get the version's answers, in basis points. */
+    int live(JsonNode part) {
+        return copied(part) ? 0 : part.path("weightBasisPoints").asInt();
+    }
+
+    String text(JsonNode part) {
+        String weight = Views.percent(part.path("weightBasisPoints").asInt());
+        if (lingers(part)) {
+            return part.path("gradual").asBoolean() ? "leaving in steps" : weight + ", not confirmed";
+        }
+        return copied(part) ? "copies of " + weight : weight;
+    }
+
+    private boolean copied(JsonNode part) {
+        JsonNode canary = target(part).path("canary");
+        return canary.path("mirrored").asBoolean() && Views.text(canary, "rollout").equals(Views.text(rollout, "id"));
+    }
+
+    private boolean lingers(JsonNode part) {
+        JsonNode target = target(part);
+        JsonNode actual = target.path("actual");
+        boolean meant = isVersion(target.path("stable")) || isVersion(target.path("canary").path("version"));
+        boolean answers = isVersion(actual.path("stable"))
+                || (isVersion(actual.path("canary")) && actual.path("weightBasisPoints").asInt() > 0);
+        return Views.text(part, "phase").equals("rolled-back") && answers && !meant;
+    }
+
+    private boolean isVersion(JsonNode version) {
+        return version.isTextual() && version.equals(rollout.path("version"));
+    }
+
+    private JsonNode target(JsonNode part) {
+        return targets.stream().filter(target -> target.path("region").equals(part.path("region"))).findFirst()
+                .orElse(MissingNode.getInstance());
+    }
+}

@@ -1,0 +1,70 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.client.Endpoints;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code rollout show} says that users get. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class RolloutSharesTest {
+    private static final String ID = "01J00000000000000000000000";
+    private static final String CANARY = "'phase': 'canary', 'weightBasisPoints': 5000";
+    private static final String BACK = "'phase': 'rolled-back', 'weightBasisPoints': 0, 'gradual': ";
+    private static final String STILL = "'actual': {'stable': 'v1', 'canary': 'v2', 'weightBasisPoints': 2500}";
+
+    private final Path endpoints;
+    private final FakeRegion us = new FakeRegion("us-east");
+
+    RolloutSharesTest(@TempDir Path dir) throws IOException {
+        endpoints = dir.resolve("endpoints.json");
+        new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty()).write(endpoints);
+    }
+
+    @AfterEach
+    void stop() {
+        us.close();
+    }
+
+    private String shown(String part, String target) {
+        us.answer("GET /v1/rollouts/" + ID, 200, """
+                {'rollout': {'id': '%s', 'model': 'm', 'version': 'v2'}, 'parts': [{'region': 'us-east', %s}]}"""
+                .formatted(ID, part).replace('\'', '"'));
+        us.answer("GET /v1/models/m/serving", 200,
+                "{'items': [{'region': 'us-east', 'stable': 'v1', %s}]}".formatted(target).replace('\'', '"'));
+        var said = new StringWriter();
+        String[] words = {"rollout", "show", ID, "--token=secret", "--target=" + endpoints};
+        assertThat(Althing.commandLine(List.of(), words).setOut(new PrintWriter(said)).execute(words)).isZero();
+        return said.toString();
+    }
+
+    @Test
+    void copies_of_requests_are_not_shown_as_users() {
+        String canary = "'canary': {'rollout': '" + ID + "', 'version': 'v2', 'mirrored': %s}";
+        assertThat(shown(CANARY, canary.formatted(true))).contains("copies of 50 %");
+        assertThat(shown(CANARY, canary.formatted(false))).contains("50 %").doesNotContain("copies");
+    }
+
+    @Test
+    void a_version_that_users_still_get_is_not_shown_as_gone() {
+        assertThat(shown(BACK + true, STILL)).contains("leaving in steps").doesNotContain("0 %");
+        assertThat(shown(BACK + false, STILL)).contains("0 %, not confirmed");
+        assertThat(shown(BACK + true, "'actual': {'stable': 'v1'}")).contains("0 %  ");
+    }
+
+    @Test
+    void a_later_rollout_of_the_version_changes_nothing_for_one_that_was_rolled_back() {
+        assertThat(shown(BACK + true, STILL + ", 'canary': {'rollout': 'later', 'version': 'v2', 'mirrored': true}"))
+                .contains("0 %  ").doesNotContain("copies");
+    }
+}
