@@ -23,7 +23,8 @@ import java.util.stream.StreamSupport;
 
 /** Shows one rollout's events until it has ended. */
 final class RolloutWatch {
-    private static final int TENTH = 1_000;
+    private static final int FULL = 10_000;
+    private static final int TENTH = FULL / 10;
     private static final Set<String> BAD = Set.of("succeeded-partly", "aborted", "recovered", "escalated");
 
     private static final Duration BETWEEN_READS = Duration.ofSeconds(10);
@@ -152,7 +153,8 @@ final class RolloutWatch {
         String model = Views.text(whole.path("rollout"), "model");
         String version = Views.text(whole.path("rollout"), "version");
         List<String> serving = RolloutShares.targets(client, whole).stream()
-                .filter(target -> Views.text(target, "stable").equals(version)
+                .filter(target -> (Views.text(target, "stable").equals(version)
+                        && !displaces(target.path("canary"), version))
                         || Views.text(target.path("canary"), "rollout").equals(rollout))
                 .map(target -> Views.text(target, "region")).toList();
         List<String> others = shares.keySet().stream().filter(region -> !serving.contains(region)).toList();
@@ -162,6 +164,11 @@ final class RolloutWatch {
                     + "` shows why");
         }
         return ExitCode.OK;
+    }
+
+    /** While the next version is monitored, the one before stays the stable one, even without users. */
+    private static boolean displaces(JsonNode canary, String version) {
+        return canary.path("weightBasisPoints").asInt() == FULL && !Views.text(canary, "version").equals(version);
     }
 
     /** Whether the rollout has gone wrong for good. While regions monitor, only its parts tell that another has gone back. */

@@ -100,6 +100,21 @@ class ExitCodesTest {
     }
 
     @Test
+    void watching_a_past_rollout_fails_once_the_next_version_has_all_users() {
+        us.answer("GET /v1/events?tags=false", 200, "").answer("GET /v1/rollouts/" + ID, 200, """
+                {"rollout": {"model": "m", "version": "v1", "state": "succeeded"},
+                 "parts": [{"region": "us-east", "phase": "promoted"}]}""");
+        String serving = """
+                {"items": [{"region": "us-east", "stable": "v1", "confirmed": true,
+                            "canary": {"version": "v2", "weightBasisPoints": %d}}]}""";
+        us.answer("GET /v1/models/m/serving", 200, serving.formatted(500));
+        assertThat(run("rollout", "watch", ID)).as(told.toString()).isZero();
+        us.answer("GET /v1/models/m/serving", 200, serving.formatted(10_000));
+        assertThat(run("rollout", "watch", ID)).isEqualTo(ExitCode.REFUSED);
+        assertThat(told.toString()).contains("m v1 is no longer served in us-east");
+    }
+
+    @Test
     void a_monitoring_that_the_next_rollout_ended_is_no_success_until_every_region_has_confirmed() {
         String serving = """
                 {"items": [{"region": "us-east", "stable": "v2", "confirmed": false, "actual": {"stable": "%s"}}]}""";
