@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 public final class PolicyDoubts {
     private static final BigDecimal HALF = new BigDecimal("0.5");
     private static final Pattern PERCENTILE = Pattern.compile("latency_p([1-9][0-9]|99[0-9]{1,2})");
+    private static final Pattern HEADER_VALUE = Pattern.compile("[!-~]([ -~]*[!-~])?");
 
     private PolicyDoubts() {}
 
@@ -31,7 +32,9 @@ public final class PolicyDoubts {
                         .of(percent(rule), availability(rule), latency(rule), percentile(rule), noMargin(rule),
                                 tooLate(policy.analysis(), rule))
                         .flatMap(Function.identity())));
-        return Stream.of(required, metrics, twice(file, "models", RegionPolicy.Selector::models),
+        Stream<String> overrides = policies.stream().flatMap(policy -> policy.testers().stream())
+                .flatMap(PolicyDoubts::unsendable);
+        return Stream.of(required, metrics, overrides, twice(file, "models", RegionPolicy.Selector::models),
                 twice(file, "tags", RegionPolicy.Selector::tags)).flatMap(Function.identity()).distinct().toList();
     }
 
@@ -40,6 +43,14 @@ public final class PolicyDoubts {
                 ? Stream.empty()
                 : Stream.of("validation.require refuses a version whose " + need.metric()
                         + " is better, and lets a worse one pass; write " + (need.least() ? "<=" : ">="));
+    }
+
+    private static Stream<String> unsendable(RegionPolicy.Tester tester) {
+        return HEADER_VALUE.matcher(tester.value()).matches()
+                ? Stream.empty()
+                : Stream.of("overrides may miss callers who send '" + tester.value() + "' as " + tester.header()
+                        + ", since HTTP drops blanks around a value and callers encode accents differently;"
+                        + " use ASCII without such blanks");
     }
 
     private static Stream<String> percentile(MetricRule rule) {

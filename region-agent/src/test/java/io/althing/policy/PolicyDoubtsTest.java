@@ -55,4 +55,12 @@ class PolicyDoubtsTest {
         assertThat(doubts("{profile: pattern}" + further("{tags: [tier=gold]}") + further("{tags: [tier=silver]}")))
                 .isEmpty();
     }
+
+    @Test
+    void an_override_whose_value_may_arrive_changed_gets_a_warning() {
+        String spec = "{overrides: [{header: x-team, value: '%s', arm: canary}]}";
+        assertThat(doubts(spec.formatted("M\u00fcnchen"))).singleElement().asString().contains("use ASCII");
+        assertThat(doubts(spec.formatted("qa "))).hasSize(1);
+        assertThat(doubts(spec.formatted("qa team"))).isEmpty();
+    }
 }
