@@ -1,6 +1,7 @@
 package io.althing.node;
 
 import io.althing.client.Endpoints;
+import io.althing.registry.Region;
 import io.althing.serving.GatewaySettings;
 import io.althing.serving.ModelCommand;
 import io.althing.serving.UpstreamRuntime;
@@ -36,8 +37,9 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
         Optional<URI> upstream, Optional<URI> router,
         Optional<Prometheus> prometheus, Optional<Path> authorities, Optional<List<String>> command,
         Optional<Integer> modelMemory, Optional<String> name) {
-    /** @throws IllegalArgumentException if an address is none, or a model could not live in its memory */
+    /** @throws IllegalArgumentException if a name or an address is none, or a model could not live in its memory */
     public AgentConfig {
+        var unused = new Region(region);
         if (name.filter(given -> !given.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,63}")).isPresent()) {
             throw new IllegalArgumentException(
                     "name must be 1 to 64 letters, digits, dots, dashes or underscores, such as the host's name, not '"

@@ -3,6 +3,7 @@ package io.althing.node;
 import io.althing.http.Anonymous;
 import io.althing.registry.Actor;
 import io.althing.registry.NodeId;
+import io.althing.registry.Region;
 import io.althing.security.OpenId;
 import java.net.URI;
 import java.nio.file.Path;
@@ -28,6 +29,11 @@ public record NodeConfig(String node, String region,
         Path tokens, Raft raft,
         Api api, Audit audit, Optional<TransportConfig> transport,
         List<Hook> webhooks) {
+    /** @throws IllegalArgumentException if no region can have that name */
+    public NodeConfig {
+        var unused = new Region(region);
+    }
+
     /**
      * Replication.
      *

@@ -159,4 +159,10 @@ class AgentConfigTest {
         assertThat(config.router()).isEmpty();
         assertThat(config.name()).isEmpty();
     }
+
+    @Test
+    void a_region_in_capitals_is_a_fault_of_the_file() {
+        assertThatThrownBy(() -> read(GOOD.replace("eu-west", "EU-West"))).isInstanceOf(ConfigException.class)
+                .hasMessageContaining("'EU-West' is not a region name");
+    }
 }

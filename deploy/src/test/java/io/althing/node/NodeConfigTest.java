@@ -55,6 +55,13 @@ class NodeConfigTest {
     }
 
     @Test
+    void a_region_in_capitals_is_a_fault_of_the_file() throws IOException {
+        Path file = write(GOOD.replace("region: us-east", "region: US-East"));
+        assertThatThrownBy(() -> NodeConfig.read(file)).isInstanceOf(ConfigException.class)
+                .hasMessageContaining("'US-East' is not a region name");
+    }
+
+    @Test
     void an_unknown_field_is_named_with_its_path_and_the_known_ones() throws IOException {
         Path file = write(GOOD.replace("host: 127.0.0.1", "host: 127.0.0.1, prot: 1"));
         assertThatThrownBy(() -> NodeConfig.read(file)).isInstanceOf(ConfigException.class)
