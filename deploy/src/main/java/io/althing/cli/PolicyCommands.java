@@ -231,6 +231,10 @@ final class PolicyCommands {
         List<String> models = new ArrayList<>();
         selector.path("models").forEach(model -> models.add(model.asText()));
         selector.path("tags").forEach(tag -> models.add("tag " + tag.asText()));
+        if (models.size() > 1) {
+            // beside tags it is the default, by which no model comes to this policy
+            models.remove("*");
+        }
         table.row(global ? "global" : Views.text(policy, "region"), global ? "-" : String.join(", ", models),
                 Views.orDash(Views.text(policy, "owner")), Views.orDash(Views.text(policy, "strategy")),
                 global ? "-" : Integer.toString(policy.path("steps").size()),

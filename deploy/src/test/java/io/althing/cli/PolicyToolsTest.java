@@ -189,6 +189,15 @@ class PolicyToolsTest {
     }
 
     @Test
+    void a_policy_for_a_tag_is_not_listed_as_one_for_all_models() {
+        us.answer("GET /v1/policy-sets", 200, "{}").answer("GET /v1/policies", 200, """
+                {"items": [{"policy": {"region": "us-east", "selector": {"models": ["*"]},
+                 "forModels": [{"region": "us-east", "selector": {"models": ["*"], "tags": ["tier=gold"]}}]}}]}""");
+        assertThat(ask("policy", "show")).as(err.toString()).isEqualTo(ExitCode.OK);
+        assertThat(out.toString()).contains("us-east  * ", "us-east  tag tier=gold");
+    }
+
+    @Test
     void a_region_s_file_says_so_if_it_was_refused_or_is_only_proposed() throws IOException {
         RegionPolicy policy = region("us-east");
         us.answer("GET /v1/blobs/" + "ab".repeat(32), 200, Files.readString(POLICIES.resolve("us-east.yaml")));
