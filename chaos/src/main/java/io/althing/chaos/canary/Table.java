@@ -27,6 +27,10 @@ final class Table {
     private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
     /** By this line Excel learns the separator. */
     private static final String EXCEL = "(?i)\"?sep=(.)\"?";
+    /** Export-Csv of Windows PowerShell begins with such a line. */
+    private static final String POWERSHELL = "#TYPE ";
+    /** numpy.savetxt writes the names as a comment. */
+    private static final String NUMPY = "^# ";
 
     private final Path file;
     private final List<String> columns;
@@ -61,8 +65,8 @@ final class Table {
                 number++;
                 if (line.matches(EXCEL)) {
                     separators = List.of(line.replaceFirst(EXCEL, "$1").charAt(0));
-                } else if (!empty(List.of(line.split("[,;\t|\"]", -1)))) {
-                    return named(file, line, separators, number);
+                } else if (!line.startsWith(POWERSHELL) && !empty(List.of(line.split("[,;\t|\"]", -1)))) {
+                    return named(file, line.replaceFirst(NUMPY, ""), separators, number);
                 }
             }
         } catch (IOException e) {

@@ -74,6 +74,14 @@ class CanaryFilesTest {
                 """);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"'# '", "'#TYPE System.Object\r\n'"})
+    void what_numpy_and_powershell_put_before_the_names_is_no_name(String before) throws Exception {
+        String table = file("train.csv", before + "x[0],x[1]\n" + "1,2\n3,4\n".repeat(10));
+        assertThat(run(new CanaryProfile(), table)).as(err.toString()).isZero();
+        assertThat(out.toString()).contains("\"name\":\"x[0]\"");
+    }
+
     @Test
     void a_recording_that_cannot_be_read_is_refused_in_one_line_with_what_to_do() throws Exception {
         String[][] cases = {{directory.resolve("none.csv").toString(), "none.csv does not exist; check the path"},
