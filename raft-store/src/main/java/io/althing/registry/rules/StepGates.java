@@ -205,7 +205,10 @@ public final class StepGates {
 
     private static Optional<Wait> step(RegistryState state, RolloutSteps.Place place, long agreedMillis) {
         RegionRollout part = place.part();
-        String at = part.region() + " at " + PolicyRules.percent(part.weightBasisPoints());
+        boolean copies = FeatureLevel.agreed(state) >= FeatureLevel.NAMED_WAY_BACK
+                && live(state, place.rollout(), part) < part.weightBasisPoints();
+        String at = part.region() + (copies ? " with copies of " : " at ")
+                + PolicyRules.percent(part.weightBasisPoints());
         boolean person = Policies.waitsForPerson(place.policy(), part.step()) && part.lifted() < part.step();
         long pause = Policies.pauseAfter(place.policy(), part.step()) * (part.slow() ? 2 : 1);
         long left = part.stepSince() + pause - agreedMillis;
