@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 public final class PolicyDoubts {
     private static final BigDecimal HALF = new BigDecimal("0.5");
     private static final Pattern PERCENTILE = Pattern.compile("latency_p([1-9][0-9]|99[0-9]{1,2})");
-    private static final Pattern HEADER_VALUE = Pattern.compile("[!-~]([ -~]*[!-~])?");
 
     private PolicyDoubts() {}
 
@@ -46,11 +45,10 @@ public final class PolicyDoubts {
     }
 
     private static Stream<String> unsendable(RegionPolicy.Tester tester) {
-        return HEADER_VALUE.matcher(tester.value()).matches()
+        return tester.value().equals(tester.value().strip())
                 ? Stream.empty()
                 : Stream.of("overrides may miss callers who send '" + tester.value() + "' as " + tester.header()
-                        + ", since HTTP drops blanks around a value and callers encode accents differently;"
-                        + " use ASCII without such blanks");
+                        + ", since HTTP drops blanks around a value; remove them");
     }
 
     private static Stream<String> percentile(MetricRule rule) {

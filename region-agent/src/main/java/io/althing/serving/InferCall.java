@@ -135,7 +135,7 @@ final class InferCall {
 
     private Optional<Arm> override(List<ArmOverride> testers) {
         for (ArmOverride tester : testers) {
-            if (tester.value().equals(request.getHeader(tester.header()))) {
+            if (tester.matches(request.getHeader(tester.header()))) {
                 return Optional.of(tester.arm());
             }
         }

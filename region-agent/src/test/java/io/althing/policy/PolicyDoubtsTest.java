@@ -59,8 +59,8 @@ class PolicyDoubtsTest {
     @Test
     void an_override_whose_value_may_arrive_changed_gets_a_warning() {
         String spec = "{overrides: [{header: x-team, value: '%s', arm: canary}]}";
-        assertThat(doubts(spec.formatted("M\u00fcnchen"))).singleElement().asString().contains("use ASCII");
-        assertThat(doubts(spec.formatted("qa "))).hasSize(1);
+        assertThat(doubts(spec.formatted("M\u00fcnchen"))).isEmpty();
+        assertThat(doubts(spec.formatted("qa "))).singleElement().asString().contains("blanks");
         assertThat(doubts(spec.formatted("qa team"))).isEmpty();
     }
 }

@@ -9,6 +9,11 @@ import static io.althing.serving.TrafficRouterContract.stable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.charset.StandardCharsets;
+import java.net.InetAddress;
+import java.net.Socket;
 import io.althing.canary.Arm;
 import io.althing.web.SharedSecret;
 import java.net.BindException;
@@ -209,6 +214,22 @@ class GatewayTest {
         assertThat(bed.seen().getLast().request().cause()).isEqualTo(TrafficSplit.Cause.OVERRIDE);
         bed.gateway().apply(canary(3, FIRST, 0));
         assertThat(GatewayBed.version(bed.infer("x-althing-arm", "canary"))).isEqualTo("v1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "ISO-8859-1"})
+    void a_tester_whose_value_has_an_accent_is_placed_in_either_encoding(String encoding) throws Exception {
+        bed.gateway().place(DIGITS, List.of(new ArmOverride("x-office", "M\u00fcnchen", Arm.CANARY)));
+        bed.gateway().apply(stable(1, V1));
+        bed.gateway().apply(canary(2, FIRST, 1));
+
+        try (var caller = new Socket(InetAddress.getLoopbackAddress(), bed.port())) {
+            caller.getOutputStream().write(("POST /v2/models/digits/infer HTTP/1.1\r\nHost: gateway\r\n"
+                    + "Connection: close\r\nx-office: M\u00fcnchen\r\nContent-Length: " + GatewayBed.BODY.length()
+                    + "\r\n\r\n" + GatewayBed.BODY).getBytes(encoding));
+            assertThat(new String(caller.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                    .contains("\"model_version\":\"v2\"");
+        }
     }
 
     @Test
