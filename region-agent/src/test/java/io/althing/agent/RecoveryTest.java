@@ -102,6 +102,21 @@ class RecoveryTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"0, true", "300, false"})
+    void errors_are_judged_where_the_labels_of_all_metrics_come_after_the_window(long errors, boolean recovered) {
+        RegionPolicy policy = JudgedUsers
+                .matter("{abTest: {}}", "{name: accuracy, kind: rate, bad: decrease, labelWindow: 15m}", "30s")
+                .policy();
+        var recovery = new Recovery(0, List.of(counts("accuracy", 1_000, 50)),
+                new ArmWindow(1_000, errors, List.of(), LabelCounts.NONE));
+
+        assertThat(recovery.finding(policy)).hasValueSatisfying(finding -> {
+            assertThat(finding.recovered()).isEqualTo(recovered);
+            assertThat(finding.basis()).endsWith("too few values within the window to judge accuracy");
+        });
+    }
+
+    @ParameterizedTest
     @CsvSource({"0, false", "380, true"})
     void a_small_rate_is_held_to_its_relative_margin(long right, boolean recovered) {
         RegionPolicy policy = JudgedUsers.matter("{abTest: {}}",

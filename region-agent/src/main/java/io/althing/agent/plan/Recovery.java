@@ -61,8 +61,8 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
     /**
      * Compares each metric with its baseline. A rate is well if it is no worse than the baseline by more than {@code promoteWithin}, or five points
      * without it; a latency or a mean if it is within {@code promoteWithin}, or half again as much.
-     * Three standard errors of the difference are added to each. A metric of which the analysis had seen nothing yet is left out; if nobody remembers any,
-     * errors are compared with none, and nothing else is judged. Users are not well while more than one in twenty finds no room.
+     * Three standard errors of the difference are added to each. A metric of which the analysis had seen nothing yet is left out; if nobody remembers any
+     * whose labels come within the window, errors are compared with none, and nothing else is judged. Users are not well while more than one in twenty finds no room.
      *
      * @return nothing while too few requests came to tell
      */
@@ -79,13 +79,6 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
         if (seen.requests() == 0) {
             return Optional.empty();
         }
-        if (Gating.metrics(policy).stream().allMatch(rule -> before(rule).isEmpty())) {
-            double tolerance = Gating.metrics(policy).stream()
-                    .filter(rule -> MetricNames.source(rule) == MetricNames.Source.REQUESTS).findFirst()
-                    .map(Recovery::tolerance).orElse(DEFAULT_TOLERANCE);
-            Figure errors = rate("error_rate", seen.errors(), seen.requests(), ArmCounts.NONE, tolerance);
-            return Optional.of(new Finding(errors.well(), errors.words()));
-        }
         var words = new ArrayList<String>();
         var unjudged = new ArrayList<String>();
         boolean well = true;
@@ -100,6 +93,12 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
                 unjudged.add(rule.name());
             }
         }
+        if (words.isEmpty()
+                && Gating.metrics(policy).stream().allMatch(rule -> before(rule).isEmpty() || late(rule, policy))) {
+            Figure errors = errors(policy);
+            well = errors.well();
+            words.add(errors.words());
+        }
         String rest = unjudged.isEmpty()
                 ? ""
                 : "; too few values within the window to judge " + String.join(", ", unjudged);
@@ -107,6 +106,18 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
     }
 
     private record Figure(boolean well, String words) {}
+
+    private static boolean late(MetricRule rule, RegionPolicy policy) {
+        return rule.labelWindowMillis().filter(window -> window >= policy.rollback().recoveryWindowMillis())
+                .isPresent();
+    }
+
+    private Figure errors(RegionPolicy policy) {
+        double tolerance = Gating.metrics(policy).stream()
+                .filter(rule -> MetricNames.source(rule) == MetricNames.Source.REQUESTS).findFirst()
+                .map(Recovery::tolerance).orElse(DEFAULT_TOLERANCE);
+        return rate("error_rate", seen.errors(), seen.requests(), ArmCounts.NONE, tolerance);
+    }
 
     private Optional<Figure> rate(MetricRule rule) {
         long trials = Feed.trials(rule, seen);
