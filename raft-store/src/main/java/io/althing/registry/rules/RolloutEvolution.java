@@ -77,7 +77,8 @@ final class RolloutEvolution {
                                     new ActiveRollout(r.model(), r.id())));
         } else {
             if (event.state() == Rollout.State.ABORTED) {
-                draft.get(Table.ROLLOUTS, event.rollout().value()).filter(r -> !Departure.ended(draft, r))
+                draft.get(Table.ROLLOUTS, event.rollout().value())
+                        .filter(r -> !Departure.ended(draft, r) && !expired(draft, r))
                         .ifPresent(r -> aborted(draft, r));
             }
             draft.get(Table.ROLLOUTS, event.rollout().value())
@@ -85,6 +86,12 @@ final class RolloutEvolution {
                             .filter(a -> a.rollout().equals(r.id())).isPresent())
                     .ifPresent(r -> draft.delete(Table.ACTIVE_ROLLOUTS, r.model().value()));
         }
+    }
+
+    /** Whether the rollout ended for want of approvals: whoever aborts or rejects one takes every region out of it. */
+    private static boolean expired(Draft draft, Rollout rollout) {
+        return FeatureLevel.agreed(draft) >= FeatureLevel.NAMED_WAY_BACK
+                && Rollbacks.parts(draft, rollout).stream().anyMatch(p -> p.phase() == RegionRollout.Phase.WAITING);
     }
 
     /**
