@@ -45,6 +45,44 @@ class NamedWayBackStoryTest {
     }
 
     @Test
+    void ten_minutes_after_the_holdback_was_rolled_back_a_rollback_means_the_version_that_users_get() {
+        for (Region[] regions : new Region[][]{{}, {AP}}) {
+            monitoredWith(200);
+            town.live(V3);
+            town.at(Town.NOON);
+            town.does(OPERATOR, town.rollback(Optional.of(V2), regions));
+            town.at(Town.NOON.plusSeconds(599));
+            assertThat(town.refused(OPERATOR, town.rollback(Optional.empty(), regions)).detail())
+                    .startsWith("digits v2 is already rolled back");
+            town.at(Town.NOON.plusSeconds(600));
+            town.does(OPERATOR, town.rollback(Optional.empty(), regions));
+            assertThat(town.target(AP).words()).isEqualTo("v1");
+        }
+    }
+
+    @Test
+    void ten_minutes_after_a_version_was_rolled_back_before_its_approval_a_rollback_means_the_one_that_users_get() {
+        town.live(V2);
+        town.does(OPERATOR, new Command.RequestRollout(new RolloutId(town.ulid()), DIGITS, V3, List.of(), "better"));
+        town.at(Town.NOON);
+        town.does(OPERATOR, town.rollback(Optional.of(V3)));
+        town.at(Town.NOON.plusSeconds(600));
+        town.does(OPERATOR, town.rollback(Optional.empty()));
+        assertThat(town.target(AP).words()).isEqualTo("v1");
+    }
+
+    @Test
+    void a_held_region_keeps_its_way_back_when_nobody_approves_a_rollout_of_it() {
+        town.live(V2);
+        town.live(V3);
+        town.does(OPERATOR, new Command.RequestRollout(new RolloutId(town.ulid()), DIGITS, V2, List.of(), "again"));
+        town.does(OPERATOR, new Command.HoldRegion(AP, "new machines"));
+        town.passes(61_000);
+        town.does(OPERATOR, town.rollback(Optional.of(V3)));
+        assertThat(town.target(AP).words()).isEqualTo("v2");
+    }
+
+    @Test
     void a_rollback_needs_no_version_once_the_next_rollout_has_reached_the_region() {
         town.advance(town.rollout(V2, AP), AP);
         town.does(OPERATOR, town.rollback(Optional.empty()));

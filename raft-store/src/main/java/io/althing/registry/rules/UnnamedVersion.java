@@ -28,7 +28,7 @@ final class UnnamedVersion {
     private UnnamedVersion() {}
 
     static Optional<VersionId> meant(DecisionContext asked, Command.RollbackModel command) {
-        return unnamed(asked.state(), command.model()).map(newest -> justLeft(asked, command, newest)
+        return unnamed(asked, command.model()).map(newest -> justLeft(asked, command, newest)
                 .or(() -> justNamed(asked, command.model())).orElse(newest));
     }
 
@@ -36,11 +36,13 @@ final class UnnamedVersion {
      * What a rollback without a version means: the newest one that users got. If a rollback has just led regions to that one, the one taken
      * back then is meant: two people who press the button at once do so for one version.
      */
-    private static Optional<VersionId> unnamed(RegistryState state, ModelName model) {
+    private static Optional<VersionId> unnamed(DecisionContext asked, ModelName model) {
+        RegistryState state = asked.state();
         return Rollbacks.newest(state, model).map(Rollout::version).map(newest -> state
                 .all(Table.VERSIONS, model + "/").stream().filter(v -> v.quarantine().isPresent())
                 .filter(v -> EmergencyRollback.served(state, model).stream()
-                        .anyMatch(t -> t.names(newest) && t.index() == v.revision()))
+                        .anyMatch(
+                                t -> t.names(newest) && t.index() == v.revision() && !longAgo(asked, model, t.index())))
                 .map(ModelVersion::version).findFirst().orElse(newest));
     }
 
@@ -52,6 +54,7 @@ final class UnnamedVersion {
                 command.regions());
         return targets.stream().filter(t -> asked.follows(FeatureLevel.LATE_HARM))
                 .filter(t -> t.stable().equals(Optional.of(newest)) && setByRollback(state, t))
+                .filter(t -> !longAgo(asked, t.model(), t.index()))
                 .flatMap(t -> state.all(Table.SERVED, Table.key(t.model(), t.region()) + "/").stream()
                         .filter(s -> !s.version().equals(newest)).max(Comparator.comparingLong(Served::lastIndex))
                         .stream())
@@ -66,7 +69,17 @@ final class UnnamedVersion {
                 .flatMap(r -> asked.state().get(Table.VERSIONS, Table.key(model, r.version())))
                 .filter(v -> v.quarantine().isPresent() && asked.state().get(Table.MODELS, model.value())
                         .filter(m -> m.revision() == v.revision()).isPresent())
-                .map(ModelVersion::version);
+                .filter(v -> !longAgo(asked, model, v.revision())).map(ModelVersion::version);
+    }
+
+    /** Whether the log entry is too old to be an answer to the same harm. Only people's rollbacks tell the time of an entry. */
+    private static boolean longAgo(DecisionContext asked, ModelName model, long index) {
+        return asked.state().all(Table.LAST_ROLLBACKS, model + "/").stream()
+                .anyMatch(last -> last.index() >= index && !recent(asked, last));
+    }
+
+    private static boolean recent(DecisionContext asked, LastRollback last) {
+        return asked.at().time().isBefore(last.at().plus(SAME_HARM));
     }
 
     /** Whether the model's last rollback set the target, or the step in which the region left the latest rollout did. */
@@ -87,7 +100,7 @@ final class UnnamedVersion {
         return asked.state().all(Table.LAST_ROLLBACKS, command.model() + "/").stream()
                 .filter(last -> command.version().isEmpty() && !last.version().equals(meant))
                 .filter(last -> command.regions().isEmpty() || command.regions().contains(last.region()))
-                .filter(last -> asked.at().time().isBefore(last.at().plus(SAME_HARM)))
+                .filter(last -> recent(asked, last))
                 .max(Comparator.comparingLong(LastRollback::index))
                 .map(last -> DecisionContext.notNow("which-version", command.model() + " " + last.version()
                         + " was rolled back " + Duration.between(last.at(), asked.at().time()).toSeconds()
