@@ -14,6 +14,8 @@ final class OnnxReason {
     private static final Pattern SOURCE = Pattern
             .compile("/?onnxruntime(_src)?/\\S+:\\d+ (?:.*?\\)(?: const)? (?=[A-Z'\"])|\\S+ )?");
 
+    private static final Pattern LOCALE = Pattern.compile("Failed to construct locale with name: ?([\\w.@-]+)");
+
     private record Known(Pattern said, String words) {}
 
     private static final List<Known> KNOWN = List.of(
@@ -30,7 +32,7 @@ final class OnnxReason {
                             + " version"),
             new Known(Pattern.compile("ZipMap input shape should be 1D or 2D"),
                     "it answers several questions at once, and ZipMap holds one; export it with options={'zipmap': False}"),
-            new Known(Pattern.compile("Failed to construct locale with name: ?([\\w.@-]+)"),
+            new Known(LOCALE,
                     "it needs the locale $1, which the agent's machine does not have; install that (Debian: locale-gen $1)"
                             + " and start the agent again"),
             new Known(Pattern.compile("Type Error: .*tensor\\(double\\).*"),
@@ -67,6 +69,11 @@ final class OnnxReason {
     static Optional<String> ofRequest(InferRequest request, OrtException e) {
         return MissingValues.of(request).flatMap(missing -> explained(REFUSALS_OF_MISSING_VALUES, said(e)))
                 .or(() -> explained(REFUSALS, said(e)));
+    }
+
+    /** The locale that a model needs and this machine lacks, if the failure is that. */
+    static Optional<String> missingLocale(OrtException e) {
+        return LOCALE.matcher(said(e)).results().findFirst().map(found -> found.group(1));
     }
 
     private static String said(OrtException e) {

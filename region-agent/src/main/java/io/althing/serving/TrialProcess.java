@@ -1,5 +1,6 @@
 package io.althing.serving;
 
+import ai.onnxruntime.OrtException;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
 import java.io.ByteArrayInputStream;
@@ -21,6 +22,7 @@ final class TrialProcess {
     static final int REFUSED = 1;
     static final int NO_RUNTIME = 2;
     static final Frame RUNS = new Frame(3, new byte[0]);
+    private static final int NOT_HERE = 4;
 
     /** What a JVM ends with under {@code -XX:+ExitOnOutOfMemoryError}, and after the signal by which Linux frees memory. */
     private static final List<Integer> SHORT_OF_MEMORY = List.of(3, 128 + 9);
@@ -97,6 +99,7 @@ final class TrialProcess {
         return switch (last.word()) {
             case SERVABLE -> TensorBytes.schema(last.bytes());
             case REFUSED -> throw new ModelLoadException(wanted.model(), wanted.version(), last.text());
+            case NOT_HERE -> throw new ModelFile.Untried(last.text(), null);
             default -> throw new ModelFile.Untried(
                     "ONNX Runtime is missing or does not load (" + last.text() + ")", null);
         };
@@ -149,11 +152,23 @@ final class TrialProcess {
         System.exit(0);
     }
 
+    /** Agents may wait longer than this trial, and their machines may have other locales. */
+    static Frame refusal(ModelLoadException e) {
+        Optional<String> onlyHere = switch (e.getCause()) {
+            case InferenceException late when late.fault() == InferenceException.Fault.LATE ->
+                Optional.of(late.getMessage() + "; it may be served where gateway.timeoutSeconds is higher");
+            case OrtException refused -> OnnxReason.missingLocale(refused).map(locale -> "it needs the locale " + locale
+                    + ", which this machine does not have (Debian: locale-gen " + locale + "); agents need it too");
+            case null, default -> Optional.empty();
+        };
+        return onlyHere.map(why -> Frame.text(NOT_HERE, why)).orElseGet(() -> Frame.text(REFUSED, e.why()));
+    }
+
     private static Frame result(Hosting.Wanted wanted, Optional<Path> examples) {
         try {
             return new Frame(SERVABLE, TensorBytes.of(here(wanted, examples)));
         } catch (ModelLoadException e) {
-            return Frame.text(REFUSED, e.why());
+            return refusal(e);
         } catch (LinkageError e) {
             return Frame.text(NO_RUNTIME, String.valueOf(e.getCause() == null ? e : e.getCause()));
         } catch (RuntimeException | Error e) {

@@ -4,6 +4,8 @@ import static io.althing.serving.TrafficRouterContract.DIGITS;
 import static io.althing.serving.TrafficRouterContract.V1;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ai.onnxruntime.OrtException;
+import io.althing.serving.InferenceException.Fault;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.InputStream;
@@ -49,6 +51,24 @@ class CrashingModelTest {
                 .hasMessageContaining("out of memory");
         assertThatThrownBy(() -> trialEnded(0, TrialProcess.RUNS, Frame.text(TrialProcess.NO_RUNTIME, "no glibc")))
                 .isInstanceOf(ModelFile.Untried.class).hasMessageContaining("does not load (no glibc)");
+    }
+
+    @Test
+    void agents_are_not_blamed_for_a_locale_that_the_registering_machine_lacks() {
+        var cause = new OrtException("Failed to construct locale with name:en_US.UTF-8:locale::facet name not valid");
+        Frame said = TrialProcess.refusal(new ModelLoadException(DIGITS, V1, OnnxReason.of(cause), cause));
+
+        assertThatThrownBy(() -> trialEnded(0, TrialProcess.RUNS, said)).isInstanceOf(ModelFile.Untried.class)
+                .hasMessageContaining("en_US.UTF-8, which this machine does not have");
+    }
+
+    @Test
+    void a_model_that_is_too_slow_for_its_registration_may_be_fast_enough_for_agents() {
+        Frame said = TrialProcess.refusal(
+                ModelLoadException.unanswered(DIGITS, V1, new InferenceException(Fault.LATE, "no answer in time")));
+
+        assertThatThrownBy(() -> trialEnded(0, TrialProcess.RUNS, said)).isInstanceOf(ModelFile.Untried.class)
+                .hasMessageContainingAll("no answer in time", "where gateway.timeoutSeconds is higher");
     }
 
     private static void trialEnded(int exit, Frame... frames) throws Exception {
