@@ -107,12 +107,15 @@ final class OipWriter {
         json.writeEndObject();
     }
 
-    private static void outputs(JsonGenerator json, InferRequest request) throws IOException {
+    private static void outputs(JsonGenerator json, InferRequest request, boolean binary) throws IOException {
         if (!request.outputs().isEmpty()) {
             json.writeArrayFieldStart("outputs");
             for (String output : request.outputs()) {
                 json.writeStartObject();
                 json.writeStringField("name", output);
+                if (binary) {
+                    switchOn(json, "binary_data");
+                }
                 json.writeEndObject();
             }
             json.writeEndArray();
@@ -129,8 +132,28 @@ final class OipWriter {
                 tensor(json, input);
             }
             json.writeEndArray();
-            outputs(json, request);
+            outputs(json, request, false);
         });
+    }
+
+    /** A request whose inputs are binary tensor data, and which wants its outputs so. */
+    static OipMessage binaryRequest(InferRequest request) {
+        List<byte[]> behind = request.inputs().stream().map(BinaryTensors::of).toList();
+        return joined(object(json -> {
+            switchOn(json, "binary_data_output");
+            json.writeArrayFieldStart("inputs");
+            for (int i = 0; i < behind.size(); i++) {
+                announce(json, request.inputs().get(i), behind.get(i).length);
+            }
+            json.writeEndArray();
+            outputs(json, request, true);
+        }), behind);
+    }
+
+    private static void switchOn(JsonGenerator json, String parameter) throws IOException {
+        json.writeObjectFieldStart("parameters");
+        json.writeBooleanField(parameter, true);
+        json.writeEndObject();
     }
 
     static void specs(JsonGenerator json, String field, List<TensorSpec> specs) throws IOException {

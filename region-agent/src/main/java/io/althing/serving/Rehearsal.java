@@ -58,10 +58,9 @@ public record Rehearsal(long requests, long errors, long labelled, long right, l
                 }
                 ObjectNode recorded = recorded(line, number);
                 Optional<String> label = label(Optional.ofNullable(recorded.remove(LABEL)), number);
-                Question question = question(model, recorded, number, patience);
-                long begin = System.nanoTime();
-                Optional<Optional<String>> answer = answer(question);
-                micros.add((System.nanoTime() - begin) / 1_000);
+                Asked asked = ask(model, recorded, number, patience);
+                Optional<Optional<String>> answer = asked.answer();
+                micros.add(asked.nanos() / 1_000);
                 errors += answer.isEmpty() ? 1 : 0;
                 Optional<LabelMatch> match = label.map(known -> answer
                         .map(predicted -> predicted.map(p -> LabelMatch.of(p, known)).orElse(LabelMatch.INCOMPARABLE))
@@ -99,6 +98,26 @@ public record Rehearsal(long requests, long errors, long labelled, long right, l
         return given.filter(label -> !label.isNull()).map(JsonNode::asText).filter(LabelMatch::known);
     }
 
+    private record Asked(Optional<Optional<String>> answer, long nanos) {}
+
+    /** NaN is not JSON, and MLServer refuses it. Triton reads it, and refuses {@code null}. */
+    private static Asked ask(LoadedModel model, ObjectNode recorded, int number, Duration patience)
+            throws IOException {
+        ObjectNode plain = recorded.deepCopy();
+        nullForNaN(plain);
+        Asked first = timed(question(model, plain, number, patience));
+        boolean refused = first.answer().isEmpty() && first.nanos() < patience.toNanos();
+        return refused && model instanceof UpstreamRelay && !plain.equals(recorded)
+                ? timed(question(model, recorded, number, patience))
+                : first;
+    }
+
+    private static Asked timed(Question question) throws IOException {
+        long begin = System.nanoTime();
+        Optional<Optional<String>> answer = answer(question);
+        return new Asked(answer, System.nanoTime() - begin);
+    }
+
     /** A request that is read and not asked yet. */
     private interface Question {
         /** The prediction, if the answer holds one. */
@@ -108,7 +127,6 @@ public record Rehearsal(long requests, long errors, long labelled, long right, l
     /** Another server gets the request as a caller's would reach it, with its parameters. */
     private static Question question(LoadedModel model, ObjectNode recorded, int number, Duration patience)
             throws JsonProcessingException {
-        nullForNaN(recorded);
         OipMessage message = OipMessage.json(JSON.writeValueAsBytes(recorded));
         var check = new OutputCheck(model.schema(), model.blame());
         try {
@@ -133,7 +151,6 @@ public record Rehearsal(long requests, long errors, long labelled, long right, l
         }
     }
 
-    /** NaN is not JSON, and servers may refuse it. */
     private static void nullForNaN(JsonNode json) {
         json.forEach(Rehearsal::nullForNaN);
         if (json instanceof ArrayNode values) {
@@ -179,7 +196,7 @@ public record Rehearsal(long requests, long errors, long labelled, long right, l
             return Optional.of(errors / (double) requests);
         }
         double quantile = Integer.parseInt(metric.substring(metric.indexOf("_p") + 2)) / 100.0;
-        int place = (int) Math.min(requests - 1, Math.ceil(quantile * requests) - (quantile > 0 ? 1 : 0));
+        int place = (int) Math.min(requests - 1.0, Math.ceil(quantile * requests) - (quantile > 0 ? 1 : 0));
         return Optional.of(micros.get(place) / 1_000.0);
     }
 }

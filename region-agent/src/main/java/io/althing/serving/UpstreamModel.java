@@ -119,12 +119,15 @@ final class UpstreamModel implements UpstreamRelay {
     @Override
     public void warm(ModelSchema declared, Duration patience) throws InferenceException {
         requireReady();
+        List<InferRequest> known = examples.map(file -> Examples.some(file, schema)).orElse(List.of());
         if (schema.inputs().isEmpty()
                 || schema.inputs().stream().anyMatch(input -> input.datatype().equals(Datatype.BYTES.name()))) {
+            if (!known.isEmpty()) {
+                requireAsAnnounced(known.getFirst(), patience);
+            }
             return;
         }
         try {
-            List<InferRequest> known = examples.map(file -> Examples.some(file, schema)).orElse(List.of());
             WarmUp.run(this, declared, new Trial.Known(known, OnnxFile.Categories.NONE), patience);
         } catch (InferenceException e) {
             if (e.fault() != Fault.REQUEST) {
@@ -132,6 +135,18 @@ final class UpstreamModel implements UpstreamRelay {
             }
             LOG.info("{} refused a test request; it gets real requests all the same: {}", at, e.getMessage());
         }
+    }
+
+    /** A failure is left to the comparison of the examples, which names the outputs that it wants. */
+    private void requireAsAnnounced(InferRequest example, Duration patience) throws InferenceException {
+        List<Tensor> answer;
+        try {
+            answer = infer(example, patience);
+        } catch (InferenceException e) {
+            LOG.debug("{} gave no answer to its first example: {}", at, e.getMessage());
+            return;
+        }
+        new OutputCheck(schema, blame()).requireSomeAsAnnounced(answer);
     }
 
     /** Why its server does not have it now; empty if it does, or is too busy to tell. */

@@ -1,8 +1,10 @@
 package io.althing.serving;
 
+import io.althing.serving.InferenceException.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A version whose server speaks the protocol itself: it gets requests as they came, and its answers are passed on. */
 interface UpstreamRelay extends LoadedModel {
@@ -25,8 +27,7 @@ interface UpstreamRelay extends LoadedModel {
 
     @Override
     default List<Tensor> infer(InferRequest request, Duration patience) throws InferenceException {
-        List<Tensor> outputs = relay(OipMessage.json(OipWriter.request(request)), patience, AnswerRoom.alone())
-                .outputs();
+        List<Tensor> outputs = ask(request, patience).outputs();
         List<String> given = outputs.stream().map(Tensor::name).toList();
         List<String> due = OutputCheck.due(schema(), blame(), request.outputs(), given);
         List<Tensor> ordered = new ArrayList<>();
@@ -36,5 +37,34 @@ interface UpstreamRelay extends LoadedModel {
                             "the model leaves out output '" + name + "'")));
         }
         return ordered;
+    }
+
+    /** MLServer reads JSON only. Triton takes neither {@code null} nor fractions of 16 bits there, but both as binary data. */
+    private Answer ask(InferRequest request, Duration patience) throws InferenceException {
+        try {
+            return relay(OipMessage.json(OipWriter.request(request)), patience, AnswerRoom.alone());
+        } catch (InferenceException asJson) {
+            if (!mayBeTheForm(asJson) || !(MissingValues.of(request).isPresent() || hasHalves())) {
+                throw asJson;
+            }
+            try {
+                return relay(OipWriter.binaryRequest(request), patience, AnswerRoom.alone());
+            } catch (InferenceException asBinary) {
+                throw mayBeTheForm(asBinary)
+                        ? new InferenceException(asJson.fault(),
+                                asJson.getMessage() + " (and as binary data: " + asBinary.getMessage() + ")", asJson)
+                        : asBinary;
+            }
+        }
+    }
+
+    /** Servers answer 400 or 500 to what they cannot read. */
+    private static boolean mayBeTheForm(InferenceException e) {
+        return e.fault() == Fault.REQUEST || e.fault() == Fault.UPSTREAM;
+    }
+
+    private boolean hasHalves() {
+        return Stream.concat(schema().inputs().stream(), schema().outputs().stream()).map(TensorSpec::datatype)
+                .anyMatch(kind -> kind.equals(Datatype.FP16.name()) || kind.equals(Datatype.BF16.name()));
     }
 }

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A gateway before a server that answers as MLServer and Triton do. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -275,6 +277,43 @@ class UpstreamAnswersTest {
         gateway.install(DIGITS, V1, FILE,
                 new ModelSchema(inputs, List.of(list, new TensorSpec("predict_proba", "FP64", List.of(-1L, 2L)))));
         assertThat(gateway.installed(DIGITS)).containsExactly(V1);
+    }
+
+    @Test
+    void a_text_model_whose_every_answer_would_fail_for_its_schema_gets_no_traffic(@TempDir Path directory)
+            throws Exception {
+        metadata = "{'inputs':[{'name':'x','datatype':'BYTES','shape':[-1]}],'outputs':"
+                + "[{'name':'output-1','datatype':'INT64','shape':[-1]}]}";
+        Files.writeString(directory.resolve(Examples.NAME), "{\"inputs\": [\"good\"], \"outputs\": [2]}");
+
+        assertThatThrownBy(() -> gateway.install(DIGITS, V1, directory.resolve(FILE)))
+                .hasMessageContaining("'output-1' is INT64[1, 1], but the model announces INT64[-1]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FP32, NaN, INT64", "FP16, 1, INT64", "FP32, 1, BF16"})
+    void examples_that_triton_does_not_take_in_json_are_sent_as_binary_data(String input, String value, String output,
+            @TempDir Path directory) throws Exception {
+        String described = "{'name':'y','datatype':'" + output + "','shape':[1,1]";
+        metadata = "{'inputs':[{'name':'x','datatype':'" + input + "','shape':[-1,1]}],'outputs':[" + described + "}]}";
+        binary = output.equals("BF16") ? "\0\100" : "\2\0\0\0\0\0\0\0";
+        answer = "{'outputs':[" + described + ",'parameters':{'binary_data_size':" + binary.length() + "}}]}";
+        needed = "binary_data_size";
+        Files.writeString(directory.resolve(Examples.NAME), "{\"inputs\": [" + value + "], \"outputs\": [2]}");
+
+        gateway.install(DIGITS, V1, directory.resolve(FILE));
+
+        assertThat(gateway.installed(DIGITS)).containsExactly(V1);
+    }
+
+    @Test
+    void recorded_missing_values_are_no_errors_of_a_triton_that_refuses_null(@TempDir Path directory) throws Exception {
+        needed = "[NaN]";
+        Path recording = Files.writeString(directory.resolve("recorded.jsonl"),
+                ROW.replace("'data':[1]", "'data':[NaN]").replace('\'', '"'));
+        gateway.install(DIGITS, V1, FILE);
+
+        assertThat(gateway.rehearse(DIGITS, V1, recording).figure("error_rate")).contains(0.0);
     }
 
     @Test
