@@ -28,7 +28,7 @@ import java.util.TreeSet;
  */
 public final class CanaryAnalysis {
 
-    private static final int FORMAT = 8;
+    private static final int FORMAT = 9;
     private static final int FIRST_FORMAT = 4;
 
     private final CanarySettings settings;
@@ -131,11 +131,7 @@ public final class CanaryAnalysis {
             throw new IllegalArgumentException(
                     "metric " + metric + ": bad must lie between 0 and n, was " + bad + " of " + n);
         }
-        MetricProcess process = process(metric);
-        if (!(process.settings().kind() instanceof MetricKind.Rate)) {
-            throw new IllegalArgumentException("metric " + metric + " is not a rate; observe its values instead");
-        }
-        process.addRate(arm, bad, n);
+        rate(metric).addRate(arm, bad, n);
     }
 
     /**
@@ -155,11 +151,15 @@ public final class CanaryAnalysis {
      *             if there is no such rate
      */
     public RateCounter counter(String metric) {
+        return new RateCounter(rate(metric), () -> weight / (double) StepStart.FULL);
+    }
+
+    private MetricProcess rate(String metric) {
         MetricProcess process = process(metric);
         if (!(process.settings().kind() instanceof MetricKind.Rate)) {
             throw new IllegalArgumentException("metric " + metric + " is not a rate; observe its values instead");
         }
-        return new RateCounter(process, () -> weight / (double) StepStart.FULL);
+        return process;
     }
 
     /**
@@ -212,8 +212,10 @@ public final class CanaryAnalysis {
         if (!arrivalsTold) {
             countObservations();
         }
+        boolean down = metrics.containsKey(SharedOutage.ERRORS) && process(SharedOutage.ERRORS).noteOutage();
         List<MetricCounts> counts = new ArrayList<>();
-        metrics.values().forEach(m -> counts.add(m.close(weight / (double) StepStart.FULL, joined)));
+        metrics.forEach((name, m) -> counts
+                .add(m.close(weight / (double) StepStart.FULL, joined, down && sizing.contains(name))));
         Optional<Boolean> shifted = shifting ? Optional.of(true) : Optional.empty();
         return judged(new CheckCounts(checks, step, weight, counts, shifted), time, silent);
     }
@@ -237,7 +239,7 @@ public final class CanaryAnalysis {
         waived = new TreeSet<>(names);
     }
 
-    /** From now on only these metrics, if there are any, tell how many units a step had. Not part of a snapshot. */
+    /** These metrics are of the requests themselves: if there are any, only they tell how many units a step had. Not part of a snapshot. */
     public void sizeBy(List<String> names) {
         sizing = Set.copyOf(names);
     }

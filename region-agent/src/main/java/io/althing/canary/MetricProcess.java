@@ -26,6 +26,7 @@ final class MetricProcess {
     private final EffectSize effect = new EffectSize();
     private final LabelGuard labels = new LabelGuard();
     private final Silence silence = new Silence();
+    private final SharedOutage shared = new SharedOutage();
     private final Optional<MeanCounter> mean;
     private final Optional<GridEdges> edges;
     private final long[] openReturned = new long[Arm.values().length];
@@ -137,6 +138,14 @@ final class MetricProcess {
         }
     }
 
+    /** Of the metric of errors: whether the open check shows a {@link SharedOutage}. Once before each close. */
+    boolean noteOutage() {
+        if (scale instanceof Scale.Binary && settings.bad() == HarmDirection.INCREASE && open.bothArms()) {
+            shared.add(open);
+        }
+        return shared.now() && settings.gating();
+    }
+
     /**
      * Closes the check if both arms were seen in it, or only the canary, if that has all traffic or plainly breaks its objective; else it stays open.
      *
@@ -144,9 +153,11 @@ final class MetricProcess {
      *            the canary's declared share, or 0
      * @param joined
      *            how many checks it was
+     * @param down
+     *            whether the check's values are those of a {@link SharedOutage}
      * @return the counts used
      */
-    MetricCounts close(double declared, long joined) {
+    MetricCounts close(double declared, long joined, boolean down) {
         labels.close();
         for (int arm = 0; arm < openReturned.length; arm++) {
             stepReturned[arm] += openReturned[arm];
@@ -158,15 +169,14 @@ final class MetricProcess {
             return new MetricCounts(settings.name(), ArmCounts.NONE, ArmCounts.NONE);
         }
         boolean stopped = settings.bad() == HarmDirection.DECREASE && silence.add(open, totals);
-        Past guess = Past.of(past, scale);
-        boolean outage = scale instanceof Scale.Binary && Outage.in(open, past, totals, badCell());
-        if (guess.n() >= Past.ENOUGH) {
-            double rho = share(declared);
-            BetProcess.Observed check = new BetProcess.Observed(open, past, guess, rho, joined + unbet, shifting);
+        boolean outage = shared.now()
+                || (scale instanceof Scale.Binary && Outage.in(open, past, totals.total() - shared.users(), badCell()));
+        Cells lately = shared.before().total() >= Past.ENOUGH ? shared.before() : past;
+        if (lately.total() >= Past.ENOUGH) {
+            rollback.close(observed(lately, declared, joined));
+            promote.filter(braid -> past.total() >= Past.ENOUGH && !stopped && !outage && !down && !offGrid()
+                    && !cumulative().blank(settings)).ifPresent(braid -> braid.close(observed(past, declared, joined)));
             unbet = 0;
-            rollback.close(check);
-            promote.filter(braid -> !stopped && !outage && !offGrid() && !cumulative().blank(settings))
-                    .ifPresent(braid -> braid.close(check));
         } else {
             closeFirst(joined);
         }
@@ -182,6 +192,10 @@ final class MetricProcess {
         open.clear();
         generation++;
         return used;
+    }
+
+    private BetProcess.Observed observed(Cells before, double declared, long joined) {
+        return new BetProcess.Observed(open, before, Past.of(before, scale), share(declared), joined + unbet, shifting);
     }
 
     /** Stable's next user may never come, as to a holdback among few callers. */
@@ -314,11 +328,12 @@ final class MetricProcess {
             }
         }
         silence.save(out);
+        shared.save(out);
     }
 
     /**
      * @param format of the snapshot: from 5 on it knows of units that prove nothing new, from 6 on what counts of means left over, from 7 on
-     *            of values below a quantile's grid and of its pools, from 8 on of values that stopped coming
+     *            of values below a quantile's grid and of its pools, from 8 on of values that stopped coming, from 9 on of an outage of both versions
      */
     void load(DataInput in, int format) throws IOException {
         for (Cells cells : new Cells[]{open, totals, past, step}) {
@@ -347,6 +362,9 @@ final class MetricProcess {
         }
         if (format >= 8) {
             silence.load(in);
+        }
+        if (format >= 9) {
+            shared.load(in);
         }
     }
 }

@@ -16,12 +16,12 @@ final class Outage {
      * Whether the check is one. A state that has lasted for half of all users is the usual one.
      *
      * @param usual the checks before, without outages
-     * @param all the checks before
+     * @param all the users of the checks before, without those of a {@link SharedOutage}
      */
-    static boolean in(Cells check, Cells usual, Cells all, int badCell) {
+    static boolean in(Cells check, Cells usual, long all, int badCell) {
         long bad = check.of(Arm.STABLE)[badCell];
         double expected = (usual.of(Arm.STABLE)[badCell] + 1.0) / (usual.total(Arm.STABLE) + 1.0);
         return bad >= FEWEST && bad > Math.max(LEAST_SHARE, TIMES_USUAL * expected) * check.total(Arm.STABLE)
-                && usual.total() >= Past.ENOUGH && all.total() < 2 * usual.total();
+                && usual.total() >= Past.ENOUGH && all < 2 * usual.total();
     }
 }

@@ -61,6 +61,41 @@ class SharedTroubleTest {
     }
 
     @Test
+    void an_outage_of_both_that_outlasts_the_time_before_proves_nothing_and_spoils_no_proof() {
+        var analysis = analysis(QUARTER, ERRORS);
+        after(analysis, 1, 0, 0);
+
+        assertThat(after(analysis, 60, 1, 1)).isEqualTo(Finding.CONTINUE);
+        assertThat(after(analysis, 1, 0.3, 0.36)).isEqualTo(Finding.CONTINUE);
+        assertThat(after(analysis, 12, 0, 0)).isEqualTo(Finding.PROMOTE);
+    }
+
+    @Test
+    void an_outage_from_the_start_in_which_a_few_are_answered_proves_nothing() {
+        assertThat(after(analysis(QUARTER, ERRORS), 60, 0.99, 0.99)).isEqualTo(Finding.CONTINUE);
+    }
+
+    @Test
+    void a_canary_that_fails_even_more_users_in_an_outage_is_rolled_back() {
+        var analysis = analysis(QUARTER, ERRORS);
+        after(analysis, 2, 0, 0);
+
+        assertThat(after(analysis, 10, 0.6, 0.9)).isEqualTo(Finding.ROLLBACK);
+    }
+
+    @Test
+    void time_outs_of_both_prove_no_latency() {
+        var analysis = analysis(QUARTER, "{name: error_rate, kind: rate, bad: increase}, "
+                + LATENCY.replace("rollbackBeyond", "promoteWithin"));
+        for (int check = 0; check < 10; check++) {
+            analysis.check(new ArmWindows(arm(300, 1, 5_000), arm(100, 1, 5_000)), later());
+        }
+
+        assertThat(analysis.state().finding()).isEqualTo(Finding.CONTINUE);
+        assertThat(after(analysis, 10, 0, 0)).isEqualTo(Finding.PROMOTE);
+    }
+
+    @Test
     void a_canary_that_mends_what_broke_the_stable_version_for_good_is_proven() {
         var analysis = analysis(QUARTER, ERRORS);
         after(analysis, 2, 0, 0);
