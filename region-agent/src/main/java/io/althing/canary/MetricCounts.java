@@ -9,6 +9,8 @@ import java.util.stream.Stream;
  *            its name
  */
 public record MetricCounts(String metric, ArmCounts canary, ArmCounts stable) {
+    /** A few values may be trials by hand, or labels that are right by accident. */
+    static final long FEWEST = 14;
 
     /** Whether both versions have shown nothing but the worst: a rate's harm for all users, or 0 where less is worse, as when the values never arrive. */
     boolean blank(MetricSettings settings) {
@@ -17,6 +19,16 @@ public record MetricCounts(String metric, ArmCounts canary, ArmCounts stable) {
                         ? arm.bad() == arm.n()
                         : settings.bad() == HarmDirection.DECREASE
                                 && arm.cells().stream().allMatch(cell -> cell.cell() == 0));
+    }
+
+    /** Whether less is worse, and too few values were above 0 to know that they arrive. */
+    boolean scarce(MetricSettings settings) {
+        return settings.bad() == HarmDirection.DECREASE && Stream.of(canary, stable)
+                .mapToLong(arm -> settings.kind() instanceof MetricKind.Rate
+                        ? arm.n() - arm.bad()
+                        : arm.cells().stream().filter(cell -> cell.cell() > 0).mapToLong(ArmCounts.CellCount::count)
+                                .sum())
+                .sum() < FEWEST;
     }
 
     MetricCounts plus(MetricCounts other) {

@@ -175,7 +175,7 @@ final class MetricProcess {
         if (lately.total() >= Past.ENOUGH) {
             rollback.close(observed(lately, declared, joined));
             promote.filter(braid -> past.total() >= Past.ENOUGH && !stopped && !outage && !down && !offGrid()
-                    && !cumulative().blank(settings)).ifPresent(braid -> braid.close(observed(past, declared, joined)));
+                    && telling()).ifPresent(braid -> braid.close(observed(past, declared, joined)));
             unbet = 0;
         } else {
             closeFirst(joined);
@@ -192,6 +192,11 @@ final class MetricProcess {
         open.clear();
         generation++;
         return used;
+    }
+
+    private boolean telling() {
+        MetricCounts seen = cumulative();
+        return !seen.blank(settings) && !seen.scarce(settings);
     }
 
     private BetProcess.Observed observed(Cells before, double declared, long joined) {

@@ -41,7 +41,7 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
                 judged = true;
                 if (!now.waived().contains(metric.name())
                         && !evidence.of(metric.name()).peak().promote().atLeast(bound(settings.alpha().promote()))) {
-                    open.add(metric.name() + (counts(metric).blank(metric) ? blank(metric) : ""));
+                    open.add(metric.name() + unproven(metric));
                 }
             }
         }
@@ -61,7 +61,13 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
         return new Verdict.Continue(missing(open, enough));
     }
 
-    private static String blank(MetricSettings metric) {
+    private String unproven(MetricSettings metric) {
+        MetricCounts counts = counts(metric);
+        if (!counts.blank(metric)) {
+            return counts.canary().n() > 0 && counts.scarce(metric)
+                    ? " (above 0 for fewer than " + MetricCounts.FEWEST + " users)"
+                    : "";
+        }
         return metric.bad() == HarmDirection.DECREASE
                 ? " (0 for all users of both versions; check that it is sent under this name)"
                 : " (100 % in both versions)";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.agent.plan.AnalysisState.Finding;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -74,6 +75,17 @@ class MissingValuesTest {
 
         assertThat(after(users, 2, 400, user -> users.value(users.ask(user), users.onCanary(user) ? 6 : 2)))
                 .isEqualTo(Finding.ROLLBACK);
+    }
+
+    @Test
+    void one_value_sent_by_hand_does_not_make_up_for_those_that_never_come() {
+        var users = halved("{name: value, kind: rate, bad: decrease, labelWindow: 1m, promoteWithin: {absolute: 0.1}}");
+        after(users, 1, 500, users::ask);
+        users.value(users.ask("tester"), 1);
+
+        assertThat(after(users, 3, 500, users::ask)).isEqualTo(Finding.CONTINUE);
+        IntStream.range(0, 20).forEach(user -> users.ask("later-" + user));
+        assertThat(users.check().words()).contains("value (above 0 for fewer than 14 users)");
     }
 
     @Test
