@@ -69,9 +69,7 @@ public final class CanaryAnalysis {
 
     /** Starts a step. Observations of a check not yet closed are dropped: close it first. */
     public void beginStep(StepStart start) {
-        if (startedAt.isEmpty()) {
-            startedAt = Optional.of(start.at());
-        }
+        startedAt = startedAt.or(() -> Optional.of(start.at()));
         step = start.step();
         weight = start.weight();
         ratio.newStep(start.routed() / (double) StepStart.FULL);
@@ -203,9 +201,7 @@ public final class CanaryAnalysis {
 
     /** @param index of the check, beyond the next if it is several that were joined */
     Check closeCheck(Instant time, long index) {
-        if (startedAt.isEmpty()) {
-            startedAt = Optional.of(time);
-        }
+        startedAt = startedAt.or(() -> Optional.of(time));
         long joined = Math.max(1, index - checks);
         checks += joined;
         boolean silent = metrics.values().stream().noneMatch(m -> m.settings().gating() && m.seen(Arm.CANARY));
