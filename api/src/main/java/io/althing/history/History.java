@@ -81,14 +81,16 @@ public final class History {
                 .map(Event.RolloutMoved::rollout).distinct().toList();
         List<SuccessRates.Ended> rollouts = read(state -> moved.stream()
                 .flatMap(id -> state.get(Table.ROLLOUTS, id.value()).stream())
-                .filter(rollout -> model.filter(wanted -> !wanted.equals(rollout.model())).isEmpty())
                 .map(rollout -> new SuccessRates.Ended(rollout,
                         state.all(Table.REGION_ROLLOUTS, rollout.id() + "/")))
                 .filter(each -> each.rollout().ended(each.parts()))
                 .toList());
         List<LogEntry> entries = log.all(filter,
                 List.of(Event.TargetChanged.class, Event.ActualReported.class, Event.RegionRecovery.class));
-        return SuccessRates.of(rollouts, entries, clock.instant());
+        Map<RolloutId, Rollout> left = rollouts(entries.stream()
+                .flatMap(entry -> entry.events(Event.RegionRolledBack.class)).map(Event.RegionRolledBack::rollout));
+        return SuccessRates.of(rollouts, entries, left, clock.instant()).stream()
+                .filter(rate -> model.map(rate.model()::equals).orElse(true)).toList();
     }
 
     /** A region that was lost reports no end of what it served, and its removal need not name the model. */
@@ -114,8 +116,12 @@ public final class History {
 
     /** The rollouts that brought what the entries tell of. */
     private Map<RolloutId, Rollout> rollouts(List<LogEntry> entries) {
-        List<RolloutId> ids = entries.stream().flatMap(entry -> entry.events(Event.RegionAdvanced.class))
-                .map(Event.RegionAdvanced::rollout).distinct().toList();
+        return rollouts(entries.stream().flatMap(entry -> entry.events(Event.RegionAdvanced.class))
+                .map(Event.RegionAdvanced::rollout));
+    }
+
+    private Map<RolloutId, Rollout> rollouts(Stream<RolloutId> named) {
+        List<RolloutId> ids = named.distinct().toList();
         return read(state -> ids.stream().flatMap(id -> state.get(Table.ROLLOUTS, id.value()).stream())
                 .collect(Collectors.toMap(Rollout::id, Function.identity())));
     }

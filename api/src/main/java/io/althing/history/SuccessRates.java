@@ -5,6 +5,7 @@ import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,9 +44,11 @@ final class SuccessRates {
      * For each model the rates of all regions together, then of each region.
      *
      * @param entries in which targets changed, or regions reported what they serve or whether users recovered, oldest first
+     * @param left the rollouts that regions leave in the entries
      */
-    static List<SuccessRate> of(List<Ended> rollouts, List<LogEntry> entries, Instant now) {
-        List<Rollback> rollbacks = Rollback.in(entries).stream().filter(back -> back.over(now)).toList();
+    static List<SuccessRate> of(List<Ended> rollouts, List<LogEntry> entries, Map<RolloutId, Rollout> left,
+            Instant now) {
+        List<Rollback> rollbacks = Rollback.in(entries, left).stream().filter(back -> back.over(now)).toList();
         Map<ModelName, Set<Region>> places = new TreeMap<>();
         rollouts.forEach(ended -> ended.parts().stream().filter(part -> part.step() >= 0).forEach(part -> places
                 .computeIfAbsent(ended.rollout().model(), model -> new TreeSet<>()).add(part.region())));
@@ -74,19 +77,19 @@ final class SuccessRates {
      * That a version was taken back in a region.
      *
      * @param decided the entry that did
+     * @param watched the rollout that the region left, if it watches its users
      * @param confirmed when the region reported that it serves this target or a later one
-     * @param recovered what it said of its users, if it watched them
+     * @param recovered what it said of its users
      */
-    private record Rollback(ModelName model, Region region, LogEntry decided, Optional<Instant> confirmed,
-            Optional<Boolean> recovered) {
+    private record Rollback(ModelName model, Region region, LogEntry decided, Optional<Rollout> watched,
+            Optional<Instant> confirmed, Optional<Boolean> recovered) {
         /** All of them, by the order in which they were decided. */
-        static List<Rollback> in(List<LogEntry> entries) {
+        static List<Rollback> in(List<LogEntry> entries, Map<RolloutId, Rollout> left) {
             List<Rollback> all = new ArrayList<>();
             for (LogEntry entry : entries) {
                 for (Event event : entry.events()) {
                     switch (event) {
-                        case Event.TargetChanged e when takesBack(entry, e.region()) ->
-                            all.add(new Rollback(e.model(), e.region(), entry, Optional.empty(), Optional.empty()));
+                        case Event.TargetChanged e -> by(entry, e, left).ifPresent(all::add);
                         case Event.ActualReported e -> all.replaceAll(back -> back.with(entry, e));
                         case Event.RegionRecovery e -> all.replaceAll(back -> back.with(e));
                         default -> {
@@ -97,38 +100,51 @@ final class SuccessRates {
             return all;
         }
 
-        private static boolean takesBack(LogEntry entry, Region region) {
-            return entry.events(Event.RegionRolledBack.class).anyMatch(e -> e.region().equals(region))
-                    || entry.events(Event.ModelRolledBack.class).anyMatch(e -> e.regions().contains(region));
+        /** One entry may change the targets of several models in a region, each for another reason. */
+        private static Optional<Rollback> by(LogEntry entry, Event.TargetChanged target, Map<RolloutId, Rollout> left) {
+            List<Event.RegionRolledBack> leaving = entry.events(Event.RegionRolledBack.class)
+                    .filter(e -> e.region().equals(target.region()) && Optional.ofNullable(left.get(e.rollout()))
+                            .filter(rollout -> rollout.model().equals(target.model())).isPresent())
+                    .toList();
+            if (leaving.isEmpty()
+                    && entry.events(Event.ModelRolledBack.class)
+                            .noneMatch(e -> e.regions().contains(target.region()))) {
+                return Optional.empty();
+            }
+            Optional<Rollout> watched = leaving.stream().filter(Event.RegionRolledBack::watching).findFirst()
+                    .map(e -> left.get(e.rollout()));
+            return Optional.of(
+                    new Rollback(target.model(), target.region(), entry, watched, Optional.empty(), Optional.empty()));
         }
 
         private Rollback with(LogEntry entry, Event.ActualReported report) {
             return confirmed.isEmpty() && report.model().equals(model) && report.region().equals(region)
                     && report.actual().index() >= decided.entry().at().index()
-                            ? new Rollback(model, region, decided, Optional.of(entry.time()), recovered)
+                            ? new Rollback(model, region, decided, watched, Optional.of(entry.time()), recovered)
                             : this;
         }
 
         private Rollback with(Event.RegionRecovery recovery) {
-            return recovery.region().equals(region) && leaving().anyMatch(e -> e.rollout().equals(recovery.rollout()))
-                    ? new Rollback(model, region, decided, confirmed, Optional.of(recovery.recovered()))
-                    : this;
+            return recovery.region().equals(region)
+                    && watched.filter(r -> r.id().equals(recovery.rollout())).isPresent()
+                            ? new Rollback(model, region, decided, watched, confirmed,
+                                    Optional.of(recovery.recovered()))
+                            : this;
         }
 
-        /** The region left a rollout and watches its users. */
-        private Stream<Event.RegionRolledBack> leaving() {
-            return decided.events(Event.RegionRolledBack.class)
-                    .filter(event -> event.region().equals(region) && event.watching());
+        private boolean prompt() {
+            return confirmed.filter(at -> !at.isAfter(decided.time().plus(PROMPT))).isPresent();
         }
 
+        /** A region that is late has failed whatever it says of its users, and a silent one never says anything. */
         boolean over(Instant now) {
-            return (confirmed.isPresent() || now.isAfter(decided.time().plus(PROMPT)))
-                    && (recovered.isPresent() || leaving().findAny().isEmpty());
+            return prompt()
+                    ? recovered.isPresent() || watched.filter(r -> r.state() != Rollout.State.ESCALATED).isEmpty()
+                    : now.isAfter(decided.time().plus(PROMPT));
         }
 
         boolean good() {
-            return confirmed.filter(at -> !at.isAfter(decided.time().plus(PROMPT))).isPresent()
-                    && recovered.orElse(true);
+            return prompt() && recovered.orElse(watched.isEmpty());
         }
     }
 }

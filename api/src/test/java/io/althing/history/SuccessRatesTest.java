@@ -1,0 +1,113 @@
+package io.althing.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.codec.Codecs;
+import io.althing.registry.Command;
+import io.althing.registry.GlobalPolicy;
+import io.althing.registry.ModelName;
+import io.althing.registry.NodeId;
+import io.althing.registry.RegionPolicy;
+import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.Table;
+import io.althing.registry.Town;
+import io.althing.registry.VersionId;
+import io.althing.registry.rules.Registry;
+import io.althing.search.AuditIndex;
+import io.althing.search.StateSubjects;
+import io.althing.store.MemoryKeyValue;
+import io.althing.store.MemoryStore;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class SuccessRatesTest {
+    private static final ModelName FRAUD = new ModelName("fraud");
+
+    private final Town town = Town.serving(SuccessRatesTest::monitoredWithoutApproval,
+            g -> new GlobalPolicy(g.waves(), g.barrier(), g.bakeMillis(), 2, g.policyQuorum(), g.rollbackVote()));
+
+    private static RegionPolicy monitoredWithoutApproval(RegionPolicy policy) {
+        return policy.with(new RegionPolicy.Gates(0, 60_000, List.of()))
+                .with(new RegionPolicy.Monitoring(0, 86_400_000));
+    }
+
+    /** All that the town did happens at noon, and is looked at a minute later. */
+    private List<String> rollbacks(Optional<ModelName> model) {
+        var registry = new Registry((key, statement, signature) -> true);
+        try (var store = new MemoryStore(new NodeId("node-a"), registry, Codecs.create(),
+                InstantSource.fixed(Town.NOON))) {
+            town.asked().forEach(proposal -> store.propose(proposal, Duration.ofSeconds(5)).join());
+            var search = new AuditIndex(store.audit(), new StateSubjects(store), new MemoryKeyValue(),
+                    System::nanoTime);
+            return new History(store, search, InstantSource.fixed(Town.NOON.plusSeconds(60)))
+                    .success(model, Town.NOON.minusSeconds(1)).stream().filter(rate -> rate.region().isEmpty())
+                    .map(rate -> rate.model() + " " + rate.rollbacks().good() + " of " + rate.rollbacks().all())
+                    .toList();
+        }
+    }
+
+    private RolloutId rolledBackInAp() {
+        RolloutId rollout = town.rollout(Town.V2);
+        town.advance(rollout, Town.AP);
+        town.confirmAll();
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        return rollout;
+    }
+
+    @Test
+    void a_rollback_that_a_region_never_confirms_has_failed() {
+        rolledBackInAp();
+        assertThat(rollbacks(Optional.empty())).containsExactly("digits 0 of 1");
+    }
+
+    @Test
+    void a_rollback_has_failed_if_the_region_does_not_say_in_time_whether_users_recovered() {
+        RolloutId rollout = rolledBackInAp();
+        town.confirmAll();
+        assertThat(rollbacks(Optional.empty())).containsExactly("digits 0 of 0");
+        while (town.rollout(rollout).state() != Rollout.State.ESCALATED) {
+            town.passes(500);
+        }
+        assertThat(rollbacks(Optional.empty())).containsExactly("digits 0 of 1");
+    }
+
+    @Test
+    void a_hold_that_takes_one_models_canary_back_counts_for_no_other_model() {
+        town.does(Town.OPERATOR, new Command.CreateModel(FRAUD, "", "olga"));
+        List.of(Town.V1, Town.V2).forEach(this::fraudInAp);
+        town.promote(town.rollout(Town.V2, Town.AP), Town.AP);
+        town.does(Town.OPERATOR, new Command.HoldRegion(Town.AP, "maintenance"));
+        town.confirmAll();
+        confirmFraud();
+        assertThat(rollbacks(Optional.of(Town.DIGITS))).containsExactly("digits 0 of 0");
+        assertThat(rollbacks(Optional.of(FRAUD))).containsExactly("fraud 1 of 1");
+    }
+
+    private void fraudInAp(VersionId version) {
+        Command.RegisterVersion like = Town.version(version);
+        town.does(Town.OPERATOR, new Command.RegisterVersion(FRAUD, version, "", like.artifacts(), like.ioSchema(),
+                like.lineage(), like.metrics()));
+        Town.REGIONS.forEach(in -> town.does(Town.node(in), new Command.ConfirmArtifacts(FRAUD, version, in)));
+        var rollout = new RolloutId(town.ulid());
+        town.does(Town.OPERATOR, new Command.RequestRollout(rollout, FRAUD, version, List.of(Town.AP), "better"));
+        town.advance(rollout, Town.AP);
+        confirmFraud();
+    }
+
+    private void confirmFraud() {
+        ServingTarget target = town.state().get(Table.TARGETS, Table.key(FRAUD, Town.AP)).orElseThrow();
+        town.does(Town.agent(Town.AP), new Command.ReportActual(FRAUD, Town.AP,
+                new ServingTarget.Actual(target.index(), target.stable(),
+                        target.canary().map(ServingTarget.CanaryShare::version),
+                        target.canary().map(ServingTarget.CanaryShare::live).orElse(0), Town.NOON),
+                "", Town.signed(Town.AP)));
+    }
+}
