@@ -94,7 +94,7 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
     /**
      * @param story the entries that tell of the rollout, oldest first
      * @param periods in which regions served what it brought
-     * @param failures the entries before it in which its version was quarantined
+     * @param failures the entries before it that name its version and quarantine any
      */
     static Postmortem of(RolloutRows rows, List<LogEntry> story, List<Period> periods, List<LogEntry> failures,
             Instant now) {
@@ -124,8 +124,12 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
                 .orElse("No user " + (ended ? "got " : "has got ") + rollout.version());
         Stream<String> back = story.stream().flatMap(entry -> entry.events(Event.ModelRolledBack.class)
                 .map(e -> entry.who() + " rolled " + e.version() + " back at " + Words.time(entry.time()) + " UTC"
-                        + because(e.reason())));
+                        + in(e.regions()) + because(e.reason())));
         return Stream.concat(Stream.of(what, end, users), back).toList();
+    }
+
+    private static String in(List<Region> regions) {
+        return regions.isEmpty() ? "" : " in " + String.join(", ", regions.stream().map(Region::value).toList());
     }
 
     private static String because(String why) {

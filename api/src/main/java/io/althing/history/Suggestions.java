@@ -5,6 +5,7 @@ import io.althing.registry.Event;
 import io.althing.registry.MetricRule;
 import io.althing.registry.Region;
 import io.althing.registry.RegionEvidence;
+import io.althing.registry.RegionPolicy;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.VersionId;
 import io.althing.registry.Vote;
@@ -37,7 +38,7 @@ final class Suggestions {
     /**
      * All there are; none if there is nothing to say.
      *
-     * @param failures the entries before the rollout in which its version was quarantined, oldest first
+     * @param failures the entries before the rollout that name its version and quarantine any, oldest first
      */
     static List<Suggestion> of(RolloutRows rows, List<LogEntry> story, List<LogEntry> failures) {
         var suggestions = new Suggestions(rows, story);
@@ -62,12 +63,20 @@ final class Suggestions {
                 .flatMap(region -> entry.events(Event.VoteCast.class).map(Event.VoteCast::vote)
                         .filter(vote -> vote.region().equals(region)))
                 .findFirst();
-        return verdict.flatMap(vote -> {
+        return verdict.filter(vote -> !byCopies(vote.region())).flatMap(vote -> {
             List<Integer> steps = events(story, Event.RegionAdvanced.class)
                     .filter(step -> step.region().equals(vote.region())).map(Event.RegionAdvanced::weightBasisPoints)
                     .toList();
             return steps.size() == 1 ? first(vote, steps.getFirst()) : later(vote, steps);
         });
+    }
+
+    /** Whether the region's last step or the one before sent copies of requests, whose share is none of users. */
+    private boolean byCopies(Region region) {
+        return events(story, Event.RegionAdvanced.class).filter(step -> step.region().equals(region)).toList()
+                .reversed().stream().limit(2).anyMatch(step -> Optional.ofNullable(rows.policies().get(region))
+                        .filter(policy -> policy.steps().get(step.step()) instanceof RegionPolicy.Step.Mirror)
+                        .isPresent());
     }
 
     private Optional<Suggestion> first(Vote vote, int share) {
@@ -144,12 +153,15 @@ final class Suggestions {
     }
 
     private Optional<Suggestion> again(List<LogEntry> failures) {
-        return failures.stream().reduce((before, last) -> last)
-                .flatMap(entry -> entry.events(Event.VersionQuarantined.class).findFirst()
+        return failures.reversed().stream()
+                .flatMap(entry -> entry.events(Event.VersionQuarantined.class)
+                        .filter(failed -> failed.model().equals(rows.rollout().model())
+                                && failed.version().equals(version))
                         .map(failed -> new Suggestion(
                                 version + " had failed before, at " + Words.time(entry.time()) + " UTC: "
                                         + failed.why(),
-                                "Register a mended version instead; spec.gates.approvals.count asks more people before a rollout starts")));
+                                "Register a mended version instead; spec.gates.approvals.count asks more people before a rollout starts")))
+                .findFirst();
     }
 
     private static String names(List<?> things) {

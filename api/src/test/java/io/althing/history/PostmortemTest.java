@@ -6,7 +6,9 @@ import io.althing.codec.AuditEntryCodec;
 import io.althing.registry.Actor;
 import io.althing.registry.Applied;
 import io.althing.registry.Command;
+import io.althing.registry.Papers;
 import io.althing.registry.RegionPolicy;
+import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
@@ -18,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class PostmortemTest {
@@ -35,9 +39,57 @@ class PostmortemTest {
         Town.WITNESS.remove();
     }
 
+    private Postmortem postmortem(RolloutId rollout, List<LogEntry> before) {
+        return Postmortem.of(RolloutRows.of(town.state(), rollout).orElseThrow(), story, List.of(), before, Town.NOON);
+    }
+
     private Optional<String> decidedBy(RolloutId rollout) {
-        return Postmortem.of(RolloutRows.of(town.state(), rollout).orElseThrow(), story, List.of(), List.of(),
-                Town.NOON).decidedBy();
+        return postmortem(rollout, List.of()).decidedBy();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void copies_of_requests_are_not_told_as_a_share_of_users(boolean passed) {
+        RegionPolicy p = Papers.regionPolicy(Town.AP);
+        var steps = new ArrayList<>(p.steps());
+        steps.addAll(0, List.of(new RegionPolicy.Step.Mirror(5_000), new RegionPolicy.Step.Pause(Optional.of(2_000L))));
+        town.agrees(new RegionPolicy(Town.AP, p.owner(), p.strategy(), steps, p.analysis(), p.gates(), p.rollback(),
+                p.partition(), p.accepts()));
+        recordAs(Town.CONTROLLER);
+        RolloutId rollout = town.rollout(Town.V2);
+        town.advance(rollout, Town.AP);
+        town.confirmAll();
+        if (passed) {
+            town.passes(2_000);
+            town.passed(rollout, Town.AP, true);
+            town.advance(rollout, Town.AP);
+        }
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), rollout, Town.AP));
+        assertThat(postmortem(rollout, List.of()).suggestions()).noneMatch(told -> told.fact().contains("50 %"));
+    }
+
+    @Test
+    void a_version_whose_rollout_ended_for_the_harm_of_another_has_not_failed_before() {
+        town.live(Town.V2);
+        town.advance(town.rollout(Town.V3), Town.AP);
+        recordAs(Town.OPERATOR);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        List<LogEntry> before = List.copyOf(story);
+        town.confirmAll();
+        story.clear();
+        RolloutId again = town.rollout(Town.V3);
+        town.advance(again, Town.AP);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V3)));
+        assertThat(postmortem(again, before).suggestions()).noneMatch(told -> told.fact().contains("failed before"));
+    }
+
+    @Test
+    void a_rollback_in_one_region_is_told_with_that_region() {
+        RolloutId rollout = town.live(Town.V2);
+        recordAs(Town.OPERATOR);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2), Town.EU));
+        assertThat(postmortem(rollout, List.of()).summary())
+                .contains("olga rolled v2 back at 2026-01-01 12:00:00 UTC in eu-west: harm");
     }
 
     @Test
