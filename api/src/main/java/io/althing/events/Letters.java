@@ -72,7 +72,7 @@ final class Letters {
      */
     record Letter(String id, String type, byte[] body) {}
 
-    /** What the entry is about, as far as it is one version of a model. */
+    /** What an entry or an event is about, as far as it is one version of a model. */
     private record About(Optional<String> model, Optional<String> version) {
         private String words() {
             return String.join(" ", model.orElse(""), version.orElse("")).strip();
@@ -114,8 +114,9 @@ final class Letters {
         }
     }
 
-    private About about(long auditIndex, byte[] entry) {
-        Map<EntryField, Set<String>> fields = EntryRecord.of(auditIndex, entry).fields(subjects);
+    /** @param json an entry, or one of its events */
+    private About about(long auditIndex, byte[] json) {
+        Map<EntryField, Set<String>> fields = EntryRecord.of(auditIndex, json).fields(subjects);
         return fields.getOrDefault(EntryField.ROLLOUT, Set.of()).stream().findFirst().flatMap(this::about)
                 .orElseGet(() -> new About(fields.getOrDefault(EntryField.MODEL, Set.of()).stream().findFirst(),
                         fields.getOrDefault(EntryField.VERSION, Set.of()).stream().findFirst()));
@@ -126,25 +127,26 @@ final class Letters {
                 .map(tried -> new About(Optional.of(tried.model()), Optional.of(tried.version())));
     }
 
+    /** A line names its version unless the line before is about the same: one entry may concern several models and rollouts. */
     private Optional<JsonNode> chat(Webhook webhook, long auditIndex, byte[] entry) {
         List<CloudEvents.Single> kinds = cloudEvents.each(auditIndex, entry);
         List<Event> events = codec.events(entry);
-        List<Event> wanted = IntStream.range(0, events.size()).filter(i -> webhook.wants(kinds.get(i).kind()))
-                .mapToObj(events::get).toList();
-        List<String> lines = Words.of(wanted);
+        List<Integer> told = IntStream.range(0, events.size())
+                .filter(i -> webhook.wants(kinds.get(i).kind()) && Words.of(events.get(i)).isPresent()).boxed()
+                .toList();
+        List<String> lines = Words.of(told.stream().map(events::get).toList());
+        List<About> abouts = told.stream().map(i -> about(auditIndex, kinds.get(i).json())).toList();
+        for (int i = 0; i < lines.size(); i++) {
+            if (i == 0 || !abouts.get(i).equals(abouts.get(i - 1))) {
+                lines.set(i, abouts.get(i).before(lines.get(i)));
+            }
+        }
         if (lines.isEmpty()) {
             kinds.stream().map(CloudEvents.Single::kind).filter(webhook::wants).distinct()
                     .forEach(kind -> lines.add(kind.replace('-', ' ')));
-        }
-        if (lines.isEmpty()) {
-            return Optional.empty();
-        }
-        if (moves(wanted).map(Event.RolloutMoved::rollout).distinct().count() > 1) {
-            lines.clear();
-            wanted.stream().flatMap(event -> Words.of(event).stream().map(words -> moves(List.of(event))
-                    .flatMap(moved -> about(moved.rollout().value()).stream()).findFirst()
-                    .map(about -> about.before(words)).orElse(words))).forEach(lines::add);
-        } else {
+            if (lines.isEmpty()) {
+                return Optional.empty();
+            }
             lines.set(0, about(auditIndex, entry).before(lines.getFirst()));
         }
         return Optional.of(JSON.createObjectNode().put("text", String.join("\n", lines).replace("&", "&amp;")

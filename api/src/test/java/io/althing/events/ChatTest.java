@@ -1,0 +1,68 @@
+package io.althing.events;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.audit.entry.RolloutSubjects;
+import io.althing.codec.AuditEntryCodec;
+import io.althing.codec.RecordJson;
+import io.althing.registry.Applied;
+import io.althing.registry.Command;
+import io.althing.registry.Event;
+import io.althing.registry.NodeId;
+import io.althing.registry.Outcome;
+import io.althing.registry.Proposal;
+import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Sha256;
+import io.althing.registry.Town;
+import io.althing.registry.rules.EntryLinks;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+/** What Slack is told of an entry that concerns several versions. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class ChatTest {
+    private static final RolloutId DIGITS = new RolloutId("01ARZ3NDEKTSV4RRFFQ69G5FAV");
+    private static final RolloutId FRAUD = new RolloutId("01ARZ3NDEKTSV4RRFFQ69G5FAW");
+    private static final Sha256 ANY = Sha256.of("");
+    private static final Webhook CHAT = new Webhook("ops", URI.create("https://ops.example.com/x"), Format.SLACK,
+            List.of(), Optional.empty(), false);
+
+    private static List<String> lines(Event... events) {
+        var codec = new AuditEntryCodec(new RecordJson());
+        var proposal = new Proposal("request", Town.OPERATOR, new NodeId("eu-west-1"), Optional.empty(),
+                new Command.HoldRegion(Town.AP, ""));
+        byte[] entry = codec
+                .entry(proposal, new Applied(1, Town.NOON, Town.NOON), new Outcome.Accepted(List.of(events)),
+                        () -> new AuditEntryCodec.Change(ANY, ANY, new EntryLinks(List.of(), List.of())))
+                .orElseThrow();
+        var letters = new Letters(() -> "town", at -> Optional.empty(), codec,
+                id -> Optional.of(new RolloutSubjects.Subject(id.equals(FRAUD.value()) ? "fraud" : "digits", "v3")),
+                new Present(id -> false, (model, index) -> false, (model, version) -> false, (model, version) -> false,
+                        id -> false));
+        return new JsonObject(Buffer.buffer(letters.of(CHAT, 0, entry).getFirst().body())).getString("text").lines()
+                .toList();
+    }
+
+    @Test
+    void people_read_whose_rollout_goes_back_when_a_region_leaves_two_at_once() {
+        assertThat(lines(new Event.RegionRolledBack(DIGITS, Town.AP, false, false, 0, "on hold"),
+                new Event.RegionRolledBack(FRAUD, Town.AP, false, false, 0, "on hold"),
+                new Event.RolloutMoved(FRAUD, Rollout.State.ROLLING_BACK, "on hold")))
+                .containsExactly("digits v3: ap-south rolled back: on hold", "fraud v3: ap-south rolled back",
+                        "rollout rolling back");
+    }
+
+    @Test
+    void people_read_whose_rollout_is_paused_for_the_harm_of_another_version() {
+        assertThat(lines(new Event.VersionQuarantined(Town.DIGITS, Town.V2, "harm"),
+                new Event.RolloutMoved(DIGITS, Rollout.State.PAUSED, "harm")))
+                .containsExactly("digits v2 quarantined: harm", "digits v3: rollout paused");
+    }
+}
