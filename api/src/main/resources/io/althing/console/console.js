@@ -18,14 +18,21 @@ function still() {
   return document.hidden || dialog.open || content.querySelector('input:focus, button:active, a:active') || content.dataset.still;
 }
 
+// The same for a link, a field or a button in every version of the page, and another for a button that does something else.
+function identity(element) {
+  return element.id || element.getAttribute('href') || element.name || [element.dataset.post, element.dataset.body, element.textContent].join(' ');
+}
+
 function replace(fresh) {
   const row = details => details.closest('tr')?.querySelector('b')?.textContent;
   const opened = [...content.querySelectorAll('details[open]')].map(row);
   for (const details of fresh.querySelectorAll('details')) details.open = opened.includes(row(details));
   if (fresh.innerHTML === content.innerHTML) return;
-  const at = document.activeElement?.id || document.activeElement?.getAttribute?.('href');
+  const typed = new Map([...content.querySelectorAll('input')].map(input => [input.name, input.value]));
+  const at = content.contains(document.activeElement) && identity(document.activeElement);
   content.replaceChildren(...fresh.childNodes);
-  if (at) content.querySelector(`#${CSS.escape(at)}, [href="${CSS.escape(at)}"]`)?.focus({preventScroll: true});
+  for (const input of content.querySelectorAll('input')) input.value = typed.get(input.name) ?? input.value;
+  [...content.querySelectorAll('[id], a, button, input')].find(each => identity(each) === at)?.focus({preventScroll: true});
 }
 
 // Tabs share the session, so a sign-in in another one changes in whose name these buttons act.

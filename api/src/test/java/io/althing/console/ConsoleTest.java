@@ -38,7 +38,6 @@ import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pages in a real browser, where one is installed. */
@@ -289,6 +288,17 @@ class ConsoleTest {
     }
 
     @Test
+    void what_is_typed_and_the_button_in_focus_outlast_a_renewal_of_the_page() throws Exception {
+        signIn(Town.OPERATOR.id());
+        open("/console/audit");
+        browser.type("input[name=model]", "digits");
+        browser.value("document.querySelector('.search button').focus(); document.querySelector('h1').id = 'old';"
+                + " document.dispatchEvent(new Event('visibilitychange'))");
+        browser.await("!document.querySelector('#old')");
+        assertThat(browser.value("document.activeElement.form?.model.value").asText()).isEqualTo("digits");
+    }
+
+    @Test
     void a_tab_names_whoever_signed_in_at_another_one() throws Exception {
         signIn(Town.OPERATOR.id());
         browser.value("fetch('/console/signin', {method: 'POST', headers: {Authorization: 'Bearer anna'}})"
@@ -376,15 +386,6 @@ class ConsoleTest {
             open(path);
             assertThat(browser.text()).as(path).contains("There is nothing here");
         }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"//evil.example/", "/\\evil.example/", "/\t/evil.example/", "https://evil.example/",
-            "evil"})
-    void signing_in_leads_to_no_other_host(String next) {
-        assertThat(new SignInPage(Town.EU, next).next()).isEqualTo("/");
-        assertThat(new SignInPage(Town.EU, "/console/audit?model=a%20b").next())
-                .isEqualTo("/console/audit?model=a%20b");
     }
 
     @Test

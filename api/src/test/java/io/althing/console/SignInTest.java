@@ -16,6 +16,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class SignInTest {
@@ -46,6 +48,15 @@ class SignInTest {
             assertThat(answer(region, "GET /console/signin?next=%zz", "")).startsWith("HTTP/1.1 400")
                     .contains("malformed-address");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"//evil.example/", "/\\evil.example/", "/\t/evil.example/", "https://evil.example/",
+            "evil"})
+    void signing_in_leads_to_no_other_host(String next) {
+        assertThat(new SignInPage(Town.EU, next).next()).isEqualTo("/");
+        assertThat(new SignInPage(Town.EU, "/console/audit?model=a%20b").next())
+                .isEqualTo("/console/audit?model=a%20b");
     }
 
     private static TestRegion closed(Path data) {
