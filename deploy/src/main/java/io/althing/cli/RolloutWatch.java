@@ -52,7 +52,6 @@ final class RolloutWatch {
     /** Whether it succeeded, as an exit code. */
     int run() {
         ApiClient all = cluster.reader();
-        boolean outlasted = false;
         while (true) {
             ApiClient client = all.first(answering);
             try (EventStream events = events(client)) {
@@ -60,7 +59,6 @@ final class RolloutWatch {
                 List<String> behind = behind(client, now.json());
                 Optional<Integer> ended = ended(now.json()).filter(code -> behind.isEmpty());
                 List<String> unconfirmed = ended.isEmpty() && behind.isEmpty() ? unconfirmed(now.json()) : behind;
-                outlasted |= !behind.isEmpty();
                 votes.addAll(now.json().path("rollout").findValuesAsText("rollbackVote"));
                 RolloutShares served = RolloutShares.read(client, now.json());
                 now.json().path("parts").forEach(part -> shares.put(part.path("region").asText(), served.live(part)));
@@ -73,8 +71,7 @@ final class RolloutWatch {
                     }
                 }
                 if (ended.isPresent()) {
-                    boolean past = ended.get() == ExitCode.OK && (lastSeen.isEmpty() || outlasted);
-                    return past ? stillServed(client, now.json()) : ended.get();
+                    return ended.get() == ExitCode.OK ? stillServed(client, now.json()) : ended.get();
                 }
                 unconfirmed.forEach(region -> requirePresent(client, region));
                 Thread guard = Thread.ofVirtual().start(() -> closeIfCutOff(client.first(events.region()), events));

@@ -8,6 +8,7 @@ import io.althing.client.TextTable;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.RolloutId;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,5 +66,11 @@ final class VoteCommands {
         json.path("votes").forEach(one -> table.row(Views.text(one, "region"), Views.text(one, "choice"),
                 Views.text(one, "basis")));
         table.print(out, "no region has voted yet");
+        List<String> voted = json.path("votes").valueStream().map(one -> Views.text(one, "region")).toList();
+        List<String> silent = vote.path("voters").valueStream().map(JsonNode::asText)
+                .filter(region -> !voted.contains(region)).toList();
+        if (!voted.isEmpty() && !silent.isEmpty()) {
+            out.println("no vote from " + String.join(", ", silent));
+        }
     }
 }

@@ -141,10 +141,11 @@ class ReadsInTroubleTest {
             int exit) {
         String id = "01JAAAAAAAAAAAAAAAAAAAA001";
         String whole = """
-                {"rollout": {"state": "monitoring"}, "waits": {"ap-south": {"rule": "%s"}}}""";
+                {"rollout": {"model": "m", "state": "monitoring"}, "waits": {"ap-south": {"rule": "%s"}}}""";
         us.answerOnce("GET /v1/rollouts/" + id, 200, whole.formatted("unconfirmed"))
                 .answer("GET /v1/rollouts/" + id, 200, whole.formatted("finished-here"))
                 .answer("GET /v1/regions/ap-south", 200, "{\"absent\": " + absent + "}")
+                .answer("GET /v1/models/m/serving", 200, "{\"items\": []}")
                 .answer("GET /v1/events?tags=false", 200, """
                         data: {"id": "7.0", "type": "actual-reported", "data": {"region": "ap-south"}}
 
@@ -152,5 +153,34 @@ class ReadsInTroubleTest {
 
         assertThat(run("rollout", "watch", id)).isEqualTo(exit);
         assertThat(us.asked).filteredOn(asked -> asked.line().endsWith(id)).hasSize(absent ? 1 : 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"v2, 0", "v1, 1"})
+    void a_watch_that_hears_late_of_the_success_fails_if_the_version_was_rolled_back_meanwhile(String served,
+            int exit) {
+        String id = "01JAAAAAAAAAAAAAAAAAAAA001";
+        String whole = """
+                {"rollout": {"model": "m", "version": "v2", "state": "%s"}, "parts": [{"region": "us-east"}]}""";
+        us.answerOnce("GET /v1/rollouts/" + id, 200, whole.formatted("running"))
+                .answer("GET /v1/rollouts/" + id, 200, whole.formatted("succeeded"))
+                .answer("GET /v1/models/m/serving", 200, """
+                        {"items": [{"region": "us-east", "stable": "%s", "confirmed": true}]}""".formatted(served))
+                .answer("GET /v1/events?tags=false", 200, """
+                        data: {"id": "7.0", "type": "rollout-moved", "data": {"rollout": "%s", "state": "succeeded"}}
+
+                        """.formatted(id));
+
+        assertThat(run("rollout", "watch", id)).as(said.toString()).isEqualTo(exit);
+    }
+
+    @Test
+    void a_vote_names_the_region_that_was_silent() {
+        String id = "01JAAAAAAAAAAAAAAAAAAAA001";
+        us.answer("GET /v1/rollback-votes/" + id, 200, """
+                {"rollbackVote": {"voters": ["eu-west", "us-east"]}, "votes": [{"region": "us-east"}]}""");
+
+        assertThat(run("vote", "show", id)).isZero();
+        assertThat(said.toString().lines()).contains("no vote from eu-west");
     }
 }
