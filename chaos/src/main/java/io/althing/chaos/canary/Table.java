@@ -15,7 +15,9 @@ import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -31,6 +33,9 @@ final class Table {
     private static final String POWERSHELL = "#TYPE ";
     /** numpy.savetxt writes the names as a comment. */
     private static final String NUMPY = "^# ";
+    /** A field that begins with a quote and does not end, in a text with an odd number of quotes. */
+    private static final Pattern UNCLOSED = Pattern.compile("(^|[,;\t|])\"([^\"]|\"\")*+\\z");
+    private static final int MOST_HEADER_LINES = 1000;
 
     private final Path file;
     private final List<String> columns;
@@ -66,13 +71,34 @@ final class Table {
                 if (line.matches(EXCEL)) {
                     separators = List.of(line.replaceFirst(EXCEL, "$1").charAt(0));
                 } else if (!line.startsWith(POWERSHELL) && !empty(List.of(line.split("[,;\t|\"]", -1)))) {
-                    return named(file, line.replaceFirst(NUMPY, ""), separators, number);
+                    String header = whole(line.replaceFirst(NUMPY, ""), lines);
+                    if (unclosed(header)) {
+                        throw neverClosed(file, number);
+                    }
+                    return named(file, header, separators, number + (int) header.lines().count() - 1);
                 }
             }
         } catch (IOException e) {
             throw UserError.usage(Trouble.with(file, e));
         }
         throw UserError.usage(file + " is empty; its first line names the columns");
+    }
+
+    /** A name may have several lines. */
+    private static String whole(String first, BufferedReader lines) throws IOException {
+        String header = first;
+        for (int read = 1; read < MOST_HEADER_LINES && unclosed(header); read++) {
+            header += "\n" + Objects.requireNonNullElse(lines.readLine(), "");
+        }
+        return header;
+    }
+
+    private static boolean unclosed(String header) {
+        return header.chars().filter(sign -> sign == '"').count() % 2 == 1 && UNCLOSED.matcher(header).find();
+    }
+
+    private static UserError neverClosed(Path file, long line) {
+        return UserError.usage(file + ":" + line + ": a quote is opened and never closed");
     }
 
     /** The separator is the one that finds the most columns. */
@@ -124,7 +150,7 @@ final class Table {
                 }
             }
         } catch (CsvMalformedLineException e) {
-            throw UserError.usage(file + ":" + (above + e.getLineNumber()) + ": a quote is opened and never closed");
+            throw neverClosed(file, above + e.getLineNumber());
         } catch (IOException e) {
             throw UserError.usage(Trouble.with(file, e));
         }
@@ -157,6 +183,8 @@ final class Table {
                 }
             }
             return Optional.empty();
+        } catch (CsvMalformedLineException e) {
+            throw neverClosed(file, e.getLineNumber());
         } catch (IOException e) {
             throw UserError.usage(Trouble.with(file, e));
         }

@@ -16,6 +16,8 @@ final class WrittenNumbers {
     private static final Pattern COMMAS = Pattern.compile("[+-]?[0-9]{1,3}(,[0-9]{3})+(\\.[0-9]*)?");
     private static final Pattern POINTS = Pattern.compile("[+-]?[0-9]{1,3}(\\.[0-9]{3})+(,[0-9]*)?");
     private static final Pattern EITHER = Pattern.compile("[+-]?[1-9][0-9]{0,2}[.,][0-9]{3}");
+    /** No larger powers: Excel writes those, and drops digits. */
+    private static final Pattern POWER = Pattern.compile("[0-9](\\.[0-9]+)?[eE]\\+0[0-9]");
     private static final Pattern BLANKS = Pattern
             .compile("(?<=[0-9])[ \\u00a0\\u2009\\u202f'\\u2019](?=[0-9]{3}([^0-9]|$))");
 
@@ -77,8 +79,12 @@ final class WrittenNumbers {
         return guessed;
     }
 
-    /** A whole number, in which every separator is one of thousands; {@code 3.0} is whole, too. */
+    /** A whole number, in which every separator is one of thousands; {@code 3.0} is whole, too, and so is R's {@code 1e+05}. */
     static OptionalLong whole(String written) {
+        if (POWER.matcher(written).matches()) {
+            double number = Double.parseDouble(written);
+            return number == Math.rint(number) ? OptionalLong.of((long) number) : OptionalLong.empty();
+        }
         String text = BLANKS.matcher(written.strip()).replaceAll("").replaceFirst("^([0-9]+)[.,]0{1,2}$", "$1");
         String plain = text.matches("-?[0-9]{1,3}([.,][0-9]{3})+") ? text.replaceAll("[.,]", "") : text;
         return plain.matches("-?[0-9]{1,18}") ? OptionalLong.of(Long.parseLong(plain)) : OptionalLong.empty();

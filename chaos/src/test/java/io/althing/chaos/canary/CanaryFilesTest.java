@@ -215,6 +215,38 @@ class CanaryFilesTest {
         assertThat(err.toString()).contains("of 60 examples");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1", "1.234"})
+    void texts_that_were_cut_off_after_their_first_quote_swallow_no_rows(String number) throws Exception {
+        String rows = number + "\tmouse\n2\t\"cut off\n3\tdisk\n";
+        assertThat(run(new CanaryProfile(), file("train.tsv", "x[0]\titem\n" + rows.repeat(20)))).isEqualTo(2);
+        assertThat(err.toString()).contains("train.tsv:3: a quote is opened and never closed");
+    }
+
+    @Test
+    void a_text_of_several_lines_may_have_quotes_in_each() throws Exception {
+        String rows = "\"a\n\"\"b\"\" c\",1\n\"a\n\\\"b\\\" c\",2\n";
+        assertThat(run(new CanaryProfile(), file("train.csv", "item,x[0]\n" + rows.repeat(10)))).isZero();
+        assertThat(err.toString()).contains("of 20 examples");
+    }
+
+    @Test
+    void the_name_of_a_column_may_have_several_lines() throws Exception {
+        String table = "\"item\nas sold\";x[0]\r\n" + "a;1\r\nb;2\r\n".repeat(10);
+        assertThat(run(new CanaryProfile(), file("train.csv", table))).as(err.toString()).isZero();
+        assertThat(run(new CanaryProfile(), file("wrong.csv", table + "c;none"))).isEqualTo(2);
+        assertThat(run(new CanaryProfile(), file("open.csv", "x[0];\"item\n1;a\n"))).isEqualTo(2);
+        assertThat(err.toString()).contains("of 20 examples", "wrong.csv:23: ", "open.csv:1: a quote is opened");
+    }
+
+    @Test
+    void checks_are_numbered_as_r_and_numpy_write_them_but_not_as_excel_rounds_them() {
+        assertThat(WrittenNumbers.whole("1e+05")).hasValue(100_000);
+        assertThat(WrittenNumbers.whole("1.200000000000000000e+01")).hasValue(12);
+        assertThat(WrittenNumbers.whole("1.25e+01")).isEmpty();
+        assertThat(WrittenNumbers.whole("1.79830E+12")).isEmpty();
+    }
+
     @Test
     void truth_values_are_one_and_zero() throws Exception {
         assertThat(run(new CanaryProfile(), file("numbers.csv", "x[0]\n" + "1\n0\n0\n".repeat(10)))).isZero();
