@@ -1,11 +1,12 @@
 package io.althing.history;
 
+import java.util.stream.Stream;
+import java.util.function.Function;
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.registry.Event;
 import io.althing.search.AuditSearch;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -13,26 +14,41 @@ import java.util.TreeMap;
 /** Finds all entries about something by the index of the audit log. Any thread; blocks while it reads. */
 record EntryReader(AuditSearch search, AuditEntryCodec codec) {
     private static final int AT_ONCE = 1000;
+    private static final int FEW = 8;
 
     /** All entries that pass the filter, oldest first. */
     List<LogEntry> all(EntryFilter filter) {
-        List<LogEntry> found = new ArrayList<>();
-        Optional<Long> start = Optional.empty();
-        do {
-            AuditSearch.Page page = search
-                    .find(new AuditSearch.Query(filter, AuditSearch.Order.OLDEST_FIRST, start, AT_ONCE));
-            page.entries().forEach(entry -> found.add(new LogEntry(entry.index(), codec.read(entry.bytes()))));
-            start = page.next();
-        } while (start.isPresent());
-        return found;
+        return walk(filter, AuditSearch.Order.OLDEST_FIRST, Optional.empty(), AT_ONCE).toList();
+    }
+
+    /** The entries with such an event, newest first; only those that are asked for are read. */
+    Stream<LogEntry> newest(EntryFilter filter, Class<? extends Event> type) {
+        return walk(with(filter, type), AuditSearch.Order.NEWEST_FIRST, Optional.empty(), FEW);
+    }
+
+    /** The entries with such an event that follow this one, oldest first; only those that are asked for are read. */
+    Stream<LogEntry> after(LogEntry entry, EntryFilter filter, Class<? extends Event> type) {
+        return walk(with(filter, type), AuditSearch.Order.OLDEST_FIRST, Optional.of(entry.auditIndex() + 1), FEW);
+    }
+
+    private Stream<LogEntry> walk(EntryFilter filter, AuditSearch.Order order, Optional<Long> start, int atOnce) {
+        Function<Optional<Long>, AuditSearch.Page> from = at -> search
+                .find(new AuditSearch.Query(filter, order, at, atOnce));
+        return Stream.iterate(Optional.of(from.apply(start)), Optional::isPresent,
+                page -> page.flatMap(AuditSearch.Page::next).map(next -> from.apply(Optional.of(next))))
+                .flatMap(page -> page.orElseThrow().entries().stream())
+                .map(entry -> new LogEntry(entry.index(), codec.read(entry.bytes())));
+    }
+
+    private static EntryFilter with(EntryFilter filter, Class<? extends Event> type) {
+        return filter.with(EntryField.EVENT, AuditEntryCodec.eventType(type));
     }
 
     /** Those of them in which an event of one of these types happened. */
     List<LogEntry> all(EntryFilter filter, List<Class<? extends Event>> types) {
         var found = new TreeMap<Long, LogEntry>();
         for (Class<? extends Event> type : types) {
-            all(filter.with(EntryField.EVENT, AuditEntryCodec.eventType(type)))
-                    .forEach(entry -> found.put(entry.auditIndex(), entry));
+            all(with(filter, type)).forEach(entry -> found.put(entry.auditIndex(), entry));
         }
         return List.copyOf(found.values());
     }

@@ -1,5 +1,10 @@
 package io.althing.history;
 
+import io.althing.registry.RegionRecord;
+import io.althing.registry.Region;
+import java.util.Comparator;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.codec.AuditEntryCodec;
@@ -31,6 +36,7 @@ public final class History {
 
     private static final List<Class<? extends Event>> SERVING = List.of(Event.TargetChanged.class,
             Event.ActualReported.class);
+    private static final int FIRST_REPORTS = 32;
 
     private final RegistryStore store;
     private final EntryReader log;
@@ -45,27 +51,49 @@ public final class History {
 
     /** What happened in a rollout, oldest first. */
     public List<Happened> timeline(Rollout rollout) {
-        return story(rollout, since(rollout)).stream().map(Happened::of).toList();
+        List<LogEntry> named = named(rollout);
+        return Story.of(rollout, named, since(rollout, named)).stream().map(Happened::of).toList();
     }
 
     /** All that is known of a rollout. */
     public Postmortem postmortem(RolloutRows rows) {
         Rollout rollout = rows.rollout();
-        List<LogEntry> since = since(rollout);
+        List<LogEntry> named = named(rollout);
+        List<LogEntry> since = since(rollout, named);
         List<Period> periods = Periods.all(rollout.model(), withRemovals(since), rollouts(since)).stream()
                 .filter(period -> period.rollout().equals(Optional.of(rollout.id()))).toList();
         List<LogEntry> failures = log.all(of(rollout.model()).with(EntryField.VERSION, rollout.version().value())
                 .between(Optional.empty(), Optional.of(rollout.requestedAt())),
                 List.of(Event.VersionQuarantined.class));
-        return Postmortem.of(rows, story(rollout, since), periods, failures, clock.instant());
+        return Postmortem.of(rows, Story.of(rollout, named, since), periods, failures, clock.instant());
     }
 
-    /** Which versions regions served, newest first; with an instant those that they served then. */
-    public List<Period> periods(ModelName model, Optional<Instant> at) {
+    /** Which versions regions served at that instant. */
+    public List<Period> periods(ModelName model, Instant at) {
         List<LogEntry> entries = withRemovals(log.all(of(model), SERVING));
-        Map<RolloutId, Rollout> rollouts = rollouts(entries);
-        return at.map(instant -> Periods.at(instant, model, entries, rollouts))
-                .orElseGet(() -> Periods.all(model, entries, rollouts));
+        return Periods.at(at, model, entries, rollouts(entries));
+    }
+
+    /**
+     * Which versions regions served, newest first.
+     *
+     * @param enough whether older periods than these may be left out
+     */
+    public List<Period> periods(ModelName model, Predicate<List<Period>> enough) {
+        for (long reports = FIRST_REPORTS;; reports *= 4) {
+            Optional<Instant> start = log.newest(of(model), Event.ActualReported.class).skip(reports).findFirst()
+                    .map(LogEntry::time);
+            List<LogEntry> entries = withRemovals(log.all(of(model).between(start, Optional.empty()), SERVING));
+            List<Period> periods = Periods.all(model, entries, rollouts(entries));
+            if (start.isEmpty()) {
+                return periods;
+            }
+            Instant known = Periods.allReported(model, entries);
+            List<Period> whole = periods.stream().filter(period -> period.from().isAfter(known)).toList();
+            if (enough.test(whole)) {
+                return whole;
+            }
+        }
     }
 
     /**
@@ -105,13 +133,28 @@ public final class History {
         return EntryFilter.ALL.with(EntryField.MODEL, model.value());
     }
 
-    private List<LogEntry> since(Rollout rollout) {
-        return log.all(of(rollout.model()).between(Optional.of(rollout.requestedAt()), Optional.empty()), List.of(
+    private List<LogEntry> named(Rollout rollout) {
+        return log.all(EntryFilter.ALL.with(EntryField.ROLLOUT, rollout.id().value()));
+    }
+
+    /** The model's entries from the request until every region has reported once more after the last word about the version. */
+    private List<LogEntry> since(Rollout rollout, List<LogEntry> named) {
+        EntryFilter version = of(rollout.model()).with(EntryField.VERSION, rollout.version().value());
+        Optional<Instant> until = Stream
+                .concat(named.stream(), SERVING.stream().flatMap(type -> log.newest(version, type).limit(1)))
+                .max(Comparator.comparingLong(LogEntry::auditIndex)).map(last -> reportedAfter(last, rollout));
+        return log.all(of(rollout.model()).between(Optional.of(rollout.requestedAt()), until), List.of(
                 Event.TargetChanged.class, Event.ActualReported.class, Event.RolloutRequested.class));
     }
 
-    private List<LogEntry> story(Rollout rollout, List<LogEntry> since) {
-        return Story.of(rollout, log.all(EntryFilter.ALL.with(EntryField.ROLLOUT, rollout.id().value())), since);
+    private Instant reportedAfter(LogEntry last, Rollout rollout) {
+        Stream<Region> regions = Stream.concat(rollout.scope().stream(),
+                read(state -> state.all(Table.REGIONS, "")).stream().map(RegionRecord::region)).distinct();
+        return regions.flatMap(region -> log
+                .after(last, of(rollout.model()).with(EntryField.REGION, region.value()), Event.ActualReported.class)
+                .filter(entry -> entry.events(Event.ActualReported.class).anyMatch(e -> e.region().equals(region)))
+                .findFirst().stream()).map(LogEntry::time).reduce(last.time(), BinaryOperator.maxBy(Instant::compareTo))
+                .plusMillis(1);
     }
 
     /** The rollouts that brought what the entries tell of. */

@@ -62,9 +62,11 @@ final class HistoryResource implements Resource {
         ModelName model = call.path("model", ModelName::new);
         Optional<Instant> at = call.query("at", this::past);
         Pages.Wanted wanted = Pages.Wanted.of(call);
-        return known(call, model).compose(read -> call.aside(() -> history.periods(model, at)).map(periods -> call
-                .answer(read, Pages.items(wanted.cut(periods, HistoryResource::key), call.wire(),
-                        (wire, p) -> wire.json(p)))));
+        return known(call, model).compose(read -> call.aside(() -> at.map(then -> history.periods(model, then))
+                .orElseGet(() -> history.periods(model, newest -> wanted.within(newest, HistoryResource::key))))
+                .map(periods -> call
+                        .answer(read, Pages.items(wanted.cut(periods, HistoryResource::key), call.wire(),
+                                (wire, p) -> wire.json(p)))));
     }
 
     private static String key(Period period) {

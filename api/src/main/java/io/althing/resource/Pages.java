@@ -79,6 +79,12 @@ final class Pages {
             return new Page<>(items, last);
         }
 
+        /** Whether the beginning of a list holds the page and one more item. */
+        <T> boolean within(List<T> first, Function<T, String> key) {
+            int last = after.map(first.stream().map(key).toList()::indexOf).orElse(-1);
+            return (after.isEmpty() || last >= 0) && last + 1 + size < first.size();
+        }
+
         /** The page of a list that is at hand, by a name that each item keeps. */
         <T> Page<T> cut(List<T> all, Function<T, String> key) {
             int from = after.map(last -> all.stream().map(key).toList().indexOf(last)).map(last -> {

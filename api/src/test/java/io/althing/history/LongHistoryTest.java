@@ -1,0 +1,108 @@
+package io.althing.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.store.Consistency;
+import io.althing.codec.Codecs;
+import io.althing.registry.Command;
+import io.althing.registry.NodeId;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Town;
+import io.althing.registry.VersionId;
+import io.althing.registry.rules.Registry;
+import io.althing.search.AuditIndex;
+import io.althing.search.AuditSearch;
+import io.althing.search.StateSubjects;
+import io.althing.store.MemoryKeyValue;
+import io.althing.store.MemoryStore;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+/** A model with many rollouts: what is told of it costs what it shows. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class LongHistoryTest {
+    private final Town town = Town.serving();
+    private final List<RolloutId> rollouts = new ArrayList<>();
+    private final AtomicLong millis = new AtomicLong();
+    private final InstantSource clock = () -> Town.NOON.plusMillis(millis.get());
+    private final MemoryStore store = new MemoryStore(new NodeId("node-a"),
+            new Registry((key, statement, signature) -> true), Codecs.create(), clock);
+    private final AuditSearch index = new AuditIndex(store.audit(), new StateSubjects(store), new MemoryKeyValue(),
+            System::nanoTime);
+    private final AtomicLong read = new AtomicLong();
+    private final History history = new History(store, query -> {
+        AuditSearch.Page page = index.find(query);
+        read.addAndGet(page.entries().size());
+        return page;
+    }, clock);
+    private int proposed;
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    /** Every third version is rolled back after it has reached everybody. */
+    private void lives(int versions) {
+        for (int i = 0; i < versions; i++) {
+            var version = new VersionId("r" + rollouts.size());
+            town.does(Town.OPERATOR, Town.version(version));
+            Town.REGIONS.forEach(
+                    region -> town.asks(Town.node(region), Optional.empty(),
+                            new Command.ConfirmArtifacts(Town.DIGITS, version, region)));
+            rollouts.add(town.live(version));
+            if (rollouts.size() % 3 == 0) {
+                town.does(Town.OPERATOR, town.rollback(Optional.of(version)));
+                town.confirmAll();
+            }
+        }
+        for (; proposed < town.asked().size(); proposed++) {
+            millis.addAndGet(10);
+            store.propose(town.asked().get(proposed), Duration.ofSeconds(5)).join();
+        }
+    }
+
+    private long entriesRead(Runnable question) {
+        read.set(0);
+        question.run();
+        return read.get();
+    }
+
+    private Postmortem postmortem(RolloutId id) {
+        return history.postmortem(
+                store.read(new Consistency.Local(), state -> RolloutRows.of(state, id)).join().value().orElseThrow());
+    }
+
+    @Test
+    void the_postmortem_of_an_old_rollout_reads_no_more_after_later_rollouts() {
+        lives(3);
+        RolloutId first = rollouts.getFirst();
+        Postmortem told = postmortem(first);
+        long early = entriesRead(() -> postmortem(first));
+        lives(9);
+
+        assertThat(entriesRead(() -> postmortem(first))).isLessThan(early * 3 / 2);
+        assertThat(postmortem(first)).as("its version has not served since").isEqualTo(told);
+    }
+
+    @Test
+    void the_newest_periods_are_those_of_the_whole_history_and_cost_less() {
+        lives(18);
+        List<Period> all = history.periods(Town.DIGITS, periods -> false);
+
+        for (int size : List.of(1, 10, 40)) {
+            List<Period> newest = history.periods(Town.DIGITS, periods -> periods.size() >= size);
+            assertThat(newest).hasSizeGreaterThanOrEqualTo(size).isEqualTo(all.subList(0, newest.size()));
+        }
+        long five = entriesRead(() -> history.periods(Town.DIGITS, periods -> periods.size() >= 5));
+        assertThat(five).isLessThan(store.audit().size() / 4);
+    }
+}
