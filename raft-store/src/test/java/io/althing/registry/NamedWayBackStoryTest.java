@@ -10,6 +10,8 @@ import static io.althing.registry.Town.V2;
 import static io.althing.registry.Town.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.RegionPolicy.Step;
+import io.althing.registry.rules.StepGates;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -286,5 +288,20 @@ class NamedWayBackStoryTest {
         town.promote(town.rollout(V2, AP), AP);
         town.at(Town.NOON);
         town.does(OPERATOR, town.rollback(Optional.of(V3), US));
+    }
+
+    @Test
+    void who_is_asked_to_promote_after_copies_of_requests_is_told_that_they_were_copies() {
+        Town town = Town.serving(p -> p.withSteps(
+                List.of(new Step.Mirror(5_000), new Step.Pause(Optional.empty()), new Step.SetWeight(10_000))),
+                global -> global);
+        RolloutId id = town.rollout(Town.V2);
+        town.advance(id, Town.AP);
+        town.confirmAll();
+        town.passes(2_000);
+        town.passed(id, Town.AP, true);
+
+        assertThat(StepGates.next(town.state(), id, Town.AP, town.agreed())
+                .orElseThrow().detail()).startsWith("ap-south with copies of 50 % waits for a person");
     }
 }

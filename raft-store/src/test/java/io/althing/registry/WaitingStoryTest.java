@@ -118,21 +118,6 @@ class WaitingStoryTest {
     }
 
     @Test
-    void who_is_asked_to_promote_after_copies_of_requests_is_told_that_they_were_copies() {
-        Town town = Town.serving(p -> p.withSteps(
-                List.of(new Step.Mirror(5_000), new Step.Pause(Optional.empty()), new Step.SetWeight(10_000))),
-                barrier(GlobalPolicy.Barrier.LOCKSTEP));
-        RolloutId id = town.rollout(Town.V2);
-        town.advance(id, Town.AP);
-        town.confirmAll();
-        town.passes(2_000);
-        town.passed(id, Town.AP, true);
-
-        assertThat(StepGates.next(town.state(), id, Town.AP, town.agreed())
-                .orElseThrow().detail()).startsWith("ap-south with copies of 50 % waits for a person");
-    }
-
-    @Test
     void in_lockstep_no_region_requires_another_of_its_wave() {
         GlobalPolicy global = Papers.global().policy();
         List<RegionPolicy> files = List.of(Papers.regionPolicy(Town.AP).with(requires(Town.US)));
