@@ -161,7 +161,7 @@ final class Chromium implements AutoCloseable {
         long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         while (!holds(condition)) {
             if (System.nanoTime() > end) {
-                throw new AssertionError("never so: " + condition + "\n" + text());
+                throw new AssertionError("never so: " + condition + "\n" + value("location.href") + "\n" + text());
             }
             Thread.sleep(50);
         }
@@ -178,11 +178,12 @@ final class Chromium implements AutoCloseable {
         }
     }
 
-    /** Presses the button with this text. */
+    /** Presses the button with this text, once the page has it. */
     void press(String button) throws Exception {
-        value("[...document.querySelectorAll('button')].findLast(b => b.textContent.trim() === "
-                + JSON.writeValueAsString(button)
-                + " && b.checkVisibility() && !b.disabled).click()");
+        String found = "[...document.querySelectorAll('button')].findLast(b => b.textContent.trim() === "
+                + JSON.writeValueAsString(button) + " && b.checkVisibility() && !b.disabled)";
+        await("document.readyState === 'complete' && " + found);
+        value(found + ".click()");
     }
 
     void type(String selector, String text) throws Exception {

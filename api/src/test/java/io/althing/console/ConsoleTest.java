@@ -63,8 +63,10 @@ class ConsoleTest {
         }
     }
 
+    /** A page that stayed open without its cookie would go to its own sign-in, and cancel the next test's address. */
     @BeforeEach
     void comeAnew() throws Exception {
+        browser.open("about:blank");
         browser.forgetCookies();
     }
 
@@ -99,7 +101,7 @@ class ConsoleTest {
         browser.open(region.base().resolve("/console/signin").toString());
         browser.type("#token", who);
         browser.press("Sign in");
-        browser.await("location.pathname === '/'");
+        browser.await("location.pathname === '/' && document.readyState === 'complete'");
     }
 
     private static void open(String path) throws Exception {
@@ -171,7 +173,7 @@ class ConsoleTest {
         browser.await("document.querySelector('#sign-in-fault').textContent.includes('no one here holds this token')");
         browser.type("#token", Town.OPERATOR.id());
         browser.press("Sign in");
-        browser.await("location.pathname === '/console/policies'");
+        browser.await("location.pathname === '/console/policies' && document.readyState === 'complete'");
         requireAccessible("policies");
 
         open("/");
