@@ -304,4 +304,16 @@ class NamedWayBackStoryTest {
         assertThat(StepGates.next(town.state(), id, Town.AP, town.agreed())
                 .orElseThrow().detail()).startsWith("ap-south with copies of 50 % waits for a person");
     }
+
+    @Test
+    void a_region_does_not_return_to_a_version_that_was_rolled_back_there_while_the_next_one_loaded() {
+        town = Town.serving(p -> p.withSteps(List.of(new Step.SetWeight(10_000)))
+                .with(new RegionPolicy.Monitoring(0, 86_400_000)), g -> g);
+        town.promote(town.rollout(V2, AP), AP);
+        town.advance(town.rollout(V3, AP), AP);
+        town.does(OPERATOR, town.rollback(Optional.of(V2), AP));
+        town.does(Town.agent(AP),
+                new Command.ReportUnservable(DIGITS, AP, town.target(AP).index(), V3, "too large", Town.signed(AP)));
+        assertThat(town.target(AP).words()).isEqualTo("v1");
+    }
 }

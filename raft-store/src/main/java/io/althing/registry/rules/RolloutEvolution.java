@@ -151,10 +151,15 @@ final class RolloutEvolution {
                 });
     }
 
-    /** A rollout that goes all at once may replace a version as soon as its monitoring is over, before the region confirms it as the stable one. */
+    /**
+     * A rollout that goes all at once may replace a version as soon as its monitoring is over, before the region confirms it as the stable one. It is
+     * no way back if its own rollback replaces it.
+     */
     private static void replaced(Draft draft, ServingTarget target, Applied at) {
         target.actual().filter(actual -> actual.weightBasisPoints() > 0 && target.fault().isEmpty())
                 .flatMap(ServingTarget.Actual::canary).filter(version -> target.stable().equals(Optional.of(version)))
+                .filter(version -> draft.get(Table.LAST_ROLLBACKS, Table.key(target.model(), target.region()))
+                        .filter(last -> last.version().equals(version)).isEmpty())
                 .ifPresent(version -> served(draft, target.model(), target.region(), version, at));
     }
 
