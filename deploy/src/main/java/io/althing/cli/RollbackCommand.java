@@ -27,7 +27,7 @@ final class RollbackCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // picocli sets it before the command runs
     private ModelName model;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "VERSION", description = "what is rolled back (default: the newest version that users got)")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "VERSION", description = "what is rolled back (default: the newest version that users got); must be given for ten minutes after a person has rolled another version back")
     private Optional<VersionId> version = Optional.empty();
 
     @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "why; kept in the audit log")

@@ -316,4 +316,15 @@ class NamedWayBackStoryTest {
                 new Command.ReportUnservable(DIGITS, AP, town.target(AP).index(), V3, "too large", Town.signed(AP)));
         assertThat(town.target(AP).words()).isEqualTo("v1");
     }
+
+    @Test
+    void a_rollback_asks_for_the_version_if_the_one_before_failed_late_and_users_get_both() {
+        RolloutId before = town.live(V2);
+        RolloutId id = town.rollout(V3);
+        town.promote(id, US);
+        town.advance(id, AP);
+        town.does(Town.agent(AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), before, AP));
+        assertThat(town.refused(OPERATOR, town.rollback(Optional.empty())).detail())
+                .contains("althing rollback digits v3", "althing rollback digits v2");
+    }
 }

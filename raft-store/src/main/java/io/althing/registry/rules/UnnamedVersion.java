@@ -125,6 +125,16 @@ final class UnnamedVersion {
                                 + Rollbacks.command(model, last)));
     }
 
+    /** A version that failed in one region still serves in others, and users get a newer one as well. */
+    static Optional<Outcome> notNewest(DecisionContext asked, ModelName model, VersionId failed) {
+        return Rollbacks.newest(asked.state(), model).map(Rollout::version)
+                .filter(newest -> asked.follows(FeatureLevel.NAMED_WAY_BACK) && !newest.equals(failed))
+                .map(newest -> DecisionContext.notNow("which-version",
+                        "users of " + model + " get " + newest + ", and " + failed
+                                + ", which is quarantined. Name the one that does harm: "
+                                + Rollbacks.command(model, newest) + ", or " + Rollbacks.command(model, failed)));
+    }
+
     /** Users of the regions asked for get other versions only: either one of these does harm, or the newest is to stay away. */
     static Optional<Outcome> onlyElsewhere(DecisionContext asked, Command.RollbackModel command, VersionId newest) {
         ModelName model = command.model();
