@@ -327,4 +327,25 @@ class NamedWayBackStoryTest {
         assertThat(town.refused(OPERATOR, town.rollback(Optional.empty())).detail())
                 .contains("althing rollback digits v3", "althing rollback digits v2");
     }
+
+    @Test
+    void only_the_holdback_goes_to_the_version_that_a_person_names() {
+        monitoredWith(200);
+        RolloutId id = town.live(V3);
+        town.does(OPERATOR, new Command.RollbackModel(DIGITS, Optional.of(V2), Optional.of(V1), List.of(), "harm"));
+        town.confirmAll();
+        assertThat(town.target(AP).words()).isEqualTo("v1 and v3 at 98 %");
+        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.MONITORING);
+
+        town.does(OPERATOR, new Command.AbortRollout(id, "doubts"));
+        assertThat(town.target(AP).words()).isEqualTo("v1");
+    }
+
+    @Test
+    void everybody_goes_to_the_version_that_a_person_names_while_regions_vote_on_the_newer_one() {
+        monitoredWith(200);
+        town.does(OPERATOR, new Command.CallRollbackVote(town.live(V3), "doubts"));
+        town.does(OPERATOR, new Command.RollbackModel(DIGITS, Optional.of(V2), Optional.of(V1), List.of(), "harm"));
+        assertThat(town.target(AP).words()).isEqualTo("v1");
+    }
 }

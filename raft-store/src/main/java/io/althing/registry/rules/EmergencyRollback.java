@@ -194,25 +194,27 @@ final class EmergencyRollback {
     /** Regions in which a newer version has all traffic but the holdback, which is on the version taken back: they go on to the newer one. */
     static List<RegionRollout> ahead(RegistryState state, Command.RollbackModel command, VersionId version,
             List<ServingTarget> concerned) {
-        return monitoring(state, command, version, concerned, r -> StepGates.halted(state, r).isEmpty());
+        return monitoring(state, command, version, concerned,
+                r -> command.to().isEmpty() && StepGates.halted(state, r).isEmpty());
     }
 
     private static List<RegionRollout> monitoring(RegistryState state, Command.RollbackModel command,
             VersionId version, List<ServingTarget> concerned, Predicate<Rollout> which) {
         return Rollbacks.running(state, command.model())
-                .filter(r -> command.to().isEmpty() && !r.version().equals(version)).filter(which).stream()
+                .filter(r -> !r.version().equals(version)).filter(which).stream()
                 .flatMap(r -> Rollbacks.parts(state, r).stream())
                 .filter(p -> p.phase() == RegionRollout.Phase.MONITORING
                         && concerned.stream().anyMatch(t -> t.region().equals(p.region())))
                 .toList();
     }
 
-    /** The same while the newer version's rollout is paused: it gets nobody more, so the holdback goes back alone. */
+    /** The same while the newer version's rollout is paused, or a person names the way back: the holdback goes back alone. */
     private static boolean holdback(RegistryState state, Command.RollbackModel command, VersionId version,
             ServingTarget target, Optional<VersionId> goal) {
         return goal.isPresent() && !target.canary().map(ServingTarget.CanaryShare::version).equals(goal)
+                && (command.to().isEmpty() || FeatureLevel.agreed(state) >= FeatureLevel.NAMED_WAY_BACK)
                 && !monitoring(state, command, version, List.of(target),
-                        r -> r.state() == Rollout.State.PAUSED && !RollbackVoteDecisions.isOpen(state, r)).isEmpty();
+                        r -> !RollbackVoteDecisions.isOpen(state, r)).isEmpty();
     }
 
     private static Outcome takenBack(DecisionContext asked, Command.RollbackModel command, VersionId version,
