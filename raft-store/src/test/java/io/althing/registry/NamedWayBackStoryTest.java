@@ -348,4 +348,14 @@ class NamedWayBackStoryTest {
         town.does(OPERATOR, new Command.RollbackModel(DIGITS, Optional.of(V2), Optional.of(V1), List.of(), "harm"));
         assertThat(town.target(AP).words()).isEqualTo("v1");
     }
+
+    @Test
+    void a_rollback_of_the_holdback_spares_no_region_the_wait_for_a_monitoring_that_it_requires() {
+        apIsMonitoredFirst();
+        RolloutId id = town.rollout(V2, AP, EU);
+        town.promote(id, AP);
+        town.does(OPERATOR, town.rollback(Optional.of(V1), AP));
+        assertThat(town.target(AP).words()).isEqualTo("v2");
+        assertThat(town.part(id, EU).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
+    }
 }

@@ -254,6 +254,8 @@ final class EmergencyRollback {
                 displace(story, rollout, regions, why);
             }
         });
+        Rollbacks.running(asked.state(), model).filter(r -> asked.follows(FeatureLevel.NAMED_WAY_BACK))
+                .ifPresent(r -> ahead.forEach(part -> unmonitored(story, r, part.region())));
         Succession.beside(asked.state(), model, version)
                 .ifPresent(rollout -> Succession.leave(story, rollout,
                         region -> everywhere || reach.regions().contains(region)
@@ -262,6 +264,14 @@ final class EmergencyRollback {
                         why));
         targets.forEach(story::add);
         return story.accepted();
+    }
+
+    /** Regions that wait for a monitoring which was cut short leave the rollout. */
+    private static void unmonitored(Unfolding story, Rollout rollout, Region required) {
+        Rollbacks.parts(story.state(), rollout).stream().filter(p -> p.phase() == RegionRollout.Phase.WAITING)
+                .filter(p -> ModelPolicies.of(story.state(), rollout, p).gates().requiresMonitored().contains(required))
+                .forEach(p -> story.add(new Event.RegionRolledBack(rollout.id(), p.region(), false, false,
+                        p.lastCheck(), "waited for the monitoring in " + required + ", which a rollback ended early")));
     }
 
     /** Whether a person names a version that no region serves, and to which one would return. */
