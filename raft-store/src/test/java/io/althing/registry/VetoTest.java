@@ -102,4 +102,47 @@ class VetoTest {
         RollbackVoteId vote = opened(town);
         assertThat(afterVote(town, vote, Town.EU, Vote.Choice.ROLLBACK)).isEqualTo(RollbackVote.Result.ROLLBACK);
     }
+
+    /** v2 serves in the regions, and fails in ap-south, which catches up alone. */
+    private static RolloutId failedCatchingUp(Town town, Region... earlier) {
+        RolloutId first = town.rollout(Town.V2, earlier);
+        for (Region region : earlier) {
+            town.passes(1_000);
+            town.promote(first, region);
+        }
+        RolloutId id = town.rollout(Town.V2, Town.AP);
+        town.advance(id, Town.AP);
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), id, Town.AP));
+        return id;
+    }
+
+    @Test
+    void a_person_decides_for_the_others_if_a_region_with_a_veto_has_the_version_from_an_earlier_rollout() {
+        Town town = Town.serving(p -> p, VetoTest::vetoOfEu);
+        RolloutId id = failedCatchingUp(town, Town.US, Town.EU);
+        town.confirmAll();
+        assertThat(Town.REGIONS).map(region -> town.target(region).words()).containsExactly("v1", "v2", "v2");
+        assertThat(town.stored(Town.V2).quarantine()).isPresent();
+        assertThat(town.rollout(id).why()).contains("still served in eu-west, us-east", "althing rollback digits v2");
+
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        assertThat(Town.REGIONS).map(region -> town.target(region).words()).containsOnly("v1");
+    }
+
+    @Test
+    void a_region_that_neither_takes_part_nor_serves_the_version_keeps_it_for_nobody() {
+        Town town = Town.serving(p -> p, VetoTest::vetoOfEu);
+        failedCatchingUp(town, Town.US);
+        assertThat(town.target(Town.US).words()).isEqualTo("v1");
+    }
+
+    @Test
+    void below_its_feature_level_a_veto_holds_in_no_rollout_of_other_regions() {
+        Town town = Town.old(p -> p, VetoTest::vetoOfEu);
+        for (int level = FeatureLevel.RULES; level < FeatureLevel.NAMED_WAY_BACK; level++) {
+            town.does(Town.node(Town.AP), new Command.RaiseFeatureLevel(level));
+        }
+        failedCatchingUp(town, Town.US, Town.EU);
+        assertThat(town.target(Town.EU).words()).isEqualTo("v1");
+    }
 }

@@ -348,9 +348,13 @@ final class RollbackVoteDecisions {
         if (!minor && FeatureLevel.agreed(story.state()) >= FeatureLevel.RULES) {
             Rollbacks.hurry(story, rollout, rollout.scope().stream().filter(concerned).toList(), why);
         }
-        Rollbacks.in(story, rollout, concerned, minor ? WayBack.Harm.MINOR : WayBack.Harm.CRITICAL,
-                Rollbacks.withKept(story.state(), rollout, concerned, why));
-        Rollbacks.elsewhere(story, rollout, concerned, why);
+        List<Region> vetoes = Rollbacks.vetoesOutside(story.state(), rollout, rules(story.state(), rollbackVote));
+        Predicate<Region> spared = region -> !vetoes.isEmpty() && !rollout.scope().contains(region);
+        Predicate<Region> leaves = concerned.and(spared.negate());
+        Rollbacks.in(story, rollout, leaves, minor ? WayBack.Harm.MINOR : WayBack.Harm.CRITICAL,
+                Rollbacks.withKept(story.state(), rollout, leaves, why)
+                        + Rollbacks.spared(story.state(), rollout, concerned.and(spared), vetoes));
+        Rollbacks.elsewhere(story, rollout, leaves, why);
         Succession.beside(story.state(), rollout.model(), rollout.version()).ifPresent(next -> Succession.leave(story,
                 next, concerned, why));
         if (rules(story.state(), rollbackVote).abortScope() == GlobalPolicy.AbortScope.FLEET) {

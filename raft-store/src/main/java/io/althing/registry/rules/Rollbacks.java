@@ -4,6 +4,7 @@ import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Finding;
+import io.althing.registry.GlobalPolicy;
 import io.althing.registry.ModelName;
 import io.althing.registry.Outcome;
 import io.althing.registry.Region;
@@ -195,6 +196,29 @@ final class Rollbacks {
                             .ifPresent(goal -> story.add(new Event.TargetChanged(rollout.model(), t.region(),
                                     Optional.of(goal), Optional.empty(), why))));
         }
+    }
+
+    /** Regions with a veto that have the version from an earlier rollout. They cannot vote, so a person decides for all outside this one. */
+    static List<Region> vetoesOutside(RegistryState state, Rollout rollout, GlobalPolicy.RollbackVoteRules rules) {
+        return FeatureLevel.agreed(state) < FeatureLevel.NAMED_WAY_BACK
+                ? List.of()
+                : serving(state, rollout, region -> rules.veto().contains(region) && !rollout.scope().contains(region)
+                        && Regions.present(state, region));
+    }
+
+    /** Names the regions that keep the version because of these vetoes. */
+    static String spared(RegistryState state, Rollout rollout, Predicate<Region> which, List<Region> vetoes) {
+        List<Region> spared = serving(state, rollout, which);
+        return spared.isEmpty()
+                ? ""
+                : "; " + rollout.version() + " is still served in " + RolloutEnd.names(spared) + ", because "
+                        + RolloutEnd.names(vetoes) + " has a veto and could not vote. To roll it back there: "
+                        + command(rollout.model(), rollout.version());
+    }
+
+    private static List<Region> serving(RegistryState state, Rollout rollout, Predicate<Region> which) {
+        return state.all(Table.TARGETS, rollout.model() + "/").stream().filter(t -> t.names(rollout.version()))
+                .map(ServingTarget::region).filter(which).toList();
     }
 
     /** The reason of a vote's result, with the regions that take no part in the rollout and have to keep its version. */
