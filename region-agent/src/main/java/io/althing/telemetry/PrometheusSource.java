@@ -37,8 +37,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Metrics of a canary from a Prometheus server: counters and a latency histogram per arm. It asks for the counters
  * themselves and takes differences per series, because {@code rate} and {@code increase} extrapolate and a judge needs whole
- * counts, as {@link CounterGrowth} says. The first call for a rollout only takes note of where the counters stand, those of
- * the last quarter of an hour included. If any question fails nothing is taken, so the next check has it all.
+ * counts, as {@link CounterGrowth} says. The first call for a rollout only takes note of where the counters stand; a series that is
+ * missing then may come back as that of a new process, so its earlier values are no base. If any question fails nothing is taken, so the next check has it all.
  */
 public final class PrometheusSource implements MetricSource {
     private static final String CANARY = "canary";
@@ -163,20 +163,20 @@ public final class PrometheusSource implements MetricSource {
     private ArmWindows windows(Object reader, ModelName model, List<String> arms) {
         Reading before = last.get(reader);
         if (before == null) {
-            Map<String, Map<JsonNode, Double>> all = read(model, arms, PrometheusSource::lookingBack);
-            read(model, arms, UnaryOperator.identity())
-                    .forEach((counter, series) -> all.computeIfAbsent(counter, name -> new HashMap<>()).putAll(series));
-            last.put(reader, new Reading(all.entrySet().stream().collect(
+            last.put(reader, new Reading(read(model, arms).entrySet().stream().collect(
                     Collectors.toMap(Map.Entry::getKey, counter -> CounterGrowth.begin(counter.getValue())))));
             return ArmWindows.EMPTY;
         }
-        Map<String, Growth> growth = growth(arms, before, read(model, arms, UnaryOperator.identity()));
+        Map<String, Growth> growth = growth(arms, before, read(model, arms));
         if (growth.values().stream().anyMatch(Growth::torn)) {
-            growth = growth(arms, before, read(model, arms, UnaryOperator.identity()));
+            growth = growth(arms, before, read(model, arms));
         }
         Map<String, Map<JsonNode, CounterGrowth.Standing>> next = new TreeMap<>(before.counters());
         growth.forEach((arm, grown) -> grown.into(arm, next));
         last.put(reader, new Reading(next));
+        if (growth.containsKey(CANARY) && growth.get(CANARY).begins()) {
+            return ArmWindows.EMPTY;
+        }
         SinceRollback since = takenBack.get(model);
         if (since != null && !arms.contains(CANARY)) {
             growth.replaceAll((arm, grown) -> grown.only(since.counted(grown.requests())));
@@ -220,24 +220,18 @@ public final class PrometheusSource implements MetricSource {
                 ask(settings.requests(), model, arm, time()).values().stream().mapToDouble(Double::doubleValue).sum());
     }
 
-    /** A question about series that may be missing just now. A comment ends with its line. */
-    private static String lookingBack(String expression) {
-        return "last_over_time((" + expression + (expression.contains("#") ? "\n" : "") + ")[15m:15s])";
-    }
-
     private String time() {
         return BigDecimal.valueOf(clock.instant().minus(delay).toEpochMilli(), 3).toPlainString();
     }
 
-    private Map<String, Map<JsonNode, Double>> read(ModelName model, List<String> arms, UnaryOperator<String> form) {
+    private Map<String, Map<JsonNode, Double>> read(ModelName model, List<String> arms) {
         String time = time();
-        Function<String, String> query = own.andThen(form);
         Map<String, Map<JsonNode, Double>> counters = new TreeMap<>();
         for (String arm : arms) {
-            counters.put(arm + REQUESTS, ask(query.apply(settings.requests()), model, arm, time));
-            counters.put(arm + ERRORS, ask(query.apply(settings.errors()), model, arm, time));
+            counters.put(arm + REQUESTS, ask(own.apply(settings.requests()), model, arm, time));
+            counters.put(arm + ERRORS, ask(own.apply(settings.errors()), model, arm, time));
             counters.put(arm + LATENCY,
-                    ask(query.apply(settings.latency()), model, arm, time, PrometheusAnswer::buckets));
+                    ask(own.apply(settings.latency()), model, arm, time, PrometheusAnswer::buckets));
         }
         if (arms.contains(CANARY)) {
             Optional.ofNullable(candidates.get(model)).flatMap(Candidates::before)
@@ -258,6 +252,11 @@ public final class PrometheusSource implements MetricSource {
         /** Prometheus took in new samples between the questions: there are errors of requests that are not counted yet. */
         boolean torn() {
             return errors.total() > requests.total();
+        }
+
+        /** The arm's series are new and count from the next reading on; what the other arm showed until then has nothing to be compared with. */
+        boolean begins() {
+            return !requests.appeared().isEmpty() && requests.total() == 0;
         }
 
         Growth only(Predicate<JsonNode> counted) {

@@ -109,15 +109,6 @@ class PrometheusSourceTest {
     }
 
     @Test
-    void a_comment_in_an_expression_hides_nothing_of_the_first_question() {
-        String expression = "requests_total{arm=\"$arm\"} # ours";
-        var source = new PrometheusSource(new PrometheusSource.Settings(URI.create("http://127.0.0.1:1"), expression,
-                expression, expression, Duration.ofSeconds(1)), HttpClient.newHttpClient(), InstantSource.system());
-
-        assertThatThrownBy(() -> source.drain(MODEL, ROLLOUT)).hasMessageContaining("# ours\n)[15m:15s])");
-    }
-
-    @Test
     void a_server_that_does_not_answer_is_named() {
         PrometheusSource source = source(URI.create("http://127.0.0.1:1"));
         assertThatThrownBy(() -> source.drain(MODEL, ROLLOUT)).isInstanceOf(UncheckedIOException.class)
@@ -130,7 +121,7 @@ class PrometheusSourceTest {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             String query = exchange.getRequestURI().getQuery();
-            boolean scraped = asked.incrementAndGet() > 13;
+            boolean scraped = asked.incrementAndGet() > 7;
             int value = query.contains("bucket")
                     ? 0
                     : query.contains("errors") ? scraped ? 18 : 0 : scraped ? 1900 : 1000;
@@ -260,6 +251,51 @@ class PrometheusSourceTest {
                 errors += source.drainStable(MODEL).errors();
             }
             return errors;
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
+    void a_second_attempt_is_not_counted_from_the_counters_of_the_first() throws Exception {
+        int[] first = {3500, 1200};
+
+        assertThat(attempt(first, new int[][]{{-1, -1}, {2000, 20}, {4000, 40}}).getLast().canary())
+                .extracting(ArmWindow::requests, ArmWindow::errors).containsExactly(2000L, 20L);
+        assertThat(attempt(first, new int[][]{{5, -1}, {2005, 200}}).getLast().canary())
+                .extracting(ArmWindow::requests, ArmWindow::errors).containsExactly(2000L, 200L);
+    }
+
+    @Test
+    void both_versions_count_from_the_check_in_which_the_canary_is_first_seen() throws Exception {
+        assertThat(attempt(new int[]{-1, -1}, new int[][]{{-1, -1}, {300, 3}, {600, 6}}))
+                .extracting(check -> check.stable().requests()).containsExactly(0L, 0L, 9000L);
+    }
+
+    /** A rollout's checks, given where the canary's requests and errors stood some minutes before, and stand at each; -1 is a missing series. */
+    private static List<ArmWindows> attempt(int[] earlier, int[][] checks) throws Exception {
+        var check = new AtomicInteger();
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            String query = exchange.getRequestURI().getQuery();
+            int[] canary = query.contains("_over_time") ? earlier : checks[check.get()];
+            int[] arm = query.contains("canary") ? canary : new int[]{9000 * check.get(), 0};
+            int value = query.contains("bucket") ? -1 : arm[query.contains("errors") ? 1 : 0];
+            String series = value < 0 ? "" : "{\"metric\":{\"instance\":\"a\"},\"value\":[1,\"" + value + "\"]}";
+            exchange.getResponseHeaders().add("Connection", "close");
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(("{\"data\":{\"resultType\":\"vector\",\"result\":[" + series + "]}}")
+                    .getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        server.start();
+        try {
+            PrometheusSource source = source(URI.create("http://127.0.0.1:" + server.getAddress().getPort()));
+            List<ArmWindows> all = new ArrayList<>();
+            for (; check.get() < checks.length; check.incrementAndGet()) {
+                all.add(source.drain(MODEL, ROLLOUT));
+            }
+            return all;
         } finally {
             server.stop(0);
         }
