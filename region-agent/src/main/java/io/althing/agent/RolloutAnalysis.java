@@ -283,7 +283,7 @@ final class RolloutAnalysis {
         passes(now, false);
         hindrances.check(windows, Optional.of(visits).filter(known -> counting != Observations.Counting.REQUESTS),
                 lacking);
-        Feed.all(analysis, matter.policy(), windows);
+        Feed.all(analysis, matter.policy(), windows.withoutOutage());
         PolicyTraits.step(matter.policy(), step, RegionPolicy.Step.Mirror.class)
                 .ifPresent(copies -> Feed.mirrored(analysis, matter.policy(), windows));
         Check check = analysis.closeCheck(now.wall());

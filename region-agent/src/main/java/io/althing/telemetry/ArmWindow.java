@@ -22,6 +22,7 @@ public record ArmWindow(long arrivals, long requests, long errors, List<LatencyC
         List<Measured> values, Outcomes outcomes, Returned returned, long refusedLabels, Visits.Count visits) {
     /** Nothing seen. */
     public static final ArmWindow EMPTY = new ArmWindow(0, 0, List.of(), LabelCounts.NONE);
+    private static final int FEW = 10;
 
     /**
      * Requests that took about equally long.
@@ -92,6 +93,16 @@ public record ArmWindow(long arrivals, long requests, long errors, List<LatencyC
     public ArmWindow measured(ArmWindow by) {
         return new ArmWindow(arrivals, by.requests, by.errors, by.latencies, labels, values, outcomes,
                 new Returned(0, returned.labelled(), returned.entered()), refusedLabels, visits);
+    }
+
+    /** Whether the version failed most of the units whose window ended; all of them if they are few. */
+    boolean unanswered() {
+        return 2 * labels.entered() < outcomes.entered() && (labels.entered() == 0 || outcomes.entered() >= FEW);
+    }
+
+    ArmWindow withoutOutcomes() {
+        return new ArmWindow(arrivals, requests, errors, latencies, labels, values, Outcomes.NONE,
+                returned.plus(new Returned(0, 0, outcomes.entered())), refusedLabels, visits);
     }
 
     /** Both together. */

@@ -4,4 +4,11 @@ package io.althing.telemetry;
 public record ArmWindows(ArmWindow stable, ArmWindow canary) {
     /** Nothing seen on either side. */
     public static final ArmWindows EMPTY = new ArmWindows(ArmWindow.EMPTY, ArmWindow.EMPTY);
+
+    /** Users whom both versions failed have no values, which makes any two versions look alike: their outcomes count for the size of a step alone. */
+    public ArmWindows withoutOutage() {
+        return stable.unanswered() && canary.unanswered()
+                ? new ArmWindows(stable.withoutOutcomes(), canary.withoutOutcomes())
+                : this;
+    }
 }

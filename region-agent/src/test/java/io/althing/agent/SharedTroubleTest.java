@@ -96,6 +96,27 @@ class SharedTroubleTest {
     }
 
     @Test
+    void users_whom_both_versions_failed_prove_no_business_metric() {
+        var users = new JudgedUsers(QUARTER,
+                "{name: value, kind: rate, bad: increase, promoteWithin: {absolute: 0.02}, labelWindow: 1m}");
+        users.step(0, 2_500);
+        for (int check = 0; check < 6; check++) {
+            for (int user = 0; user < 400; user++) {
+                users.fail("failed-" + check + "-" + user, 5);
+            }
+            assertThat(users.check().finding()).isEqualTo(Finding.CONTINUE);
+        }
+        for (int check = 0; check < 6; check++) {
+            for (int user = 0; user < 400; user++) {
+                users.ask("answered-" + check + "-" + user);
+            }
+            users.check();
+        }
+
+        assertThat(users.check().finding()).isEqualTo(Finding.PROMOTE);
+    }
+
+    @Test
     void a_canary_that_mends_what_broke_the_stable_version_for_good_is_proven() {
         var analysis = analysis(QUARTER, ERRORS);
         after(analysis, 2, 0, 0);
