@@ -1,4 +1,4 @@
-"""Writes the models of SmallGraphsTest beside this file. Needs `pip install onnx`."""
+"""Writes the models of SmallGraphsTest and OnnxWordsTest beside this file. Needs `pip install onnx`."""
 from pathlib import Path
 
 import numpy as np
@@ -11,7 +11,7 @@ ML = "ai.onnx.ml"
 
 def write(name, nodes, inputs, output, **weights):
     graph = helper.make_graph(nodes, name, inputs, [output], [numpy_helper.from_array(v, k) for k, v in weights.items()])
-    opsets = [helper.make_opsetid("", 17)] + [helper.make_opsetid(ML, 1)] * any(each.domain == ML for each in nodes)
+    opsets = [helper.make_opsetid("", 17)] + [helper.make_opsetid(domain, 1) for domain in sorted({each.domain for each in nodes} - {""})]
     model = helper.make_model(graph, opset_imports=opsets, ir_version=8)
     onnx.save(model, Path(__file__).with_name(name + ".onnx"))
 
@@ -62,3 +62,22 @@ for name, step in ("categories", "ArrayFeatureExtractor1"), ("neighbours", "knny
           [column], tensor("y", T.FLOAT, [1, "n"]), table=np.ones((1, 3), "f"))
 write("binarized-root", [node("Sqrt", ["x"], ["root"]), node("Binarizer", ["root"], ["y"], domain=ML)], [column],
       tensor("y", T.FLOAT, ["n", 1]))
+
+
+def counter(name, pool, tokenexp="[a-zA-Z0-9_]+", length=1, stop=(), rows="n"):
+    """Counts one word or n-gram, with the operators that skl2onnx writes for a CountVectorizer."""
+    write(name, [node("StringNormalizer", ["x"], ["kept"], is_case_sensitive=1, locale="C", stopwords=stop or None),
+                 node("Tokenizer", ["kept"], ["words"], domain="com.microsoft", mark=0, mincharnum=1, pad_value="#", tokenexp=tokenexp),
+                 node("Flatten", ["words"], ["flat"]),
+                 node("TfIdfVectorizer", ["flat"], ["y"], mode="TF", min_gram_length=length, max_gram_length=length, max_skip_count=0,
+                      ngram_counts=[0] * length, ngram_indexes=[0], pool_strings=pool)],
+          [tensor("x", T.STRING, [rows])], tensor("y", T.FLOAT, [rows, 1]))
+
+
+counter("words-english", ["good"])
+counter("words-german", ["schön"])
+counter("words-own-pattern", ["schön"], tokenexp=r"\w+")
+counter("words-any-script", ["schön"], tokenexp=r"[\pL\pN_]{2,}")
+counter("words-pairs", ["buy", "car"], length=2)
+counter("words-stopped", ["good"], stop=["the"])
+counter("words-stopped-alone", ["good"], stop=["the"], rows=1)

@@ -106,6 +106,11 @@ final class FixedBatch implements LoadedModel {
         }).toList();
     }
 
+    /** Whether the model gets each row alone. */
+    boolean rowByRow() {
+        return batch == 1;
+    }
+
     @Override
     public ModelSchema schema() {
         return schema;

@@ -93,7 +93,8 @@ final class Hosting {
         try {
             Optional<String> difference = Examples.difference(loaded, examples, System::nanoTime);
             if (difference.isPresent()) {
-                throw new ModelLoadException(wanted.model(), wanted.version(), difference.get());
+                throw new ModelLoadException(wanted.model(), wanted.version(), difference.get()
+                        + OnnxWords.of(wanted.artifact()).misread().map(why -> ". A likely cause: " + why).orElse(""));
             }
         } catch (IllegalArgumentException e) {
             throw new ModelLoadException(wanted.model(), wanted.version(),

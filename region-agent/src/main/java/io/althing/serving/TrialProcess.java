@@ -120,7 +120,24 @@ final class TrialProcess {
             if (examples.isPresent()) {
                 requireAnswerable(wanted, examples.get(), loaded.schema());
             }
+            requireTextsRead(wanted, loaded, examples.isPresent());
             return loaded.schema();
+        }
+    }
+
+    /** Agents do not ask this either. Examples that agree show that misread words are rare; those with a dropped row are asked one by one, and agree. */
+    private static void requireTextsRead(Hosting.Wanted wanted, LoadedModel loaded, boolean compared)
+            throws ModelLoadException {
+        try {
+            OnnxWords words = OnnxWords.of(wanted.artifact());
+            boolean rowByRow = loaded instanceof FixedBatch fixed && fixed.rowByRow();
+            Optional<String> fault = words.dropped().filter(why -> !rowByRow).or(() -> words.misread()
+                    .filter(why -> !compared).map(why -> why + ", or show by --examples that its answers are right"));
+            if (fault.isPresent()) {
+                throw new ModelLoadException(wanted.model(), wanted.version(), fault.get());
+            }
+        } catch (IOException e) {
+            throw new ModelLoadException(wanted.model(), wanted.version(), "its file cannot be read: " + e, e);
         }
     }
 
