@@ -80,6 +80,7 @@ public final class AgentMain implements AutoCloseable {
         // read by the JDK when the first client is made
         System.setProperty("jdk.httpclient.keepalive.timeout", IDLE_SECONDS);
         DataFormat format = DataFormat.of(config.data(), DataFormat.AGENT);
+        DataOwner.requireForAgent(config.data());
         Machine.requireCipherSuites();
         Machine.requireWritable(config.data());
         Machine.requireClock(Instant.now(), config.key());

@@ -95,6 +95,7 @@ public final class NodeMain implements AutoCloseable {
             StartRefused, InterruptedException {
         this.stack = stack;
         DataFormat format = DataFormat.of(config.data(), DataFormat.NODE);
+        DataOwner.requireForNode(config.data());
         Clock clock = Clock.systemUTC();
         Machine.requireCipherSuites();
         Machine.requireWritable(config.data());
@@ -109,6 +110,10 @@ public final class NodeMain implements AutoCloseable {
         Divergence divergence = Divergence.in(config.data());
         divergence.requireNone();
         format.requireState(codecs);
+        if (!DataOwner.isNode(config.data())) {
+            // an agent that starts at the same moment finds no files of a node yet
+            stack.push(DataLock.take(config.data()));
+        }
         format.mark();
         RaftWiring wiring = RaftWiring.of(config, genesis);
         var tokens = new TokenFile(config.tokens(), new Region(config.region()), clock);

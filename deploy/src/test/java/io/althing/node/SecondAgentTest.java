@@ -25,6 +25,17 @@ class SecondAgentTest {
     void an_agent_with_other_ports_on_the_directory_of_one_that_runs_is_refused() throws Exception {
         secret("region.key", Base64.getEncoder().encodeToString(new byte[32]));
         secret("agent.token", "a token");
+        Path data = Files.createDirectory(dir.resolve("agent"));
+        Files.writeString(data.resolve("journal"), "written\nby the first\n");
+        DataLock first = DataLock.take(data);
+        try (first) {
+            assertThatThrownBy(() -> DataLock.take(data)).isInstanceOf(ConfigException.class)
+                    .hasMessageContaining("another process runs on the data directory " + data);
+            assertThat(AgentMain.run(agent())).isEqualTo(ProcessExit.BAD_CONFIG);
+        }
+    }
+
+    private AgentConfig agent() throws Exception {
         Path config = Files.writeString(dir.resolve("agent.yaml"), """
                 region: eu-west
                 api: http://127.0.0.1:7720
@@ -34,13 +45,7 @@ class SecondAgentTest {
                 data: agent
                 gateway: {host: 127.0.0.1, port: 0}
                 """);
-        Path data = Files.createDirectory(dir.resolve("agent"));
-        Files.writeString(data.resolve("journal"), "written\nby the first\n");
-        try (DataLock first = DataLock.take(data)) {
-            assertThatThrownBy(() -> DataLock.take(data)).isInstanceOf(ConfigException.class)
-                    .hasMessageContaining("another process runs on the data directory " + data);
-            assertThat(AgentMain.run(AgentConfig.read(config))).isEqualTo(ProcessExit.BAD_CONFIG);
-        }
+        return AgentConfig.read(config);
     }
 
     private void secret(String name, String text) throws IOException {
@@ -52,5 +57,33 @@ class SecondAgentTest {
     void the_next_agent_may_have_the_directory_once_the_first_has_ended() throws Exception {
         DataLock.take(dir).close();
         DataLock.take(dir).close();
+    }
+
+    @Test
+    void an_agent_on_the_directory_of_a_node_is_refused_before_it_writes() throws Exception {
+        Path data = Files.createDirectories(dir.resolve("agent/raft")).resolveSibling("");
+        Files.writeString(data.resolve("identity"), "of a node\n");
+        secret("region.key", "no key, so that an agent that gets so far ends");
+
+        assertThat(AgentMain.run(agent())).isEqualTo(ProcessExit.BAD_CONFIG);
+
+        assertThat(data.toFile().list()).containsExactlyInAnyOrder("raft", "identity");
+        assertThatThrownBy(() -> DataOwner.requireForAgent(data)).hasMessageContaining("data directory of a node");
+    }
+
+    @Test
+    void a_node_is_refused_the_directory_of_an_agent_unless_its_own_data_are_there() throws Exception {
+        Path data = Files.createDirectory(dir.resolve("agent"));
+        Files.writeString(data.resolve("journal"), "");
+        NodeConfig node = NodeConfig.read(Files.writeString(dir.resolve("node.yaml"), """
+                {node: a, region: b, genesis: g, data: agent, tokens: t, raft: {listen: '127.0.0.1:0'},
+                 api: {host: 127.0.0.1, port: 0}, audit: {log: k}}
+                """));
+        assertThatThrownBy(() -> NodeMain.start(node, NodeSeams.none(), fatal -> {}))
+                .hasMessageContaining("data directory of an agent");
+
+        Files.createDirectory(data.resolve("raft"));
+        Files.writeString(data.resolve("identity"), "of a node\n");
+        DataOwner.requireForNode(data);
     }
 }
