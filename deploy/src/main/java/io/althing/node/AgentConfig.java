@@ -215,7 +215,7 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
         Path here = file.toAbsolutePath();
         return new AgentConfig(config.region, config.api, here.resolveSibling(config.token),
                 here.resolveSibling(config.key),
-                here.resolveSibling(config.policy), here.resolveSibling(config.data),
+                here.resolveSibling(config.policy), ConfigFile.data(file, config.data),
                 config.gateway.beside(here), config.operations.map(own -> own.beside(here)),
                 config.upstream, config.router, config.prometheus.map(own -> own.beside(here)),
                 config.authorities.map(here::resolveSibling),

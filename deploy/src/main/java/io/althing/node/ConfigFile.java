@@ -78,6 +78,20 @@ final class ConfigFile {
         }
     }
 
+    /**
+     * The directory that field {@code data} of the file names.
+     *
+     * @throws ConfigException if it begins with ~/, unless a folder of that name holds data already
+     */
+    static Path data(Path file, Path written) throws ConfigException {
+        Path data = file.toAbsolutePath().resolveSibling(written);
+        if (written.toString().startsWith("~/") && !DataOwner.isNode(data) && !DataOwner.isAgent(data)) {
+            throw new ConfigException(file + ": field 'data' is '" + written
+                    + "', but only a shell takes ~ for a home directory; write the whole path");
+        }
+        return data;
+    }
+
     /** A field without a value is as good as none. */
     private static Json json(Object value, int depth) {
         if (depth > DEEPEST) {

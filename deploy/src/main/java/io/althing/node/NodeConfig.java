@@ -183,7 +183,7 @@ public record NodeConfig(String node, String region,
         NodeConfig config = ConfigFile.read(file, NodeConfig.class);
         Path here = file.toAbsolutePath();
         return new NodeConfig(config.node, config.region, here.resolveSibling(config.genesis),
-                here.resolveSibling(config.data),
+                ConfigFile.data(file, config.data),
                 here.resolveSibling(config.tokens), config.raft, config.api.beside(here), config.audit.beside(here),
                 Optional.of(config.toPeers().beside(here)),
                 config.webhooks.stream().map(hook -> hook.beside(here)).toList());

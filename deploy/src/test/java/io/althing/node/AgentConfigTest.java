@@ -165,4 +165,14 @@ class AgentConfigTest {
         assertThatThrownBy(() -> read(GOOD.replace("eu-west", "EU-West"))).isInstanceOf(ConfigException.class)
                 .hasMessageContaining("'EU-West' is not a region name");
     }
+
+    @Test
+    void a_tilde_for_the_home_directory_is_refused_unless_data_lie_in_a_folder_of_that_name() throws Exception {
+        String text = GOOD.replace("data: agent", "data: ~/x");
+        Path folder = Files.createDirectories(dir.resolve("~/x"));
+        assertThatThrownBy(() -> read(text)).hasMessageContainingAll("field 'data' is '~/x'", "write the whole path");
+
+        Files.writeString(folder.resolve("journal"), "");
+        assertThat(read(text).data()).isEqualTo(folder);
+    }
 }
