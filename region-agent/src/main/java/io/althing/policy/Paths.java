@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Field paths such as {@code spec.analysis.metrics[1].name}. */
 final class Paths {
     private static final int SHOWN = 80;
+    private static final Pattern INDEX = Pattern.compile("\\[[0-9]{1,9}]");
 
     private Paths() {}
 
@@ -28,7 +30,7 @@ final class Paths {
     static JsonNode at(JsonNode tree, String path) {
         JsonNode node = tree;
         for (String part : parts(path)) {
-            node = part.startsWith("[")
+            node = INDEX.matcher(part).matches()
                     ? node.path(Integer.parseInt(part.substring(1, part.length() - 1)))
                     : node.path(part);
         }

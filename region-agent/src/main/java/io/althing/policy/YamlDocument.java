@@ -155,7 +155,10 @@ final class YamlDocument {
         if (tag.equals(Tag.NULL)) {
             return JSON.nullNode();
         }
-        if (tag.equals(Tag.ENV_TAG)) {
+        if (text.codePoints().anyMatch(sign -> Character.getType(sign) == Character.SURROGATE)) {
+            fault(line(scalar), path, "",
+                    "has half of a character, an escape from \\ud800 to \\udfff without its pair; remove it");
+        } else if (tag.equals(Tag.ENV_TAG)) {
             fault(line(scalar), path, text,
                     "is a variable, and none is filled in here; write its value, or put it in quotes");
         } else if (tag.getValue().startsWith("!")) {
