@@ -1,9 +1,11 @@
 package io.althing.cli;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.althing.client.ExitCode;
 import io.althing.client.TextTable;
 import io.althing.client.JsonNodes;
 import io.althing.page.PolicyChanges;
+import io.althing.policy.WrittenPolicy;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
@@ -13,13 +15,18 @@ import io.althing.registry.rules.PolicyRules;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What policy files would change.
  *
+ * @param changes by the fields of the API's policies
+ * @param written the same by the fields of the files, for people
  * @param faults what is wrong with all policies taken together
  */
-record PolicyDiff(List<Change> changes, List<Objection> objections, List<String> faults) {
+record PolicyDiff(List<Change> changes, @JsonIgnore List<Change> written, List<Objection> objections,
+        List<String> faults) {
     /** @param of a region, or {@code global} */
     record Change(String of, String field, String before, String after) {}
 
@@ -46,21 +53,38 @@ record PolicyDiff(List<Change> changes, List<Objection> objections, List<String>
         List<Region> regions = active.regions().stream().map(RegionPolicy::region).toList();
         List<Change> changes = new ArrayList<>();
         List<Objection> objections = new ArrayList<>();
-        given.global().ifPresent(
-                global -> changes.addAll(changes("global", GlobalPolicy.class, active.global(), global)));
+        List<Change> written = new ArrayList<>();
+        given.global().ifPresent(global -> {
+            List<Change> stored = changes("global", GlobalPolicy.class, active.global(), global);
+            changes.addAll(stored);
+            written.addAll(
+                    written("global", WrittenPolicy.fields(active.global()), WrittenPolicy.fields(global), stored));
+        });
         for (RegionPolicy policy : given.regions()) {
             RegionPolicy now = active.regions().stream().filter(its -> its.region().equals(policy.region())).findFirst()
                     .orElseGet(() -> Policies.builtIn(policy.region()));
-            if (changes.addAll(changes(policy.region().value(), RegionPolicy.class, now, policy))) {
+            String of = policy.region().value();
+            List<Change> stored = changes(of, RegionPolicy.class, now, policy);
+            if (changes.addAll(stored)) {
+                written.addAll(written(of, WrittenPolicy.fields(now), WrittenPolicy.fields(policy), stored));
                 objections.addAll(Objection.to(policy, voting));
             }
         }
-        return new PolicyDiff(changes, objections, GivenPolicies.faults(then, regions));
+        return new PolicyDiff(changes, written, objections, GivenPolicies.faults(then, regions));
     }
 
     private static <T extends Record> List<Change> changes(String of, Class<T> type, T before, T after) {
         return PolicyChanges.between(type, before, after).stream()
                 .map(change -> new Change(of, change.field(), change.before(), change.after())).toList();
+    }
+
+    /** @param stored stands in where a policy from the API differs in what no file can say */
+    private static List<Change> written(String of, Map<String, String> before, Map<String, String> after,
+            List<Change> stored) {
+        List<Change> written = Stream.concat(before.keySet().stream(), after.keySet().stream()).distinct().sorted()
+                .map(field -> new Change(of, field, before.getOrDefault(field, ""), after.getOrDefault(field, "")))
+                .filter(change -> !change.before().equals(change.after())).toList();
+        return written.isEmpty() ? stored : written;
     }
 
     int print(ClusterOptions cluster) {
@@ -75,7 +99,7 @@ record PolicyDiff(List<Change> changes, List<Objection> objections, List<String>
 
     private void print(PrintWriter out) {
         TextTable table = new TextTable("OF", "FIELD", "NOW", "THEN");
-        changes.forEach(change -> table.row(change.of(), change.field(), Views.orDash(change.before()),
+        written.forEach(change -> table.row(change.of(), change.field(), Views.orDash(change.before()),
                 Views.orDash(change.after())));
         table.print(out, "no differences from the active policies");
         objections.forEach(objection -> out.println(objection.text()));

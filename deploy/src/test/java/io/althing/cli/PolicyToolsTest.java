@@ -93,8 +93,12 @@ class PolicyToolsTest {
 
         String hasty = edited("ap-south.yaml", "setWeight: 25}", "setWeight: 40}");
         assertThat(ask("policy", "diff", hasty)).as(err.toString()).isEqualTo(ExitCode.REFUSED);
-        assertThat(out.toString()).containsPattern("ap-south +steps\\.0\\.basisPoints +2500 +4000").contains(
-                "eu-west objects: ap-south's spec.strategy.canary is 40 % at first, but eu-west has accepts.others.maxFirstWeight: 25 %");
+        assertThat(out.toString()).containsPattern("ap-south +spec.strategy.canary.steps\\[0].setWeight +25 +40")
+                .contains(
+                        "eu-west objects: ap-south's spec.strategy.canary is 40 % at first, but eu-west has accepts.others.maxFirstWeight: 25 %");
+
+        assertThat(ask("policy", "diff", hasty, "-o", "json")).isEqualTo(ExitCode.REFUSED);
+        assertThat(out.toString()).contains("steps.0.basisPoints").doesNotContain("written");
     }
 
     private int diff(String before, String after) throws IOException {

@@ -25,4 +25,15 @@ public final class Durations {
         };
         return OptionalLong.of(Long.parseLong(match.group(1)) * unit);
     }
+
+    /** In the largest unit up to hours that leaves nothing over; some fields take no days. */
+    static String text(long millis) {
+        if (millis == 0 || millis % 1_000 != 0) {
+            return millis + "ms";
+        }
+        if (millis % 60_000 != 0) {
+            return millis / 1_000 + "s";
+        }
+        return millis % 3_600_000 == 0 ? millis / 3_600_000 + "h" : millis / 60_000 + "m";
+    }
 }
