@@ -32,6 +32,7 @@ import java.util.TreeSet;
  */
 public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, boolean more,
         List<ServingTarget> serving, String history, List<SuccessRate> rates) {
+    private static final int HALF = 5_000;
     private static final List<String> COLORS = List.of("#0072b2", "#a85b00", "#00745a", "#a3457d", "#4a5fb0", "#b03a00",
             "#5f6b76");
 
@@ -92,7 +93,7 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
         return words;
     }
 
-    /** One version's time as stable in a region, or a time in which the region served none. */
+    /** A time in which most users of a region got one version, or a time in which the region served none. */
     private record Span(Instant from, Optional<VersionId> version) {}
 
     ModelPage with(List<ModelVersion> newest, boolean olderOnes) {
@@ -108,11 +109,11 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
         Map<String, List<Span>> regions = new TreeMap<>();
         for (Happened.Dated dated : reports) {
             if (dated.event() instanceof Event.ActualReported report
-                    && (report.actual().stable().isPresent() || regions.containsKey(report.region().value()))) {
-                Optional<VersionId> stable = report.actual().stable();
+                    && (prevailing(report.actual()).isPresent() || regions.containsKey(report.region().value()))) {
+                Optional<VersionId> version = prevailing(report.actual());
                 List<Span> spans = regions.computeIfAbsent(report.region().value(), region -> new ArrayList<>());
-                if (spans.isEmpty() || !spans.getLast().version().equals(stable)) {
-                    spans.add(new Span(dated.at(), stable));
+                if (spans.isEmpty() || !spans.getLast().version().equals(version)) {
+                    spans.add(new Span(dated.at(), version));
                 }
             } else if (dated.event() instanceof Event.RegionRemoved removed) {
                 Optional.ofNullable(regions.get(removed.region().value()))
@@ -121,6 +122,11 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
         }
         return new ModelPage(frame, model, versions, more, serving, regions.isEmpty() ? "" : bands(regions, now),
                 rates);
+    }
+
+    /** A version that is monitored has nearly all users for days, and is a canary all that time. */
+    private static Optional<VersionId> prevailing(ServingTarget.Actual actual) {
+        return actual.canary().filter(canary -> actual.weightBasisPoints() > HALF).or(actual::stable);
     }
 
     private static String bands(Map<String, List<Span>> regions, Instant now) {

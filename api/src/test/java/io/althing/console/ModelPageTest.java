@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.history.Happened;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.Town;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -57,5 +58,14 @@ class ModelPageTest {
         assertThat(page().trial(town.stored(Town.V2))).doesNotContain("quarantined");
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
         assertThat(page().trial(town.stored(Town.V2))).contains("It is quarantined", "with a reason");
+    }
+
+    @Test
+    void a_version_that_has_all_users_but_the_holdback_is_shown_as_served() {
+        var actual = new ServingTarget.Actual(1, Optional.of(Town.V1), Optional.of(Town.V2), 9_800, Instant.EPOCH);
+        var report = new Event.ActualReported(Town.DIGITS, Town.AP, actual, Town.signed(Town.AP));
+
+        assertThat(page().with(List.of(new Happened.Dated(Instant.EPOCH, report)), Instant.ofEpochSecond(100))
+                .history()).contains(">v2<").doesNotContain(">v1<");
     }
 }
