@@ -120,6 +120,8 @@ public final class Words {
             case Event.WindowPassed e -> Optional.of(e.region() + " goes on outside its windows" + because(e.why()));
             case Event.PauseLifted e -> Optional.of(e.region() + ": a person ended the pause");
             case Event.RegionRolledBack e -> Optional.of(e.region() + " rolled back" + because(e.why()));
+            case Event.RegionRecovery e when e.signature().isEmpty() ->
+                Optional.of(e.region() + ": not known whether users recovered");
             case Event.RegionRecovery e ->
                 Optional.of(e.region() + (e.recovered() ? ": users recovered" : ": users did not recover"));
             case Event.TargetChanged e -> e.canary().filter(ServingTarget.CanaryShare::mirrored)

@@ -6,6 +6,7 @@ import io.althing.registry.Event;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -18,5 +19,15 @@ class WordsTest {
         assertThat(Words.of(List.of(new Event.PauseLifted(rollout, Town.AP, 0, "fine"),
                 new Event.PauseLifted(rollout, Town.US, 0, "fine"))))
                 .containsExactly("ap-south: a person ended the pause", "us-east: a person ended the pause");
+    }
+
+    @Test
+    void a_watch_that_the_next_rollout_ends_says_nothing_of_the_users() {
+        Town town = Town.serving();
+        town.advance(town.rollout(Town.V2), Town.AP);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        town.confirmAll();
+        town.rollout(Town.V3);
+        assertThat(Words.of(town.last())).contains("ap-south: not known whether users recovered");
     }
 }
