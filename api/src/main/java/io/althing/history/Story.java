@@ -1,9 +1,12 @@
 package io.althing.history;
 
 import io.althing.registry.Event;
+import io.althing.registry.Region;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.VersionId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +20,8 @@ public final class Story {
     private Story() {}
 
     /**
-     * The entries that name the rollout, regions' reports on the targets it set, and what people did to its version afterwards, until
-     * somebody requests that version again.
+     * The entries that name the rollout, regions' reports on the targets it set, and what people did to its version afterwards. Once
+     * somebody has requested that version again, only rollbacks in regions that still have it from this rollout belong here.
      *
      * @param named the entries that name the rollout
      * @param later the model's entries since the request in which targets changed or were reported, or rollouts were requested
@@ -30,12 +33,16 @@ public final class Story {
             story.put(entry.auditIndex(), entry);
             targets.add(entry.entry().at().index());
         }
+        Set<Region> reached = new HashSet<>();
+        boolean again = false;
         for (LogEntry entry : later) {
-            if (requestsAgain(entry, rollout)) {
-                break;
-            }
-            boolean back = entry.events(Event.ModelRolledBack.class).anyMatch(
-                    e -> e.model().equals(rollout.model()) && e.version().equals(rollout.version()));
+            again |= requestsAgain(entry, rollout);
+            List<Event.ModelRolledBack> backs = entry.events(Event.ModelRolledBack.class)
+                    .filter(e -> e.model().equals(rollout.model()) && e.version().equals(rollout.version())).toList();
+            boolean back = again
+                    ? backs.stream().flatMap(e -> e.regions().stream()).anyMatch(reached::contains)
+                    : !backs.isEmpty();
+            follow(reached, entry, rollout);
             if (back) {
                 targets.add(entry.entry().at().index());
             }
@@ -45,6 +52,17 @@ public final class Story {
             }
         }
         return own(rollout, List.copyOf(story.values()));
+    }
+
+    /** Keeps up which regions have the version from the rollout. */
+    private static void follow(Set<Region> reached, LogEntry entry, Rollout rollout) {
+        entry.events(Event.RegionAdvanced.class).filter(e -> e.rollout().equals(rollout.id()))
+                .forEach(e -> reached.add(e.region()));
+        Optional<VersionId> version = Optional.of(rollout.version());
+        entry.events(Event.TargetChanged.class)
+                .filter(e -> e.model().equals(rollout.model()) && !e.stable().equals(version)
+                        && !e.canary().map(ServingTarget.CanaryShare::version).equals(version))
+                .forEach(e -> reached.remove(e.region()));
     }
 
     /** The entries without what they say of other rollouts: one that begins may end the one before, and a region leaves many at once. */

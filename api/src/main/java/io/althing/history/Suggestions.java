@@ -81,12 +81,16 @@ final class Suggestions {
 
     private Optional<Suggestion> first(Vote vote, int share) {
         long users = users(vote.evidence());
+        String remedy = Optional.ofNullable(rows.policies().get(vote.region()))
+                .filter(policy -> policy.strategy() == RegionPolicy.Strategy.CANARY).isPresent()
+                        ? "a smaller spec.strategy.canary.steps[0].setWeight"
+                        : "a small share, by spec.strategy.canary";
         return share <= SMALL || users == 0
                 ? Optional.empty()
                 : Optional.of(new Suggestion(
                         vote.region() + " found harm at its first step, " + Words.share(share) + " of its users: "
                                 + users + " users had got " + version + " by then",
-                        "Begin with a smaller spec.strategy.canary.steps[0].setWeight: at " + Words.share(SMALLEST)
+                        "Begin with " + remedy + ": at " + Words.share(SMALLEST)
                                 + " about " + Math.max(1, users * SMALLEST / share)
                                 + " users would have got " + version + " in the same time"));
     }

@@ -6,6 +6,7 @@ import io.althing.codec.AuditEntryCodec;
 import io.althing.registry.Actor;
 import io.althing.registry.Applied;
 import io.althing.registry.Command;
+import io.althing.registry.Event;
 import io.althing.registry.Papers;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RollbackVoteId;
@@ -102,5 +103,30 @@ class PostmortemTest {
         town.does(Town.OPERATOR, new Command.AbortRollout(rollout, "complaints"));
         assertThat(decidedBy(rollout)).contains("olga");
         assertThat(meanwhile).isEmpty();
+    }
+
+    @Test
+    void a_rollback_is_told_by_the_rollout_that_brought_the_version_although_another_region_caught_up() {
+        recordAs(Town.OPERATOR);
+        RolloutId first = town.rollout(Town.V2, Town.AP);
+        town.promote(first, Town.AP);
+        town.promote(town.rollout(Town.V2, Town.EU), Town.EU);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2), Town.EU));
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        assertThat(Story.of(town.rollout(first), List.of(), story).stream()
+                .flatMap(entry -> entry.events(Event.ModelRolledBack.class))).singleElement()
+                .satisfies(back -> assertThat(back.regions()).contains(Town.AP));
+    }
+
+    @Test
+    void a_region_without_steps_is_not_told_to_change_its_first() {
+        town.agrees(Papers.regionPolicy(Town.AP, RegionPolicy.Strategy.ALL_AT_ONCE)
+                .with(new RegionPolicy.Monitoring(200, 86_400_000)));
+        recordAs(Town.CONTROLLER);
+        RolloutId rollout = town.rollout(Town.V2);
+        town.advance(rollout, Town.AP);
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), rollout, Town.AP));
+        assertThat(postmortem(rollout, List.of()).suggestions()).singleElement()
+                .satisfies(told -> assertThat(told.advice()).contains("by spec.strategy.canary"));
     }
 }
