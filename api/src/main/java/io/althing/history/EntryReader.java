@@ -26,6 +26,11 @@ record EntryReader(AuditSearch search, AuditEntryCodec codec) {
         return walk(with(filter, type), AuditSearch.Order.NEWEST_FIRST, Optional.empty(), FEW);
     }
 
+    /** The same, oldest first. */
+    Stream<LogEntry> oldest(EntryFilter filter, Class<? extends Event> type) {
+        return walk(with(filter, type), AuditSearch.Order.OLDEST_FIRST, Optional.empty(), FEW);
+    }
+
     /** The entries with such an event that follow this one, oldest first; only those that are asked for are read. */
     Stream<LogEntry> after(LogEntry entry, EntryFilter filter, Class<? extends Event> type) {
         return walk(with(filter, type), AuditSearch.Order.OLDEST_FIRST, Optional.of(entry.auditIndex() + 1), FEW);

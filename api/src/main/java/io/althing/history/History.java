@@ -1,19 +1,17 @@
 package io.althing.history;
 
-import io.althing.registry.RegionRecord;
-import io.althing.registry.Region;
-import java.util.Comparator;
-import java.util.function.BinaryOperator;
-import java.util.function.Predicate;
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.RecordJson;
 import io.althing.registry.Event;
 import io.althing.registry.ModelName;
+import io.althing.registry.Region;
+import io.althing.registry.RegionRecord;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.search.AuditSearch;
 import io.althing.store.Consistency;
@@ -21,11 +19,14 @@ import io.althing.store.RegistryStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -70,8 +71,14 @@ public final class History {
 
     /** Which versions regions served at that instant. */
     public List<Period> periods(ModelName model, Instant at) {
-        List<LogEntry> entries = withRemovals(log.all(of(model), SERVING));
-        return Periods.at(at, model, entries, rollouts(entries));
+        Stream<Region> removed = removals().stream().flatMap(entry -> entry.events(Event.RegionRemoved.class))
+                .map(Event.RegionRemoved::region);
+        Stream<Region> present = read(state -> state.all(Table.TARGETS, model + "/")).stream()
+                .map(ServingTarget::region);
+        return Stream.concat(removed, present).distinct().sorted().flatMap(region -> {
+            List<LogEntry> entries = withRemovals(new RegionLog(log, model, region).around(at));
+            return Periods.at(at, model, entries, rollouts(entries)).stream();
+        }).toList();
     }
 
     /**
@@ -115,8 +122,10 @@ public final class History {
                 .toList());
         List<LogEntry> entries = log.all(filter,
                 List.of(Event.TargetChanged.class, Event.ActualReported.class, Event.RegionRecovery.class));
-        Map<RolloutId, Rollout> left = rollouts(entries.stream()
+        Map<RolloutId, Rollout> named = rollouts(entries.stream()
                 .flatMap(entry -> entry.events(Event.RegionRolledBack.class)).map(Event.RegionRolledBack::rollout));
+        Map<RolloutId, SuccessRates.Left> left = read(state -> named.values().stream()
+                .collect(Collectors.toMap(Rollout::id, rollout -> SuccessRates.Left.of(state, rollout))));
         return SuccessRates.of(rollouts, entries, left, clock.instant()).stream()
                 .filter(rate -> model.map(rate.model()::equals).orElse(true)).toList();
     }
@@ -124,9 +133,13 @@ public final class History {
     /** A region that was lost reports no end of what it served, and its removal need not name the model. */
     private List<LogEntry> withRemovals(List<LogEntry> entries) {
         var all = new TreeMap<Long, LogEntry>();
-        Stream.concat(entries.stream(), log.all(EntryFilter.ALL, List.of(Event.RegionRemoved.class)).stream())
+        Stream.concat(entries.stream(), removals().stream())
                 .forEach(entry -> all.put(entry.auditIndex(), entry));
         return List.copyOf(all.values());
+    }
+
+    private List<LogEntry> removals() {
+        return log.all(EntryFilter.ALL, List.of(Event.RegionRemoved.class));
     }
 
     private static EntryFilter of(ModelName model) {

@@ -108,7 +108,7 @@ final class Periods {
                 (region, target) -> new Target(target.entry(), target.why(), target.rollout(), since));
     }
 
-    private static Map<VersionId, Integer> shares(ServingTarget.Actual actual) {
+    static Map<VersionId, Integer> shares(ServingTarget.Actual actual) {
         var shares = new TreeMap<VersionId, Integer>();
         int canary = actual.canary().isPresent() ? actual.weightBasisPoints() : 0;
         actual.stable().filter(version -> canary < FULL).ifPresent(version -> shares.put(version, FULL - canary));

@@ -45,7 +45,8 @@ public record SuccessRate(ModelName model, Optional<Region> region, Rate rollout
             String aim = "aim " + aimPercent + " %";
             return good + " of " + all + switch (verdict) {
                 case MET -> " (" + Words.rate(good, all) + "), " + aim + " met";
-                case MISSED -> " (" + Words.rate(good, all) + "), " + aim + " missed";
+                // rounded down, or it might read as the aim itself
+                case MISSED -> " (" + Words.rate(good * 10_000 / all, 10_000) + "), " + aim + " missed";
                 case TOO_FEW -> ", too few to tell (" + aim + ")";
             };
         }

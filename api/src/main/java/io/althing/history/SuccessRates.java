@@ -4,8 +4,13 @@ import io.althing.registry.Event;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
+import io.althing.registry.RegistryState;
+import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import io.althing.registry.Table;
+import io.althing.registry.rules.ModelPolicies;
+import io.althing.registry.rules.Policies;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Counts how many rollouts and rollbacks of a period succeeded. */
@@ -41,12 +47,38 @@ final class SuccessRates {
     }
 
     /**
+     * A rollout that regions left.
+     *
+     * @param patience how long after its rollback each region that still watches its users has to say whether they recovered
+     */
+    record Left(Rollout rollout, Map<Region, Duration> patience) {
+        /** Copies the map. */
+        Left {
+            patience = Map.copyOf(patience);
+        }
+
+        static Left of(RegistryState state, Rollout rollout) {
+            long lost = Policies.global(state, rollout.policySet()).regionLostAfterMillis();
+            return new Left(rollout, state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
+                    .filter(part -> part.recovery() == RegionRollout.Recovery.WATCHING)
+                    .collect(Collectors.toMap(RegionRollout::region, part -> Duration.ofMillis(
+                            lost + ModelPolicies.of(state, rollout, part).rollback().recoveryWindowMillis()))));
+        }
+
+        /** A rollout that went back in some regions only, or was aborted, never escalates. */
+        private boolean silent(Region region, Duration waited) {
+            return rollout.state() == Rollout.State.ESCALATED
+                    || (patience.containsKey(region) && waited.compareTo(patience.get(region)) > 0);
+        }
+    }
+
+    /**
      * For each model the rates of all regions together, then of each region.
      *
      * @param entries in which targets changed, or regions reported what they serve or whether users recovered, oldest first
      * @param left the rollouts that regions leave in the entries
      */
-    static List<SuccessRate> of(List<Ended> rollouts, List<LogEntry> entries, Map<RolloutId, Rollout> left,
+    static List<SuccessRate> of(List<Ended> rollouts, List<LogEntry> entries, Map<RolloutId, Left> left,
             Instant now) {
         List<Rollback> rollbacks = Rollback.in(entries, left).stream().filter(back -> back.over(now)).toList();
         Map<ModelName, Set<Region>> places = new TreeMap<>();
@@ -81,10 +113,10 @@ final class SuccessRates {
      * @param confirmed when the region reported that it serves this target or a later one
      * @param recovered what it said of its users
      */
-    private record Rollback(ModelName model, Region region, LogEntry decided, Optional<Rollout> watched,
+    private record Rollback(ModelName model, Region region, LogEntry decided, Optional<Left> watched,
             Optional<Instant> confirmed, Optional<Boolean> recovered) {
         /** All of them, by the order in which they were decided. */
-        static List<Rollback> in(List<LogEntry> entries, Map<RolloutId, Rollout> left) {
+        static List<Rollback> in(List<LogEntry> entries, Map<RolloutId, Left> left) {
             List<Rollback> all = new ArrayList<>();
             for (LogEntry entry : entries) {
                 for (Event event : entry.events()) {
@@ -101,20 +133,27 @@ final class SuccessRates {
         }
 
         /** One entry may change the targets of several models in a region, each for another reason. */
-        private static Optional<Rollback> by(LogEntry entry, Event.TargetChanged target, Map<RolloutId, Rollout> left) {
+        private static Optional<Rollback> by(LogEntry entry, Event.TargetChanged target, Map<RolloutId, Left> left) {
             List<Event.RegionRolledBack> leaving = entry.events(Event.RegionRolledBack.class)
                     .filter(e -> e.region().equals(target.region()) && Optional.ofNullable(left.get(e.rollout()))
-                            .filter(rollout -> rollout.model().equals(target.model())).isPresent())
+                            .filter(each -> each.rollout().model().equals(target.model())).isPresent())
                     .toList();
-            if (leaving.isEmpty()
+            if (leaving.isEmpty() && !voted(entry, target)
                     && entry.events(Event.ModelRolledBack.class)
                             .noneMatch(e -> e.regions().contains(target.region()))) {
                 return Optional.empty();
             }
-            Optional<Rollout> watched = leaving.stream().filter(Event.RegionRolledBack::watching).findFirst()
+            Optional<Left> watched = leaving.stream().filter(Event.RegionRolledBack::watching).findFirst()
                     .map(e -> left.get(e.rollout()));
             return Optional.of(
                     new Rollback(target.model(), target.region(), entry, watched, Optional.empty(), Optional.empty()));
+        }
+
+        /** A vote also takes the version from regions that have it from an earlier rollout, and so leave none. */
+        private static boolean voted(LogEntry entry, Event.TargetChanged target) {
+            return entry.events(Event.RollbackVoteSettled.class)
+                    .anyMatch(vote -> vote.result() == RollbackVote.Result.ROLLBACK)
+                    && entry.events(Event.RegionAdvanced.class).noneMatch(e -> e.region().equals(target.region()));
         }
 
         private Rollback with(LogEntry entry, Event.ActualReported report) {
@@ -126,7 +165,7 @@ final class SuccessRates {
 
         private Rollback with(Event.RegionRecovery recovery) {
             return recovery.region().equals(region)
-                    && watched.filter(r -> r.id().equals(recovery.rollout())).isPresent()
+                    && watched.filter(r -> r.rollout().id().equals(recovery.rollout())).isPresent()
                             ? new Rollback(model, region, decided, watched, confirmed,
                                     Optional.of(recovery.recovered()))
                             : this;
@@ -139,7 +178,8 @@ final class SuccessRates {
         /** A region that is late has failed whatever it says of its users, and a silent one never says anything. */
         boolean over(Instant now) {
             return prompt()
-                    ? recovered.isPresent() || watched.filter(r -> r.state() != Rollout.State.ESCALATED).isEmpty()
+                    ? recovered.isPresent()
+                            || watched.map(r -> r.silent(region, Duration.between(decided.time(), now))).orElse(true)
                     : now.isAfter(decided.time().plus(PROMPT));
         }
 

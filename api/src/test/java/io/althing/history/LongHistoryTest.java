@@ -2,25 +2,33 @@ package io.althing.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.store.Consistency;
+import io.althing.audit.entry.EntryFilter;
+import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.Codecs;
+import io.althing.codec.RecordJson;
 import io.althing.registry.Command;
 import io.althing.registry.NodeId;
+import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import io.althing.registry.Table;
 import io.althing.registry.Town;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.Registry;
 import io.althing.search.AuditIndex;
 import io.althing.search.AuditSearch;
 import io.althing.search.StateSubjects;
+import io.althing.store.Consistency;
 import io.althing.store.MemoryKeyValue;
 import io.althing.store.MemoryStore;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -94,7 +102,7 @@ class LongHistoryTest {
     }
 
     @Test
-    void the_newest_periods_are_those_of_the_whole_history_and_cost_less() {
+    void the_newest_periods_and_those_of_an_instant_are_those_of_the_whole_history_and_cost_less() {
         lives(18);
         List<Period> all = history.periods(Town.DIGITS, periods -> false);
 
@@ -104,5 +112,14 @@ class LongHistoryTest {
         }
         long five = entriesRead(() -> history.periods(Town.DIGITS, periods -> periods.size() >= 5));
         assertThat(five).isLessThan(store.audit().size() / 4);
+
+        List<LogEntry> log = new EntryReader(index, new AuditEntryCodec(new RecordJson())).all(EntryFilter.ALL);
+        Map<RolloutId, Rollout> rows = store.read(new Consistency.Local(), state -> state.all(Table.ROLLOUTS, ""))
+                .join().value().stream().collect(Collectors.toMap(Rollout::id, rollout -> rollout));
+        for (long fifth = 1; fifth <= 5; fifth++) {
+            Instant at = Town.NOON.plusMillis(millis.get() * fifth / 5);
+            assertThat(entriesRead(() -> assertThat(history.periods(Town.DIGITS, at))
+                    .isEqualTo(Periods.at(at, Town.DIGITS, log, rows)))).isLessThan(store.audit().size() / 4);
+        }
     }
 }

@@ -7,7 +7,9 @@ import io.althing.registry.Command;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.ModelName;
 import io.althing.registry.NodeId;
+import io.althing.registry.Papers;
 import io.althing.registry.RegionPolicy;
+import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
@@ -41,13 +43,17 @@ class SuccessRatesTest {
 
     /** All that the town did happens at noon, and is looked at a minute later. */
     private List<String> rollbacks(Optional<ModelName> model) {
+        return rollbacks(model, Duration.ofMinutes(1));
+    }
+
+    private List<String> rollbacks(Optional<ModelName> model, Duration later) {
         var registry = new Registry((key, statement, signature) -> true);
         try (var store = new MemoryStore(new NodeId("node-a"), registry, Codecs.create(),
                 InstantSource.fixed(Town.NOON))) {
             town.asked().forEach(proposal -> store.propose(proposal, Duration.ofSeconds(5)).join());
             var search = new AuditIndex(store.audit(), new StateSubjects(store), new MemoryKeyValue(),
                     System::nanoTime);
-            return new History(store, search, InstantSource.fixed(Town.NOON.plusSeconds(60)))
+            return new History(store, search, InstantSource.fixed(Town.NOON.plus(later)))
                     .success(model, Town.NOON.minusSeconds(1)).stream().filter(rate -> rate.region().isEmpty())
                     .map(rate -> rate.model() + " " + rate.rollbacks().good() + " of " + rate.rollbacks().all())
                     .toList();
@@ -89,6 +95,36 @@ class SuccessRatesTest {
         confirmFraud();
         assertThat(rollbacks(Optional.of(Town.DIGITS))).containsExactly("digits 0 of 0");
         assertThat(rollbacks(Optional.of(FRAUD))).containsExactly("fraud 1 of 1");
+    }
+
+    @Test
+    void a_region_that_went_back_alone_and_says_nothing_of_its_users_has_failed() {
+        town.advance(town.rollout(Town.V2), Town.AP);
+        town.confirmAll();
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2), Town.AP));
+        town.confirmAll();
+        assertThat(rollbacks(Optional.empty(), Duration.ofSeconds(2))).containsExactly("digits 0 of 0");
+        assertThat(rollbacks(Optional.empty(), Duration.ofDays(1))).containsExactly("digits 0 of 1");
+    }
+
+    @Test
+    void a_vote_counts_also_where_it_takes_the_version_from_regions_outside_its_rollout() {
+        RolloutId first = town.rollout(Town.V2, Town.AP, Town.US);
+        List.of(Town.AP, Town.US).forEach(region -> town.promote(first, region));
+        RolloutId late = town.rollout(Town.V2, Town.EU);
+        town.advance(late, Town.EU);
+        town.confirmAll();
+        town.does(Town.agent(Town.EU), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), late, Town.EU));
+        List.of(Town.EU, Town.US).forEach(town::confirm);
+        town.does(Town.agent(Town.EU), new Command.ReportRecovery(late, Town.EU, true, "well", Town.signed(Town.EU)));
+        assertThat(rollbacks(Optional.empty())).containsExactly("digits 2 of 3");
+    }
+
+    @Test
+    void a_rate_just_below_its_aim_does_not_read_as_the_aim() {
+        var count = new SuccessRate.Count(397, 399);
+        assertThat(SuccessRate.of(Town.DIGITS, Optional.empty(), count, count).rollouts().words())
+                .isEqualTo("397 of 399 (99.49 %), aim 99.5 % missed");
     }
 
     private void fraudInAp(VersionId version) {

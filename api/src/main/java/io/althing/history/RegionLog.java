@@ -1,0 +1,76 @@
+package io.althing.history;
+
+import io.althing.audit.entry.EntryField;
+import io.althing.audit.entry.EntryFilter;
+import io.althing.registry.Event;
+import io.althing.registry.ModelName;
+import io.althing.registry.Region;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.VersionId;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** What one region was to serve of a model, and what it reported. Any thread; blocks while it reads. */
+record RegionLog(EntryReader log, ModelName model, Region region) {
+    /** Its targets and reports from before the periods that include the instant, to the last report that may tell of that instant. */
+    List<LogEntry> around(Instant at) {
+        // the next report may come late; the targets after its own are set after it
+        EntryFilter after = between(Optional.of(at.plusNanos(1)), Optional.empty());
+        Optional<Long> target = reports(log.oldest(after, Event.ActualReported.class)).findFirst()
+                .flatMap(this::report).map(ServingTarget.Actual::index);
+        Instant last = reports(log.oldest(after, Event.ActualReported.class))
+                .takeWhile(entry -> report(entry).map(ServingTarget.Actual::index).equals(target))
+                .map(LogEntry::time).reduce(at, (before, later) -> later);
+        EntryFilter filter = between(lastBreak(at).flatMap(this::ordered), Optional.of(last.plusMillis(1)));
+        return log.all(filter, List.of(Event.TargetChanged.class, Event.ActualReported.class)).stream()
+                .map(entry -> entry.only(event -> !(event instanceof Event.ActualReported e) || own(e))).toList();
+    }
+
+    /** The newest report since which no version was served without a break until the instant; empty if one was from the first report on. */
+    private Optional<LogEntry> lastBreak(Instant at) {
+        Iterator<LogEntry> reports = reports(
+                log.newest(between(Optional.empty(), Optional.of(at)), Event.ActualReported.class)).iterator();
+        Optional<Set<VersionId>> unbroken = Optional.empty();
+        while (reports.hasNext()) {
+            LogEntry entry = reports.next();
+            Set<VersionId> served = new HashSet<>(Periods.shares(report(entry).orElseThrow()).keySet());
+            unbroken.ifPresent(served::retainAll);
+            if (served.isEmpty()) {
+                return Optional.of(entry);
+            }
+            unbroken = Optional.of(served);
+        }
+        return Optional.empty();
+    }
+
+    /** When the region got the target that it reports. */
+    private Optional<Instant> ordered(LogEntry report) {
+        return log
+                .newest(between(Optional.empty(), Optional.of(report.time().plusMillis(1))), Event.TargetChanged.class)
+                .filter(entry -> entry.auditIndex() < report.auditIndex() && entry.events(Event.TargetChanged.class)
+                        .anyMatch(e -> e.model().equals(model) && e.region().equals(region)))
+                .findFirst().map(LogEntry::time);
+    }
+
+    private Stream<LogEntry> reports(Stream<LogEntry> entries) {
+        return entries.filter(entry -> report(entry).isPresent());
+    }
+
+    private Optional<ServingTarget.Actual> report(LogEntry entry) {
+        return entry.events(Event.ActualReported.class).filter(this::own).map(Event.ActualReported::actual).findFirst();
+    }
+
+    private boolean own(Event.ActualReported report) {
+        return report.model().equals(model) && report.region().equals(region);
+    }
+
+    private EntryFilter between(Optional<Instant> from, Optional<Instant> until) {
+        return EntryFilter.ALL.with(EntryField.MODEL, model.value()).with(EntryField.REGION, region.value())
+                .between(from, until);
+    }
+}
