@@ -109,7 +109,7 @@ public final class AgentPages implements AutoCloseable {
     Instant at() {
         Instant last = seen.at();
         if (last.isBefore(clock.instant().minus(PATIENCE))) {
-            ask();
+            var unused = ask();
         }
         return last;
     }

@@ -78,7 +78,8 @@ final class CallerLimits {
         });
         return bytes -> {
             held.addAndGet(bytes);
-            return take(own, bytes, ROOM / 4) & take(ALL, bytes, ROOM);
+            boolean ownRoom = take(own, bytes, ROOM / 4);
+            return take(ALL, bytes, ROOM) && ownRoom;
         };
     }
 

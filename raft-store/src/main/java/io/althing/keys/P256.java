@@ -133,8 +133,8 @@ final class P256 {
         @Override
         public void initialize(AlgorithmParameterSpec wanted, SecureRandom source)
                 throws InvalidAlgorithmParameterException {
-            boolean suits = wanted instanceof ECGenParameterSpec named && named.getName().equals(NAME)
-                    || wanted instanceof ECParameterSpec curve && isOrder(curve.getOrder());
+            boolean suits = (wanted instanceof ECGenParameterSpec named && named.getName().equals(NAME))
+                    || (wanted instanceof ECParameterSpec curve && isOrder(curve.getOrder()));
             if (!suits) {
                 throw new InvalidAlgorithmParameterException("not P-256");
             }

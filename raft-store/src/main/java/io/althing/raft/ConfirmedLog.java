@@ -25,7 +25,7 @@ final class ConfirmedLog {
         int count = request.getEntriesCount();
         long index = request.getPrevLogIndex() + count;
         boolean newer = request.getTerm() > match.leaderTerm
-                || request.getTerm() == match.leaderTerm && index > match.index;
+                || (request.getTerm() == match.leaderTerm && index > match.index);
         if (count == 0 || !newer) {
             return Optional.empty();
         }

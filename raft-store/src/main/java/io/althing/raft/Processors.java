@@ -68,7 +68,7 @@ final class Processors {
 
         private void confirmed(RaftServerService service, AppendEntriesRequest request, RpcRequestClosure done) {
             log.confirmed(request).ifPresent(heartbeat -> executor().execute(() -> {
-                var answeredBefore = service.handleAppendEntriesRequest(heartbeat, done);
+                var unusedAnswer = service.handleAppendEntriesRequest(heartbeat, done);
             }));
         }
     }

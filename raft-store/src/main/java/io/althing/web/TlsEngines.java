@@ -197,6 +197,7 @@ public final class TlsEngines extends JdkSSLEngineOptions {
         }
 
         @Override
+        @SuppressWarnings("deprecation") // Netty still requires it
         public ApplicationProtocolNegotiator applicationProtocolNegotiator() {
             return List::of;
         }

@@ -37,7 +37,7 @@ final class Rehearsals {
     /** Has the version answer them, unless that failed a moment ago. */
     void rehearse(AgentAction.Rehearse rehearse, AgentTime now) {
         Attempts failed = unrehearsed.get(rehearse.rollout());
-        if (failed != null && failed.justFailed(now)
+        if ((failed != null && failed.justFailed(now))
                 || installations.busy(new LocalState.Hosted(rehearse.model(), rehearse.version()))) {
             return;
         }

@@ -25,6 +25,7 @@ final class MirroredRequest {
     private volatile boolean begun;
     private volatile long waited;
     private @Nullable Answered copy;
+    @SuppressWarnings("NullableOptional") // null until the stable version has answered
     private @Nullable Optional<String> stable;
     private Optional<VersionId> servedBy = Optional.empty();
     private long allowed;

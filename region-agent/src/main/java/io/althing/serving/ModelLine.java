@@ -95,7 +95,7 @@ final class ModelLine extends ByteToMessageDecoder {
             busySince = now;
         }
         asked.add(new Asked(now, process.limit(patience), deliver));
-        channel.write(bytes, channel.voidPromise());
+        var unused = channel.write(bytes, channel.voidPromise());
         if (!flushes) {
             flushes = true;
             loop.execute(this::flush);

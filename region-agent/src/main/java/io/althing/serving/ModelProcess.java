@@ -29,7 +29,6 @@ final class ModelProcess implements PromptModel {
     /** Several may come at once, each takes its length a few times while it is read, and a hostile process may send nothing else. */
     static final int LONGEST_ANSWER = Math.clamp(Runtime.getRuntime().maxMemory() / 32, 1 << 20, 64 << 20);
 
-    private final Process process;
     private final TimeLimits limits;
     private final CompletableFuture<String> end = new CompletableFuture<>();
     private final LinkedBlockingDeque<FrameChannel> free = new LinkedBlockingDeque<>();
@@ -45,11 +44,10 @@ final class ModelProcess implements PromptModel {
     }
 
     private ModelProcess(Process process, TimeLimits limits) {
-        this.process = process;
         this.limits = limits;
-        process.onExit().thenAccept(ended -> end.complete(exit(ended.exitValue())));
+        var unusedExit = process.onExit().thenAccept(ended -> end.complete(exit(ended.exitValue())));
         // also one that still runs but makes no sense any more: another takes its place
-        end.thenRun(() -> {
+        var unusedEnd = end.thenRun(() -> {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
         });
@@ -66,7 +64,7 @@ final class ModelProcess implements PromptModel {
         try (var door = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             door.bind(UnixDomainSocketAddress.of(socket));
             var process = new ModelProcess(starter.start(socket, 2 * askers), limits);
-            process.end.thenRun(() -> close(door));
+            var unused = process.end.thenRun(() -> close(door));
             try (var limit = limits.begin(LOADING, () -> process.kill("it did not load its model within " + LOADING))) {
                 for (int i = 0; i < askers; i++) {
                     process.free.add(new FrameChannel(door.accept(), LONGEST_ANSWER));

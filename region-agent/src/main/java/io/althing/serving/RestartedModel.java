@@ -49,7 +49,7 @@ class RestartedModel<M extends LoadedModel> implements LoadedModel {
 
     private void watch(Life<M> now, long pause) {
         long since = System.nanoTime();
-        now.end().thenAccept(why -> {
+        var unused = now.end().thenAccept(why -> {
             if (!closed && !clock.isShutdown()) {
                 boolean steady = System.nanoTime() - since > STEADY.toNanos();
                 long next = steady ? 0 : pause;
@@ -62,7 +62,7 @@ class RestartedModel<M extends LoadedModel> implements LoadedModel {
     }
 
     private void again(long pause) {
-        clock.schedule(() -> Thread.ofVirtual().name(name + "-start").start(() -> start(pause)), pause,
+        var unused = clock.schedule(() -> Thread.ofVirtual().name(name + "-start").start(() -> start(pause)), pause,
                 TimeUnit.SECONDS);
     }
 

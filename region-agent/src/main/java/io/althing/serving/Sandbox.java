@@ -115,7 +115,7 @@ final class Sandbox {
         builder.environment().clear();
         builder.environment().put("LC_ALL", "C.UTF-8"); // by it Java reads the names of files
         Process process = builder.start();
-        temporary.ifPresent(own -> process.onExit().thenRun(() -> delete(own)));
+        var unused = process.onExit().thenRun(() -> temporary.ifPresent(own -> delete(own)));
         return process;
     }
 

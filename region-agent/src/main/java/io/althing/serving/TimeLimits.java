@@ -52,7 +52,7 @@ final class TimeLimits {
     private void lookSoon() {
         if (!looking.get() && looking.compareAndSet(false, true)) {
             try {
-                clock.schedule(this::look, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+                var unused = clock.schedule(this::look, LOOK_MILLIS, TimeUnit.MILLISECONDS);
             } catch (Error e) {
                 looking.set(false);
                 throw e;
@@ -71,11 +71,11 @@ final class TimeLimits {
     private void look() {
         long now = System.nanoTime();
         try {
-            for (Limit limit : going) {
+            going.forEach(limit -> {
                 if (now - limit.end >= 0 && going.remove(limit)) {
                     end(limit);
                 }
-            }
+            });
         } finally {
             looking.set(false);
             if (!going.isEmpty()) {

@@ -78,7 +78,7 @@ class RolloutAnalysisTest {
         assertThat(analysis.state().finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
         assertThat(analysis.state().words()).contains("the canary is overloaded");
         for (int check = 2; check < 12; check++) {
-            analysis.check(WELL, at(500 * check));
+            analysis.check(WELL, at(500L * check));
         }
         assertThat(analysis.lacking()).isEmpty();
     }

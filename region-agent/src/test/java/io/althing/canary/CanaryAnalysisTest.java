@@ -86,7 +86,7 @@ class CanaryAnalysisTest {
             Check last = analysis.closeCheck(START);
             for (int weight = 40; weight < 60; weight++) {
                 analysis.route(100 * weight);
-                analysis.arrivals(Arm.CANARY, 2 * (weight - sent));
+                analysis.arrivals(Arm.CANARY, 2L * (weight - sent));
                 analysis.arrivals(Arm.STABLE, 200 - 2 * (weight - sent));
                 last = checks(analysis, 1, 0.01, 0.9).get(0);
             }

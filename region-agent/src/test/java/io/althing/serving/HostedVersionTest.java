@@ -75,7 +75,7 @@ class HostedVersionTest {
     private static final int NUMBERS = 62_500;
 
     /** Answers 250,000 bytes of JSON. */
-    private static final class Long implements LoadedModel {
+    private static final class Lengthy implements LoadedModel {
         @Override
         public ModelSchema schema() {
             return ModelSchema.UNKNOWN;
@@ -135,7 +135,7 @@ class HostedVersionTest {
         HttpServer server = server();
         URI there = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         try (var runtime = new UpstreamRuntime(there, PATIENCE)) {
-            for (LoadedModel model : List.of(new Long(),
+            for (LoadedModel model : List.of(new Lengthy(),
                     new UpstreamModel(runtime, there, ModelSchema.UNKNOWN, Optional.empty()))) {
                 var room = new BodyRoom(400_000);
                 var hosted = new HostedVersion(new ModelName("digits"), new VersionId("v1"), model,

@@ -129,7 +129,7 @@ class UnderFireTest {
             for (int next = in.read(); next >= 0 && next != '\r'; next = in.read()) {
                 line.append((char) next);
             }
-            return line.isEmpty() ? 0 : Integer.parseInt(line.toString().split(" ")[1]);
+            return line.isEmpty() ? 0 : Integer.parseInt(line.toString().split(" ", 3)[1]);
         } catch (SocketException | SocketTimeoutException closed) {
             return 0;
         }

@@ -113,7 +113,7 @@ class FeedbackJoinTest {
     void a_user_whose_requests_have_one_id_is_judged_in_each_step() {
         for (int step = 0; step < 2; step++) {
             join.newSplit();
-            request("session-7", FeedbackJoin.Part.EVIDENCE, 200 * step);
+            request("session-7", FeedbackJoin.Part.EVIDENCE, 200L * step);
             assertThat(label("session-7", "7", 200 * step + 1)).isEqualTo(Fate.JOINED);
             assertThat(drain(join, Arm.CANARY, 200 * step + 101)).isEqualTo(new LabelCounts(1, 1, 1));
         }

@@ -23,6 +23,7 @@ final class WrittenNumbers {
 
     private final Supplier<Optional<Character>> others;
     private final boolean semicolons;
+    @SuppressWarnings("NullableOptional") // null until the file was asked
     private @Nullable Optional<Character> known;
     private Optional<String> guessed = Optional.empty();
 
@@ -101,7 +102,7 @@ final class WrittenNumbers {
     static Optional<Character> decimal(String text) {
         int point = text.lastIndexOf('.');
         int comma = text.lastIndexOf(',');
-        if (point < 0 && comma < 0 || EITHER.matcher(text).matches()) {
+        if ((point < 0 && comma < 0) || EITHER.matcher(text).matches()) {
             return Optional.empty();
         }
         if (point >= 0 && comma >= 0) {

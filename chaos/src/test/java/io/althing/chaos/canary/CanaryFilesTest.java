@@ -116,14 +116,22 @@ class CanaryFilesTest {
 
     @Test
     void a_recording_that_a_spreadsheet_saved_is_judged_like_the_clean_one() throws Exception {
-        String clean = "check,unit,arm,metric,value\n1,ann,canary,error_rate,0.5\n1,bo,stable,error_rate,0\n"
-                + "2,,canary,error_rate,1\n";
+        String clean = """
+                check,unit,arm,metric,value
+                1,ann,canary,error_rate,0.5
+                1,bo,stable,error_rate,0
+                2,,canary,error_rate,1
+                """;
         String[] saved = {clean.replace("\n", "\r\n").stripTrailing(), clean.replace(',', '\t'),
                 "sep=;\n" + clean.replace(',', ';').replace("0.5", "0,5"),
                 clean.replace("0.5", "\"0,5\"").replace("ann", "\"ann\""),
                 clean.toUpperCase(Locale.ROOT) + ",,,,\n\n",
-                "Region,VALUE,check,Unit,Arm,metric\neu,0.5,1,ann,Canary,error_rate\neu,0,1,bo,stable,error_rate\n"
-                        + "eu,1,2.0,,canary,error_rate\n"};
+                """
+                        Region,VALUE,check,Unit,Arm,metric
+                        eu,0.5,1,ann,Canary,error_rate
+                        eu,0,1,bo,stable,error_rate
+                        eu,1,2.0,,canary,error_rate
+                        """};
         assertThat(run(new CanaryReplay(), file("clean.csv", clean), "--policy", policy(), "-o", "json")).isZero();
         String expected = out.toString();
         for (String each : saved) {

@@ -93,8 +93,8 @@ final class ExportCommand implements Callable<Integer> {
 
     private void done(Path where, long count, Checkpoint checkpoint) {
         if (cluster.json()) {
-            cluster.write((JsonNodes.object().put("out", where.toString()).put("entries", count)
-                    .put("size", checkpoint.head().size()).put("root", checkpoint.head().root().base64())));
+            cluster.write(JsonNodes.object().put("out", where.toString()).put("entries", count)
+                    .put("size", checkpoint.head().size()).put("root", checkpoint.head().root().base64()));
         } else {
             cluster.out().println(count + " of " + checkpoint.head().size() + " entries in " + where + ", root "
                     + checkpoint.head().root().base64());

@@ -60,8 +60,8 @@ final class ReportCommand implements Callable<Integer> {
             Files.writeString(out, html);
         }
         if (cluster.json()) {
-            cluster.write((JsonNodes.object().put("out", out.toString()).put("size", size).put("root",
-                    trust.checkpoint().head().root().base64())));
+            cluster.write(JsonNodes.object().put("out", out.toString()).put("size", size).put("root",
+                    trust.checkpoint().head().root().base64()));
         } else {
             cluster.out().println("wrote " + out + " over " + size + " verified entries, root "
                     + trust.checkpoint().head().root().base64());

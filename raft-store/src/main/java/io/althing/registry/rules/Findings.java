@@ -130,7 +130,7 @@ final class Findings {
         }
         Unfolding story = found(asked, command, effect);
         if (rollout.state() == Rollout.State.RUNNING
-                || rollout.state() == Rollout.State.MONITORING && asked.follows(FeatureLevel.RULES)) {
+                || (rollout.state() == Rollout.State.MONITORING && asked.follows(FeatureLevel.RULES))) {
             story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.PAUSED, why));
         }
         return story.accepted();

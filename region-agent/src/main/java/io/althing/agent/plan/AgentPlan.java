@@ -49,8 +49,8 @@ public record AgentPlan(List<AgentAction> actions, Map<String, RuntimeException>
 
     /** The rollouts that may not go on in the region now, whatever their analyses find: paused, voted on, or outside its windows. */
     public static Set<RolloutId> held(RegionView view, Instant at) {
-        return view.rollouts().stream().filter(part -> halted(view, part.rollout()) || !part.part().mayPass(at)
-                && Windows.closed(part.policy().gates().windows(), at).isPresent())
+        return view.rollouts().stream().filter(part -> halted(view, part.rollout()) || (!part.part().mayPass(at)
+                && Windows.closed(part.policy().gates().windows(), at).isPresent()))
                 .map(part -> part.rollout().id()).collect(Collectors.toSet());
     }
 

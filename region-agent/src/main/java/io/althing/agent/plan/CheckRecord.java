@@ -52,7 +52,7 @@ public record CheckRecord(int schema, RolloutId rollout, Region region, List<Che
     public static Command.OpenRollbackVote fitting(Command.OpenRollbackVote asked, Optional<RegionPolicy> policy,
             RecordJson json) {
         List<CheckCounts> checks = new ArrayList<>(read(json, asked.checkCounts()).checks());
-        boolean joined = JoinedChecks.join(checks) || !checks.isEmpty() && checks.getLast().index() > checks.size();
+        boolean joined = JoinedChecks.join(checks) || (!checks.isEmpty() && checks.getLast().index() > checks.size());
         if (!joined && !JoinedChecks.tooMany(checks)) {
             return asked;
         }

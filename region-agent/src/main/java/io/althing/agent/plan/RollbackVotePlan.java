@@ -68,8 +68,8 @@ final class RollbackVotePlan {
     /** A region votes again when it thinks otherwise, and when its evidence of harm has doubled or halved: the registry combines that of all. */
     private static boolean replaces(Command.CastVote vote, Optional<Vote> former) {
         return former.filter(v -> v.evidence().check() >= vote.evidence().check()
-                || v.choice() == vote.choice() && Math.abs(v.evidence().rollback().toDouble()
-                        - vote.evidence().rollback().toDouble()) < Math.log(2))
+                || (v.choice() == vote.choice() && Math.abs(v.evidence().rollback().toDouble()
+                        - vote.evidence().rollback().toDouble()) < Math.log(2)))
                 .isEmpty();
     }
 
