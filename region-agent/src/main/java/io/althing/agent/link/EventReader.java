@@ -37,7 +37,7 @@ final class EventReader implements AutoCloseable {
 
     static EventReader start(Source source, Runnable wake, String name) {
         var reader = new EventReader(source, wake);
-        reader.thread = Optional.of(Thread.ofVirtual().name("events-" + name).start(reader::run));
+        reader.thread = Optional.of(Thread.ofPlatform().daemon().name("events-" + name).start(reader::run));
         return reader;
     }
 

@@ -4,11 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.althing.codec.RecordJson;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpResponse;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /** From HTTP responses, problem documents and broken connections to answers. */
@@ -17,11 +13,11 @@ final class HttpAnswers {
 
     private HttpAnswers() {}
 
-    static <T> RegistryAnswer<T> of(HttpResponse<byte[]> response, Function<byte[], T> read) {
-        int status = response.statusCode();
+    static <T> RegistryAnswer<T> of(NodeClient.Response response, Function<byte[], T> read) {
+        int status = response.status();
         if (status / 100 == 2) {
             try {
-                return new RegistryAnswer.Accepted<>(read.apply(response.body()), index(response));
+                return new RegistryAnswer.Accepted<>(read.apply(response.body()), response.index());
             } catch (RecordJson.Problem e) {
                 return new RegistryAnswer.Unknown<>("the node's answer cannot be understood: " + e.getMessage());
             }
@@ -36,10 +32,6 @@ final class HttpAnswers {
         };
     }
 
-    static long index(HttpResponse<byte[]> response) {
-        return response.headers().firstValueAsLong("Althing-Index").orElse(0);
-    }
-
     /** A question that was not answered changed nothing. */
     static <T> RegistryAnswer<T> unheard(Throwable failure) {
         return new RegistryAnswer.NotNow<>(words(failure));
@@ -47,8 +39,7 @@ final class HttpAnswers {
 
     /** A request that was not answered may have been heard, unless there was no connection to send it over. */
     static <T> RegistryAnswer<T> lost(Throwable failure) {
-        Throwable cause = cause(failure);
-        return cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException
+        return failure instanceof NodeClient.NotSent
                 ? new RegistryAnswer.NotNow<>(words(failure))
                 : new RegistryAnswer.Unknown<>(words(failure));
     }
@@ -60,22 +51,22 @@ final class HttpAnswers {
     }
 
     private static Throwable cause(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        return failure instanceof NodeClient.NotSent && failure.getCause() != null ? failure.getCause() : failure;
     }
 
-    private static String detail(HttpResponse<byte[]> response) {
+    private static String detail(NodeClient.Response response) {
         String detail = problem(response).path("detail").asText("");
-        return detail.isEmpty() ? "status " + response.statusCode() : detail;
+        return detail.isEmpty() ? "status " + response.status() : detail;
     }
 
     /** The registry's own word for the rule, else the kind of problem. */
-    private static String rule(HttpResponse<byte[]> response) {
+    private static String rule(NodeClient.Response response) {
         JsonNode problem = problem(response);
-        String type = problem.path("type").asText(RegistryAnswer.Rejected.FOREIGN + response.statusCode());
+        String type = problem.path("type").asText(RegistryAnswer.Rejected.FOREIGN + response.status());
         return problem.path("rule").asText(type.substring(type.lastIndexOf('/') + 1));
     }
 
-    private static JsonNode problem(HttpResponse<byte[]> response) {
+    private static JsonNode problem(NodeClient.Response response) {
         try {
             return Optional.ofNullable(JSON.readTree(response.body())).orElseGet(JSON::createObjectNode);
         } catch (IOException e) {

@@ -10,28 +10,28 @@ import io.althing.registry.Sha256;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.RegionView;
 import io.althing.web.EventSource;
-import io.althing.web.Http;
 import io.althing.web.Peers;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The link over HTTP, to the API of the region's own node. */
 public final class HttpRegistryLink implements RegistryLink {
     private static final Logger LOG = LoggerFactory.getLogger(HttpRegistryLink.class);
-    private static final Duration MARGIN = Duration.ofMillis(500);
 
     private final Settings settings;
     private final RecordJson json;
+    private final NodeClient node;
+    /** For the stream of events. */
     private final HttpClient client;
     private volatile Optional<EventReader> events = Optional.empty();
 
@@ -51,6 +51,7 @@ public final class HttpRegistryLink implements RegistryLink {
     public HttpRegistryLink(Settings settings, RecordJson json) {
         this.settings = settings;
         this.json = json;
+        this.node = new NodeClient(settings.node(), settings.deadline());
         this.client = settings.node().client(settings.deadline());
     }
 
@@ -79,49 +80,35 @@ public final class HttpRegistryLink implements RegistryLink {
     }
 
     private <T> CompletableFuture<RegistryAnswer<T>> get(String path, Function<byte[], T> read) {
-        HttpRequest request = request(path).GET().build();
-        return Http.sendAsync(client, request, BodyHandlers.ofByteArray())
-                .handle((response, failure) -> failure == null
-                        ? HttpAnswers.of(response, read)
-                        : HttpAnswers.unheard(failure));
+        return node.send(NodeClient.Request.get(path), response -> HttpAnswers.of(response, read))
+                .exceptionally(HttpAnswers::unheard);
     }
 
     @Override
     public CompletableFuture<RegistryAnswer<Long>> tell(String requestId, Command command) {
-        return tell(requestId, command, UnaryOperator.identity());
+        return tell(command, Map.of("Idempotency-Key", requestId));
     }
 
     @Override
     public CompletableFuture<RegistryAnswer<Long>> tell(String requestId, Command command, long term) {
-        return tell(requestId, command, request -> request.header("If-Match", "\"" + term + "\""));
+        return tell(command, Map.of("Idempotency-Key", requestId, "If-Match", "\"" + term + "\""));
     }
 
-    private CompletableFuture<RegistryAnswer<Long>> tell(String requestId, Command command,
-            UnaryOperator<HttpRequest.Builder> condition) {
+    private CompletableFuture<RegistryAnswer<Long>> tell(Command command, Map<String, String> headers) {
         AgentRoutes.Route route = AgentRoutes.of(json, command);
-        HttpRequest request = condition.apply(request(route.path())).header("Content-Type", "application/json")
-                .header("Idempotency-Key", requestId)
-                .method(route.method(), HttpRequest.BodyPublishers.ofByteArray(route.body().bytes())).build();
-        return Http.sendAsync(client, request, BodyHandlers.ofByteArray())
-                .handle((response, failure) -> failure == null
-                        ? HttpAnswers.of(response, body -> HttpAnswers.index(response))
-                        : HttpAnswers.lost(failure));
+        var request = new NodeClient.Request(route.method(), route.path(), headers, Optional.of(route.body().bytes()));
+        return node.send(request, response -> HttpAnswers.of(response, body -> response.index()))
+                .exceptionally(HttpAnswers::lost);
     }
 
     @Override
     public void show(Supplier<String> status) {
-        HttpRequest request = request("/v1/regions/" + settings.region() + "/agent")
-                .header("Content-Type", "application/json").PUT(HttpRequest.BodyPublishers.ofString(status.get()))
-                .build();
-        Http.sendAsync(client, request, BodyHandlers.discarding()).exceptionally(lost -> {
+        var request = new NodeClient.Request("PUT", "/v1/regions/" + settings.region() + "/agent", Map.of(),
+                Optional.of(status.get().getBytes(StandardCharsets.UTF_8)));
+        var unused = node.send(request, NodeClient.Response::status).exceptionally(lost -> {
             LOG.debug("nobody saw how the agent stands", lost);
-            return null;
+            return 0;
         });
-    }
-
-    private HttpRequest.Builder request(String path) {
-        return settings.request(path).timeout(settings.deadline().plus(MARGIN))
-                .header("Althing-Deadline-Ms", Long.toString(settings.deadline().toMillis()));
     }
 
     @Override
@@ -136,6 +123,7 @@ public final class HttpRegistryLink implements RegistryLink {
     @Override
     public void close() {
         events.ifPresent(EventReader::close);
+        node.close();
         client.shutdownNow();
     }
 }
