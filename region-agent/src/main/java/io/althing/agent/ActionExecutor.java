@@ -143,6 +143,12 @@ final class ActionExecutor {
         if (!installations.mayTakeOver(target, before, now)) {
             return;
         }
+        if (target.canary().isEmpty() && target.stable().equals(before.stable())) {
+            // users do not wait for the last check of a canary that goes
+            route(target, TargetPlan.rollsOut(view, target), now);
+            desk.analyses().lookBefore(target.model(), before, now);
+            return;
+        }
         desk.analyses().lookBefore(target.model(), before, now);
         before.canary().filter(share -> gains(share, target)).flatMap(share -> harm(share.rollout(), before))
                 .ifPresentOrElse(back -> goBack(back, now),
