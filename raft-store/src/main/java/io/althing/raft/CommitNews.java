@@ -29,16 +29,16 @@ final class CommitNews {
         this.moreFollow = moreFollow;
     }
 
-    /** An entry was applied here. Does nothing unless this node leads and has nothing more to send. Never blocks, never throws. */
-    void applied(long index) {
+    /** Does nothing unless this node leads and has nothing more to send; entries that have left do not carry the news. Never blocks, never throws. */
+    void committed(long index) {
         newest.accumulateAndGet(index, Math::max);
         tell();
     }
 
     private void tell() {
         try {
-            if (told.get() < newest.get() && node.isLeader(false) && node.getLastLogIndex() <= newest.get()
-                    && !moreFollow.getAsBoolean() && telling.compareAndSet(false, true)) {
+            if (told.get() < newest.get() && node.isLeader(false) && !moreFollow.getAsBoolean()
+                    && telling.compareAndSet(false, true)) {
                 told.set(newest.get());
                 node.readIndex(NO_CONTEXT, new ReadIndexClosure() {
                     @Override

@@ -39,7 +39,8 @@ final class JraftMachine<R> extends StateMachineAdapter {
 
         void leaderChanged();
 
-        void applied(long index);
+        /** The entries up to this one are about to be applied. */
+        void committed(long index);
 
         void fatal(FatalError error);
     }
@@ -72,11 +73,11 @@ final class JraftMachine<R> extends StateMachineAdapter {
             return true;
         }
         try {
+            to.events.committed(batch.lastIndex());
             Runnable completions = batch.writeTo(machine);
             to.view.termSeen(batch.lastTerm());
             to.applied.advance(batch.lastIndex());
             to.results.execute(completions);
-            to.events.applied(batch.lastIndex());
             return true;
         } catch (IOException | RuntimeException | Error e) {
             fence(batch, e);

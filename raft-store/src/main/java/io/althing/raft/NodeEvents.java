@@ -18,13 +18,13 @@ final class NodeEvents implements JraftMachine.Events {
     private final Executor leadership;
     private final RaftNode.Hooks hooks;
     private final Runnable onLeaderChange;
-    private final LongConsumer onApplied;
+    private final LongConsumer onCommitted;
     private final AtomicLong leadingTerm = new AtomicLong();
     private final AtomicReference<@Nullable FatalError> firstError = new AtomicReference<>();
 
     NodeEvents(NodeView view, Executor leadership, RaftNode.Hooks hooks, Runnable onLeaderChange,
-            LongConsumer onApplied) {
-        this.onApplied = onApplied;
+            LongConsumer onCommitted) {
+        this.onCommitted = onCommitted;
         this.view = view;
         this.leadership = leadership;
         this.hooks = hooks;
@@ -54,8 +54,8 @@ final class NodeEvents implements JraftMachine.Events {
     }
 
     @Override
-    public void applied(long index) {
-        onApplied.accept(index);
+    public void committed(long index) {
+        onCommitted.accept(index);
     }
 
     @Override

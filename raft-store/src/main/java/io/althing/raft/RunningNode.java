@@ -76,7 +76,7 @@ final class RunningNode<R> {
         this.clocks = new ClockWatch(config.self().node(), hooks.clock(), clock);
         this.executors = NodeExecutors.create(config.self(), config.settings().limits().rpcThreads());
         this.events = new NodeEvents(view, executors.leadership(), hooks, this::leaderChanged,
-                index -> Optional.ofNullable(raft.get()).ifPresent(r -> r.news.applied(index)));
+                index -> Optional.ofNullable(raft.get()).ifPresent(r -> r.news.committed(index)));
     }
 
     void start(BooleanSupplier stopping) throws IOException, StartRefused, InterruptedException {
