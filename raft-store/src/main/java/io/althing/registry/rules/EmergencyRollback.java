@@ -128,25 +128,21 @@ final class EmergencyRollback {
     private static Outcome nowhere(RegistryState state, Command.RollbackModel command, VersionId version,
             List<ServingTarget> stuck) {
         ModelName model = command.model();
+        boolean exact = FeatureLevel.agreed(state) >= FeatureLevel.NAMED_WAY_BACK;
+        List<ServingTarget> serving = in(served(state, model), command.regions());
+        String late = Rollbacks.unconfirmed(state,
+                exact ? in(state.all(Table.TARGETS, model + "/"), command.regions()) : serving, version);
         if (!stuck.isEmpty()) {
-            return DecisionContext.notNow("nothing-to-go-back-to", (command.regions().isEmpty()
+            List<Region> stop = exact && stuck.size() < serving.size() ? Reach.regions(stuck) : command.regions();
+            return DecisionContext.notNow("nothing-to-go-back-to", (stop.isEmpty()
                     ? "no region has served another version of " + model + " that never failed"
                     : RolloutEnd.names(Reach.regions(stuck)) + " served no other version of " + model
                             + " that never failed")
-                    + ". To serve nothing: " + StopServing.command(model, command.regions()));
+                    + ". To serve nothing: " + StopServing.command(model, stop) + (exact ? late : ""));
         }
-        List<ServingTarget> late = in(served(state, model), command.regions()).stream()
-                .filter(t -> (FeatureLevel.agreed(state) < FeatureLevel.LATE_HARM
-                        ? t.lingering()
-                        : Regions.lingering(state, t)).contains(version))
-                .toList();
-        List<Region> unable = Reach.regions(late.stream().filter(t -> t.fault().isPresent()).toList());
         String where = command.regions().isEmpty() ? "everywhere" : "in " + RolloutEnd.names(command.regions());
         return DecisionContext.notNow("rolled-back-already", model + " " + version + " is already rolled back " + where
-                + ", or was never served there"
-                + (late.isEmpty() ? "" : ". Not confirmed yet by " + RolloutEnd.late(late))
-                + (unable.isEmpty() ? "" : ". To serve nothing there: " + StopServing.command(model, unable))
-                + another(command));
+                + ", or was never served there" + late + another(command));
     }
 
     private static String another(Command.RollbackModel command) {

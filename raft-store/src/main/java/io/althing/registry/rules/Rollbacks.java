@@ -51,11 +51,29 @@ final class Rollbacks {
                     DecisionContext.notNow("ended",
                             "rollout " + rollout.id() + " has ended: it is " + rollout.state()
                                     + (asked.follows(FeatureLevel.RULES) && !served(asked.state(), rollout)
-                                            ? ", and no region is to serve its version"
+                                            ? ", and no region is to serve its version" + unconfirmed(asked, rollout)
                                             : ". To take its version back: "
                                                     + command(rollout.model(), rollout.version())));
             };
         });
+    }
+
+    private static String unconfirmed(DecisionContext asked, Rollout rollout) {
+        return asked.follows(FeatureLevel.NAMED_WAY_BACK)
+                ? unconfirmed(asked.state(), asked.state().all(Table.TARGETS, rollout.model() + "/"), rollout.version())
+                : "";
+    }
+
+    /** What a refusal ends with if regions of these targets may still serve a version that they were told to leave. */
+    static String unconfirmed(RegistryState state, List<ServingTarget> targets, VersionId version) {
+        List<ServingTarget> late = targets.stream().filter(t -> (FeatureLevel.agreed(state) < FeatureLevel.LATE_HARM
+                ? t.lingering()
+                : Regions.lingering(state, t)).contains(version)).toList();
+        List<Region> unable = late.stream().filter(t -> t.fault().isPresent() && t.stable().isPresent())
+                .map(ServingTarget::region).toList();
+        return (late.isEmpty() ? "" : ". Not confirmed yet by " + RolloutEnd.late(late)) + (unable.isEmpty()
+                ? ""
+                : ". To serve nothing there: " + StopServing.command(late.getFirst().model(), unable));
     }
 
     private static String abortedBy(DecisionContext asked, String reason) {

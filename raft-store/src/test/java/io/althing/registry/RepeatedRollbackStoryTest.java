@@ -1,0 +1,69 @@
+package io.althing.registry;
+
+import static io.althing.registry.Town.AP;
+import static io.althing.registry.Town.DIGITS;
+import static io.althing.registry.Town.EU;
+import static io.althing.registry.Town.OPERATOR;
+import static io.althing.registry.Town.US;
+import static io.althing.registry.Town.V1;
+import static io.althing.registry.Town.V2;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+/** Whoever repeats a rollback or an abort learns who may still serve the version, and gets no advice that harms the others. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class RepeatedRollbackStoryTest {
+    private final Town town = Town.serving();
+
+    private String again() {
+        return town.refused(OPERATOR, town.rollback(Optional.of(V2))).detail();
+    }
+
+    private void rolledBackButInEu() {
+        town.live(V2);
+        town.does(OPERATOR, town.rollback(Optional.of(V1), EU));
+        town.does(OPERATOR, town.rollback(Optional.of(V2)));
+    }
+
+    @Test
+    void only_the_region_without_a_way_back_is_advised_to_serve_nothing() {
+        rolledBackButInEu();
+        town.confirmAll();
+        assertThat(again()).isEqualTo("eu-west served no other version of digits that never failed. "
+                + "To serve nothing: althing model stop digits --regions eu-west --reason TEXT");
+    }
+
+    @Test
+    void a_region_without_a_way_back_hides_none_that_has_not_confirmed() {
+        rolledBackButInEu();
+        town.confirm(US);
+        assertThat(again()).endsWith("Not confirmed yet by ap-south");
+    }
+
+    @Test
+    void a_region_that_is_to_serve_nothing_is_named_until_it_confirms() {
+        town.live(V2);
+        town.does(OPERATOR, town.rollback(Optional.of(V2)));
+        town.confirm(EU);
+        town.confirm(US);
+        town.does(OPERATOR, new Command.StopServing(DIGITS, List.of(AP), "harm"));
+        assertThat(again()).endsWith("Not confirmed yet by ap-south");
+        town.confirm(AP);
+        assertThat(again()).endsWith("or was never served there");
+    }
+
+    @Test
+    void a_second_abort_names_the_region_that_has_not_confirmed_the_first() {
+        RolloutId id = town.rollout(V2);
+        town.advance(id, AP);
+        town.confirm(AP);
+        var abort = new Command.AbortRollout(id, "harm");
+        town.does(OPERATOR, abort);
+        assertThat(town.refused(OPERATOR, abort).detail()).endsWith("Not confirmed yet by ap-south");
+    }
+}
