@@ -10,6 +10,7 @@ import java.util.function.Function;
 /** From HTTP responses, problem documents and broken connections to answers. */
 final class HttpAnswers {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String TYPES = "https://althing.io/problems/";
 
     private HttpAnswers() {}
 
@@ -59,11 +60,13 @@ final class HttpAnswers {
         return detail.isEmpty() ? "status " + response.status() : detail;
     }
 
-    /** The registry's own word for the rule, else the kind of problem. */
+    /** The registry's own word for the rule, else the kind of problem. A proxy's problem document says nothing about the request. */
     private static String rule(NodeClient.Response response) {
         JsonNode problem = problem(response);
-        String type = problem.path("type").asText(RegistryAnswer.Rejected.FOREIGN + response.status());
-        return problem.path("rule").asText(type.substring(type.lastIndexOf('/') + 1));
+        String type = problem.path("type").asText("");
+        return type.startsWith(TYPES)
+                ? problem.path("rule").asText(type.substring(TYPES.length()))
+                : RegistryAnswer.Rejected.FOREIGN + response.status();
     }
 
     private static JsonNode problem(NodeClient.Response response) {

@@ -1,0 +1,23 @@
+package io.althing.agent.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class HttpAnswersTest {
+    private static boolean passing(String type) {
+        var response = new NodeClient.Response(404, 0,
+                ("{\"type\":\"" + type + "\"}").getBytes(StandardCharsets.UTF_8));
+        return ((RegistryAnswer.Rejected<Integer>) HttpAnswers.of(response, body -> body.length)).passing();
+    }
+
+    @Test
+    void what_a_proxy_refuses_with_a_problem_document_is_said_again() {
+        assertThat(passing("about:blank")).isTrue();
+        assertThat(passing("https://althing.io/problems/not-found")).isFalse();
+    }
+}
