@@ -2,11 +2,22 @@ package io.althing.agent;
 
 import io.althing.canary.Effect;
 import io.althing.registry.MetricRule;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A metric's difference between the two versions, as people read it. */
 final class MetricWords {
     private MetricWords() {}
+
+    /** What each metric shows and how sure that is, then what else was seen. */
+    static String figures(List<AgentStatus.Metric> metrics, Optional<String> more) {
+        Stream<String> seen = metrics.stream()
+                .flatMap(metric -> metric.effect().stream().map(effect -> difference(metric.rule(), effect)));
+        return Stream.concat(seen, more.stream()).collect(Collectors.joining("; "));
+    }
 
     /** For example {@code accuracy +0.41 points (-0.20 to +1.02)} or {@code latency_p95 x1.03 (0.98 to 1.09)}. */
     static String difference(MetricRule rule, Effect effect) {

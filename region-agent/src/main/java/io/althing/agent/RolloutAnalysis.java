@@ -31,8 +31,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * One rollout before one region's judge: checks taken at the policy's interval, and the path the evidence took.
@@ -75,6 +73,8 @@ final class RolloutAnalysis {
     private int weight;
     private Observations.Counting counting = Observations.Counting.UNITS;
     private long since;
+    private Duration beforeStep = Duration.ZERO;
+    private Duration lasted = Duration.ZERO;
     private long nextCheck;
     private boolean closed;
     private Optional<String> mirrored = Optional.empty();
@@ -97,6 +97,7 @@ final class RolloutAnalysis {
 
     private void note(Check check) {
         last = Optional.of(check);
+        lasted = analysis.lasted(check.closedAt());
         evidence = history.evidence(check);
     }
 
@@ -176,6 +177,7 @@ final class RolloutAnalysis {
         judgeAsIn(step);
         weight = newWeight;
         since = now.nanos();
+        beforeStep = analysis.lasted(now.wall());
         nextCheck = now.nanos() + interval().toNanos();
         if (goesOn) {
             settleAt = Optional.of(nextCheck);
@@ -322,15 +324,9 @@ final class RolloutAnalysis {
                 ofStep.map(Check.Totals::stepCanary).orElse(0L),
                 ofStep.map(Check.Totals::stepStable).orElse(0L),
                 last.filter(check -> check.verdict() instanceof Verdict.Rollback back && !back.critical()).isPresent(),
-                figures(), !entered() || explored().isPresent() ? chosen : weight, signals, finding(true),
-                last.map(check -> analysis.lasted(check.closedAt())).orElse(Duration.ZERO));
-    }
-
-    /** What each metric shows, and how sure that is. */
-    private String figures() {
-        Stream<String> seen = metrics().stream().filter(metric -> metric.effect().isPresent())
-                .map(metric -> MetricWords.difference(metric.rule(), metric.effect().get()));
-        return Stream.concat(seen, mirrored.stream()).collect(Collectors.joining("; "));
+                MetricWords.figures(metrics(), mirrored), !entered() || explored().isPresent() ? chosen : weight,
+                signals, finding(true),
+                lasted, seenAt.map(now -> analysis.lasted(now.wall()).minus(beforeStep)).orElse(Duration.ZERO));
     }
 
     /** @param extended whether there is more time than the policy's {@code maxDuration} */
@@ -358,7 +354,7 @@ final class RolloutAnalysis {
     }
 
     private AnalysisState.Finding finding(Check check) {
-        boolean late = analysis.lasted(check.closedAt()).compareTo(analysis.settings().maxDuration()) >= 0;
+        boolean late = lasted.compareTo(analysis.settings().maxDuration()) >= 0;
         return EvidenceReport.finding(check.verdict(), Signals.doubtsUnproven(metrics()), late);
     }
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,42 @@ class TimeIsUpTest extends UsersStory {
         assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);
         world.resume(id);
         world.until("promoted", () -> world.serves(AP, V2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 300})
+    void a_pause_takes_no_time_from_a_later_step(int millisWithUsers) {
+        policy(steps("{setWeight: 25}, {pause: {duration: 15s}}, {setWeight: 50}"),
+                BRISK + ", onNoData: rollback, onInconclusive: rollback", ERRORS);
+        RolloutId id = world.rollout(V2, AP);
+        world.until("half", () -> world.weight(AP) == 5_000);
+        world.passes(millisWithUsers);
+        users.perTick = 0;
+        world.passes(6_000);
+
+        world.pause(id);
+        world.passes(25_000);
+        assertThat(world.weight(AP)).isEqualTo(5_000);
+
+        world.resume(id);
+        world.passes(12_000);
+        assertThat(world.weight(AP)).isEqualTo(5_000);
+        world.passes(4_000);
+        assertThat(world.serves(AP, V1)).isTrue();
+    }
+
+    @Test
+    void a_clock_that_is_set_back_takes_no_time_from_an_overloaded_canary() {
+        policy(QUARTER, BRISK + ", onInconclusive: rollback", ERRORS);
+        users.turnedAway = 0.5;
+        rollsOutFor(3);
+
+        for (int i = 0; i < 2; i++) {
+            world.setBack(Duration.ofHours(1));
+            world.passes(300);
+        }
+
+        assertThat(world.weight(AP)).isEqualTo(2_500);
     }
 
     @Test

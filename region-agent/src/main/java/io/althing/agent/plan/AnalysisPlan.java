@@ -114,9 +114,9 @@ final class AnalysisPlan {
             AnalysisState state) {
         boolean silent = Math.min(state.stepCanary(), state.stepStable()) == 0;
         boolean over = switch (state.finding()) {
-            case INCONCLUSIVE -> !decided(part) || (!letGo(part) && !convinces(part, state) && stuck(now, part, state));
-            case NO_DATA, CONTINUE -> silent && overdue(now, part, state) && stuck(now, part, state);
-            case PARTIAL -> stuck(now, part, state) && (silent || stops(part.policy()));
+            case INCONCLUSIVE -> !decided(part) || (!letGo(part) && !convinces(part, state) && stuck(part, state));
+            case NO_DATA, CONTINUE -> silent && overdue(part, state) && stuck(part, state);
+            case PARTIAL -> stuck(part, state) && (silent || stops(part.policy()));
             case NONE, ROLLBACK, PROMOTE, INVALID, DOUBTFUL -> false;
         };
         boolean speaks = now.team().mayPass(part.rollout().id()) || state.early() == AnalysisState.Finding.DOUBTFUL
@@ -131,14 +131,14 @@ final class AnalysisPlan {
                         state.words()));
     }
 
-    private static boolean overdue(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
-        return now.now().since(state.since()).toMillis() >= longest(part);
+    private static boolean overdue(RegionView.Part part, AnalysisState state) {
+        return state.stepLasted().toMillis() >= longest(part);
     }
 
     /** Whether time is up for an analysis that lacks something. One that had its result has as long again for each step. */
-    private static boolean stuck(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
+    private static boolean stuck(RegionView.Part part, AnalysisState state) {
         return state.lasted().toMillis() >= longest(part) && (!decided(part)
-                || (part.part().passed() < part.part().step() && overdue(now, part, state)));
+                || (part.part().passed() < part.part().step() && overdue(part, state)));
     }
 
     private static boolean stops(RegionPolicy policy) {
