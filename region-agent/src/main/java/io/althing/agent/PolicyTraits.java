@@ -1,5 +1,6 @@
 package io.althing.agent;
 
+import io.althing.agent.plan.Gating;
 import io.althing.registry.MetricNames;
 import io.althing.registry.RegionPolicy;
 import java.time.Duration;
@@ -7,6 +8,9 @@ import java.util.Optional;
 
 /** What a {@link RolloutAnalysis} asks of its policy. */
 final class PolicyTraits {
+    /** For values that come later than their requests, of metrics without a window. */
+    static final Duration LABEL_WINDOW = Duration.ofMinutes(1);
+
     private PolicyTraits() {}
 
     /** The step at an index, if there is one and it is of that kind. */
@@ -16,9 +20,12 @@ final class PolicyTraits {
                 : Optional.empty();
     }
 
+    /** The age at which requests are judged. A dry run does not shorten it for the business metrics that count. */
     static Optional<Duration> labelWindow(RegionPolicy policy) {
+        boolean waitsByItself = Gating.needs(policy, MetricNames.Source.BUSINESS)
+                && Gating.metrics(policy).stream().allMatch(rule -> rule.labelWindowMillis().isEmpty());
         return policy.analysis().metrics().stream().flatMap(m -> m.labelWindowMillis().stream()).max(Long::compare)
-                .map(Duration::ofMillis);
+                .map(millis -> Duration.ofMillis(waitsByItself ? Math.max(millis, LABEL_WINDOW.toMillis()) : millis));
     }
 
     /**

@@ -19,7 +19,6 @@ import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.Telemetry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +34,6 @@ import org.slf4j.LoggerFactory;
 /** The agent's analyses, and their memories on disk. A lost memory costs evidence, never safety. */
 final class RolloutAnalyses {
     private static final Logger LOG = LoggerFactory.getLogger(RolloutAnalyses.class);
-    /** Where no metric has one: for values that come later than their requests. */
-    private static final Duration LABEL_WINDOW = Duration.ofMinutes(1);
     /** Of a memory; they take about 150 MB while they are read. */
     private static final long MOST_OBJECTS = 300_000;
 
@@ -112,7 +109,7 @@ final class RolloutAnalyses {
 
     /** The model's labels and values are counted by this policy from now on. */
     void observe(ModelName model, RegionPolicy policy) {
-        observations.labelWindow(model, PolicyTraits.labelWindow(policy).orElse(LABEL_WINDOW));
+        observations.labelWindow(model, PolicyTraits.labelWindow(policy).orElse(PolicyTraits.LABEL_WINDOW));
         observations.judge(model,
                 policy.analysis().metrics().stream().map(MetricRule::name).collect(Collectors.toSet()));
     }

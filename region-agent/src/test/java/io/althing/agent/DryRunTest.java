@@ -5,7 +5,10 @@ import static io.althing.agent.World.V1;
 import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.agent.plan.AnalysisState;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import io.althing.registry.RolloutId;
@@ -33,6 +36,21 @@ class DryRunTest extends UsersStory {
         users.labelsOfAnotherKind = true;
         rollsOutFor(13);
         assertThat(world.serves(AP, V2)).isTrue();
+    }
+
+    @Test
+    void its_short_window_hides_no_values_from_a_metric_without_one() {
+        var judged = new JudgedUsers("{" + QUARTER + "}", "{name: value, kind: mean, cap: 1, bad: decrease}, " + DRY);
+        judged.step(0, 2_500);
+        var values = new LinkedHashMap<String, Integer>();
+        for (int user = 0; user < 400; user++) {
+            values.put(judged.ask("u" + user), judged.onCanary("u" + user) ? 0 : 1);
+        }
+
+        judged.passes(Duration.ofSeconds(20));
+        values.forEach(judged::value);
+
+        assertThat(judged.check().finding()).isEqualTo(AnalysisState.Finding.ROLLBACK);
     }
 
     @Test
