@@ -41,6 +41,9 @@ public final class TokenFile implements Authenticator {
     private final AtRest<Stamp> atRest = new AtRest<>();
     /** Other tokens than before, or the word that there are none. */
     private static final Pattern TOKENS = Pattern.compile("[0-9a-f]{64}|\"tokens\"\\s*:\\s*\\[\\s*]");
+    /** A string, as group 1, or what other formats than JSON take for a comment. */
+    private static final Pattern STRING_OR_COMMENT = Pattern
+            .compile("(\"(?:[^\"\\\\\\n]++|\\\\.)*+\")|/\\*(?s:.*?)\\*/|//.*|#.*");
     private volatile Contents contents;
     private String complaint = "";
 
@@ -113,7 +116,7 @@ public final class TokenFile implements Authenticator {
                 LOG.info("token file {} was read again: {} tokens are active", file, contents.entries().size());
             }
         } catch (IOException | TokenFileException e) {
-            String why = String.valueOf(e.getMessage());
+            String why = e instanceof IOException ? e.toString() : String.valueOf(e.getMessage());
             int revoked = revokeMissing();
             if (revoked > 0 || !why.equals(complaint)) {
                 complaint = why;
@@ -125,12 +128,13 @@ public final class TokenFile implements Authenticator {
         }
     }
 
-    /** Somebody who takes a token out of the file and mistypes elsewhere has revoked it all the same. A file that is empty or cut off before its first token is none. */
+    /** Somebody who comments a token out, or takes it out and mistypes elsewhere, has revoked it all the same. A file that is empty or cut off before its first token is none. */
     private int revokeMissing() {
         List<TokenEntry> former = contents.entries();
         try {
-            String text = EditedText.read(file);
-            List<TokenEntry> kept = former.stream().filter(entry -> text.contains(entry.sha256().value())).toList();
+            String text = EditedText.lenient(Files.readAllBytes(file));
+            String meant = STRING_OR_COMMENT.matcher(text).replaceAll("$1");
+            List<TokenEntry> kept = former.stream().filter(entry -> meant.contains(entry.sha256().value())).toList();
             if (!kept.isEmpty() || TOKENS.matcher(text).find()) {
                 contents = new Contents(Stamp.NONE, kept);
             }

@@ -99,6 +99,39 @@ class TokenFileTest {
         assertThat(tokens.judge(Optional.of("Bearer secret of the agent"))).isInstanceOf(Judgement.Refused.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"// %s", "  # %s", "/*\n%s\n*/"})
+    void who_is_commented_out_is_out_and_the_others_stay(String comment) throws IOException {
+        var tokens = new TokenFile(file, new Region("eu-west"), CLOCK);
+        write("{\"tokens\": [\n" + comment.formatted("{\"sha256\": \"" + OLGA.sha256().value() + "\"},")
+                + "\n{\"id\": \"a\\\"#1//\", \"sha256\": \"" + AGENT.sha256().value() + "\"} /* stays */ ]}");
+        tokens.refresh();
+        tokens.refresh();
+        assertThat(tokens.judge(Optional.of("Bearer secret of olga"))).isInstanceOf(Judgement.Refused.class);
+        assertThat(tokens.judge(Optional.of("Bearer secret of the agent"))).isInstanceOf(Judgement.Known.class);
+    }
+
+    @Test
+    void the_last_token_of_a_file_is_out_once_it_is_commented_out() throws IOException {
+        write(TokenFileFormat.write(List.of(OLGA)));
+        var tokens = new TokenFile(file, new Region("eu-west"), CLOCK);
+        write(TokenFileFormat.write(List.of(OLGA)).replaceAll("(?m)^", "# "));
+        tokens.refresh();
+        tokens.refresh();
+        assertThat(tokens.judge(Optional.of("Bearer secret of olga"))).isInstanceOf(Judgement.Refused.class);
+    }
+
+    @Test
+    void who_is_taken_out_is_out_even_if_the_file_is_saved_in_another_encoding() throws IOException {
+        var tokens = new TokenFile(file, new Region("eu-west"), CLOCK);
+        Files.writeString(file, TokenFileFormat.write(List.of(AGENT)).replace("agent-eu", "josé"),
+                StandardCharsets.ISO_8859_1);
+        tokens.refresh();
+        tokens.refresh();
+        assertThat(tokens.judge(Optional.of("Bearer secret of olga"))).isInstanceOf(Judgement.Refused.class);
+        assertThat(tokens.judge(Optional.of("Bearer secret of the agent"))).isInstanceOf(Judgement.Known.class);
+    }
+
     @Test
     void a_backup_that_is_moved_back_lets_those_in_whom_the_faulty_file_shut_out() throws IOException {
         var tokens = new TokenFile(file, new Region("eu-west"), CLOCK);
