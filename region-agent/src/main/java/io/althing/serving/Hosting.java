@@ -93,8 +93,9 @@ final class Hosting {
         try {
             Optional<String> difference = Examples.difference(loaded, examples, System::nanoTime);
             if (difference.isPresent()) {
+                OnnxWords words = OnnxWords.of(wanted.artifact());
                 throw new ModelLoadException(wanted.model(), wanted.version(), difference.get()
-                        + OnnxWords.of(wanted.artifact()).misread().map(why -> ". A likely cause: " + why).orElse(""));
+                        + words.misread().map(why -> ". A likely cause: " + why).orElse("") + words.unseen());
             }
         } catch (IllegalArgumentException e) {
             throw new ModelLoadException(wanted.model(), wanted.version(),

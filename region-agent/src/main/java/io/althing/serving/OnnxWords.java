@@ -22,6 +22,8 @@ import java.util.regex.PatternSyntaxException;
 final class OnnxWords {
     /** What skl2onnx writes for scikit-learn's words, which have two or more letters of any script. */
     private static final String USUAL_WORD = "[a-zA-Z0-9_]+";
+    /** What it writes for n-grams of characters, which have no stop words. */
+    private static final String CHARACTER = ".";
     private static final String REMEDY = "; export it with options={TfidfVectorizer: {\"tokenexp\": r\"[\\pL\\pN_]{2,}\"}}"
             + " (or CountVectorizer; in a token_pattern of your own, write [\\pL\\pN_] for \\w)";
 
@@ -30,6 +32,7 @@ final class OnnxWords {
     private final Set<String> withoutStopWords = new HashSet<>();
     private Optional<String> misread = Optional.empty();
     private Optional<String> dropped = Optional.empty();
+    private boolean phrases;
 
     private OnnxWords() {}
 
@@ -53,6 +56,14 @@ final class OnnxWords {
         return misread;
     }
 
+    /** A sentence to end a refusal with, on the fault that such a file may have without showing it; empty if there is none. */
+    String unseen() {
+        return phrases
+                ? ". If it was trained with stop_words, its export loses the n-grams around them whatever the options:"
+                        + " train it without stop_words, or serve it by an upstream"
+                : "";
+    }
+
     /** Why it answers fewer rows than it is asked, a clause with the remedy. */
     Optional<String> dropped() {
         return dropped;
@@ -71,6 +82,8 @@ final class OnnxWords {
         }
         Optional<String> expression = node.texts("tokenexp").stream().findFirst()
                 .or(() -> node.inputs.stream().filter(expressions::containsKey).findFirst().map(expressions::get));
+        phrases |= node.longestPhrase > 1 && !node.texts("pool_strings").isEmpty()
+                && expression.filter(CHARACTER::equals).isEmpty();
         if (expression.isPresent() && node.operator.equals("TfIdfVectorizer")) {
             misread = misread.or(() -> misread(expression.get(), node));
         } else if (expression.isPresent()) {

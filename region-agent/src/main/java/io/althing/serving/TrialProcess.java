@@ -132,7 +132,8 @@ final class TrialProcess {
             OnnxWords words = OnnxWords.of(wanted.artifact());
             boolean rowByRow = loaded instanceof FixedBatch fixed && fixed.rowByRow();
             Optional<String> fault = words.dropped().filter(why -> !rowByRow).or(() -> words.misread()
-                    .filter(why -> !compared).map(why -> why + ", or show by --examples that its answers are right"));
+                    .filter(why -> !compared)
+                    .map(why -> why + ", or show by --examples that its answers are right" + words.unseen()));
             if (fault.isPresent()) {
                 throw new ModelLoadException(wanted.model(), wanted.version(), fault.get());
             }

@@ -55,6 +55,14 @@ class OnnxWordsTest {
     }
 
     @Test
+    void the_refusal_of_an_export_with_n_grams_tells_that_stop_words_spoil_them() {
+        assertThatThrownBy(() -> register("pairs")).hasMessageContaining("without stop_words");
+        assertThatThrownBy(() -> register("pairs", "[\"buy a car\"]", "[1]"))
+                .hasMessageContaining("without stop_words");
+        assertThatThrownBy(() -> register("english", "[\"good\"]", "[7]")).hasMessageNotContaining("stop_words");
+    }
+
+    @Test
     void an_export_that_drops_rows_is_refused_though_it_answers_each_example_alone() {
         assertThatThrownBy(() -> register("stopped", "[\"the\", \"good\", \"bad\"]", "[0, 1, 0]"))
                 .hasMessageContaining("keep_empty_string");
