@@ -177,9 +177,12 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
         stopped.entrySet().removeAll(known.entrySet());
         return stopped.isEmpty()
                 ? Optional.empty()
-                : Optional.of("starts nothing, since " + asked.model() + " is no longer served in "
-                        + String.join(", ", stopped.keySet()) + ", where " + asked.version()
-                        + " would reach all users at once; to start it all the same, give the file a new reason");
+                : Optional.of(heldByStop(stopped.keySet(), "give the file a new reason"));
+    }
+
+    String heldByStop(Set<String> regions, String remedy) {
+        return "starts nothing, since " + asked.model() + " is no longer served in " + String.join(", ", regions)
+                + ", where " + asked.version() + " would reach all users at once; to start it all the same, " + remedy;
     }
 
     /** Starts it; what the registry refuses may be tried again later. */

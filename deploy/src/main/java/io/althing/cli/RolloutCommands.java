@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,7 +44,7 @@ final class RolloutCommands {
         private Optional<VersionId> version = Optional.empty();
 
         @Option(names = {"-f",
-                "--file"}, paramLabel = "FILE", description = "what a file of the kind Rollout asks for, in place of MODEL and VERSION; a file starts one rollout, however often it is named; exit code 1 if that rollout has failed")
+                "--file"}, paramLabel = "FILE", description = "what a file of the kind Rollout asks for, in place of MODEL and VERSION; a file starts one rollout, however often it is named; exit code 1 if that rollout has failed, or if one of its regions has ceased to serve the model")
         private Optional<Path> file = Optional.empty();
 
         @Option(names = "--regions", split = ",", paramLabel = "REGION,…", description = "only these (default: every region)")
@@ -76,6 +77,11 @@ final class RolloutCommands {
             Optional<String> quarantine = named.quarantine(operator);
             if (quarantine.isPresent() && named.reasonIsUsed(operator)) {
                 throw new UserError(ExitCode.REFUSED, named.path() + " " + named.heldBy(quarantine.get()));
+            }
+            Set<String> stopped = named.stopped(operator).keySet();
+            if (!stopped.isEmpty()) {
+                throw new UserError(ExitCode.REFUSED,
+                        named.path() + " " + named.heldByStop(stopped, "run `" + named.command() + "`"));
             }
             return named.start(operator);
         }

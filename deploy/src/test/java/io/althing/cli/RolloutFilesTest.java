@@ -369,4 +369,14 @@ class RolloutFilesTest {
 
         assertThat(start("-f", write("digits", "v2", PLAIN).toString())).isEqualTo(exit);
     }
+
+    @Test
+    void a_file_that_is_sent_after_the_model_was_stopped_starts_nothing() throws IOException {
+        us.answer("GET /v1/models/digits/serving?consistency=linearizable&pageSize=1000", 200,
+                "{\"items\":[{\"region\":\"us-east\",\"index\":14}]}");
+
+        assertThat(start("-f", write("digits", "v2", PLAIN).toString())).isEqualTo(ExitCode.REFUSED);
+        assertThat(told.toString()).contains("no longer served in us-east", "althing rollout start digits v2");
+        assertThat(requests()).isEmpty();
+    }
 }
