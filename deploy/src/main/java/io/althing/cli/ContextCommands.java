@@ -35,11 +35,19 @@ final class ContextCommands {
     @Command(mixinStandardHelpOptions = true, description = "Name a cluster and let commands mean it from now on.")
     int set(@Mixin Output output, @Parameters(paramLabel = "NAME") String name,
             @Parameters(paramLabel = "FILE", description = "the cluster's endpoints.json") Path target,
-            @Option(names = "--token-file", paramLabel = "FILE", description = "the token to act with there") Optional<Path> token) {
+            @Option(names = "--token-file", paramLabel = "FILE", description = "the token to act with there (default: the one that NAME has for this FILE)") Optional<Path> token) {
         Endpoints found = Endpoints.read(target);
         var contexts = new TreeMap<>(Contexts.read().contexts());
-        contexts.put(name, new Contexts.Context(target.toAbsolutePath().normalize(),
-                token.map(file -> file.toAbsolutePath().normalize())));
+        Path file = target.toAbsolutePath().normalize();
+        Optional<Contexts.Context> before = Optional.ofNullable(contexts.get(name));
+        Optional<Path> kept = token.map(given -> given.toAbsolutePath().normalize())
+                .or(() -> before.filter(known -> known.target().equals(file)).flatMap(Contexts.Context::tokenFile));
+        if (kept.isEmpty()) {
+            before.flatMap(Contexts.Context::tokenFile)
+                    .ifPresent(former -> output.progress(name + " no longer acts with "
+                            + former + ", which was given for another endpoints.json; to keep it, add --token-file"));
+        }
+        contexts.put(name, new Contexts.Context(file, kept));
         return choose(output, new Contexts(Optional.of(name), contexts), name + ": " + found.cluster());
     }
 
