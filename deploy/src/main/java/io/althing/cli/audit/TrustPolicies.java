@@ -4,8 +4,12 @@ import io.althing.audit.json.MalformedException;
 import io.althing.audit.note.Trust;
 import io.althing.audit.note.TrustCheck;
 import io.althing.audit.note.TrustPolicy;
+import io.althing.client.Trouble;
 import io.althing.client.UserError;
+import io.althing.files.EditedText;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -23,7 +27,7 @@ final class TrustPolicies {
     static List<TrustPolicy> read(Path place) {
         try {
             if (!Files.isDirectory(place)) {
-                return List.of(TrustPolicy.parse(Files.readAllBytes(place)));
+                return List.of(parsed(place));
             }
             try (Stream<Path> files = Files.list(place)) {
                 List<Path> versions = files.filter(file -> version(file).isPresent())
@@ -35,8 +39,6 @@ final class TrustPolicies {
             }
         } catch (IOException e) {
             throw UserError.usage("the trust policy cannot be read: " + Failing.why(e));
-        } catch (MalformedException e) {
-            throw UserError.usage(place + ": " + e.getMessage());
         }
     }
 
@@ -49,7 +51,9 @@ final class TrustPolicies {
 
     private static TrustPolicy parsed(Path file) {
         try {
-            return TrustPolicy.parse(Files.readAllBytes(file));
+            return TrustPolicy.parse(EditedText.read(file).replace("\r\n", "\n").getBytes(StandardCharsets.UTF_8));
+        } catch (CharacterCodingException e) {
+            throw UserError.usage(Trouble.with(file, e));
         } catch (IOException e) {
             throw UserError.usage("the trust policy cannot be read: " + Failing.why(e));
         } catch (MalformedException e) {

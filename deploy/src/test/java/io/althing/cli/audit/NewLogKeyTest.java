@@ -104,4 +104,14 @@ class NewLogKeyTest {
                 .isInstanceOf(Check.Grown.class);
         assertThat(monitor.check(new DirectoryTiles(log("us", 60, key(3))))).isInstanceOf(Check.Alarm.class);
     }
+
+    @Test
+    void a_policy_that_was_saved_on_windows_is_the_same_policy() throws IOException {
+        Path clean = home.resolve("trust/1.tlog-policy");
+        String saved = "\ufeff" + Files.readString(clean).replace("\n", "\r\n");
+        for (var charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+            assertThat(TrustPolicies.read(Files.writeString(home.resolve("saved"), saved, charset)))
+                    .isEqualTo(TrustPolicies.read(clean));
+        }
+    }
 }

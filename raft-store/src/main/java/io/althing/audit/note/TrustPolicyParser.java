@@ -31,6 +31,12 @@ final class TrustPolicyParser {
     }
 
     private void line(String line) {
+        if (line.startsWith("\ufeff")) {
+            throw new MalformedException("a byte order mark; save the file in UTF-8 without one");
+        }
+        if (line.endsWith("\r")) {
+            throw new MalformedException("a carriage return; save the file with LF, not CRLF, at the ends of lines");
+        }
         if (line.chars().anyMatch(c -> (c < 0x20 && c != '\t') || c == 0x7f)) {
             throw new MalformedException("control character");
         }

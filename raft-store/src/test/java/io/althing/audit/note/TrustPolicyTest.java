@@ -139,7 +139,9 @@ class TrustPolicyTest {
         refused(good.replace("witness us", "witness none"), "line 3: the name 'none' is taken");
         refused(good + "mirror x\n", "line 7: the first word is not log, witness, group or quorum");
         refused(good.trim(), "line feed");
-        refused(good + "\r\n", "line 7: control character");
+        refused(good + "\f\n", "line 7: control character");
+        refused(good.replace("\n", "\r\n"), "line 1: a carriage return");
+        refused("\ufeff" + good, "line 1: a byte order mark");
         refused(good.replaceFirst("log .*\n", "log " + Keys.REGIONS.getFirst().key() + "\n"), "is not of type ED25519");
         refused(good.lines().findFirst().orElseThrow() + "\n" + good, "occurs twice");
         refused("witness x\nquorum none\n", "line 1: not of the form witness <name> <vkey> [<url>]");
