@@ -53,7 +53,7 @@ public record Contexts(@JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Str
     static Contexts read(Path file) {
         try {
             String text = Files.exists(file) ? EditedText.read(file) : "";
-            return text.isBlank()
+            return text.isBlank() || text.strip().equals("null")
                     ? new Contexts(Optional.empty(), new TreeMap<>())
                     : JsonNodes.mapper().readValue(text, Contexts.class);
         } catch (JsonProcessingException e) {

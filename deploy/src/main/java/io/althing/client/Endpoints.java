@@ -28,6 +28,7 @@ public record Endpoints(String cluster, List<RegionEndpoint> regions,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<URI> control,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> authorities) {
     private static final JsonMapper JSON = JsonNodes.mapper();
+    private static final String NO_REGIONS = " names no regions: it is not a cluster's endpoints.json";
 
     /** Copies the list. */
     public Endpoints {
@@ -51,7 +52,13 @@ public record Endpoints(String cluster, List<RegionEndpoint> regions,
         try {
             Endpoints read = JSON.readerFor(Endpoints.class).with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                     .readValue(EditedText.read(file));
+            if (read == null || read.regions.isEmpty()) {
+                throw UserError.usage(file + NO_REGIONS);
+            }
             for (RegionEndpoint region : read.regions) {
+                if (region.region() == null) {
+                    throw UserError.usage(file + ": each of the regions needs its name in the field 'region'");
+                }
                 if (region.api() == null || !isAddress(region.api())) {
                     throw UserError.usage(file + ": api of " + region.region()
                             + " must be an address that begins with https:// or http://");
@@ -67,7 +74,7 @@ public record Endpoints(String cluster, List<RegionEndpoint> regions,
             throw new UserError(ExitCode.USAGE, "there is no " + file
                     + "; start a cluster with `althing up`, or name its file with --target", e);
         } catch (ValueInstantiationException e) {
-            throw new UserError(ExitCode.USAGE, file + " names no regions: it is not a cluster's endpoints.json", e);
+            throw new UserError(ExitCode.USAGE, file + NO_REGIONS, e);
         } catch (JsonProcessingException e) {
             throw new UserError(ExitCode.USAGE, file + ": " + e.getOriginalMessage(), e);
         } catch (IOException e) {

@@ -362,4 +362,14 @@ class ExitCodesTest {
         assertThat(run("model", "stop", "m", "--reason", "harm")).isZero();
         assertThat(told.toString()).contains("users may still get m");
     }
+
+    @Test
+    void an_endpoints_file_without_named_regions_is_a_wrong_file() throws IOException {
+        for (String text : List.of("null", "{\"regions\": []}",
+                "{\"regions\": [{\"api\": \"" + us.endpoint().api() + "\"}]}")) {
+            Files.writeString(dir.resolve("endpoints.json"), text);
+            assertThat(run("status")).as(text).isEqualTo(ExitCode.USAGE);
+        }
+        assertThat(told.toString()).contains("names no regions", "needs its name");
+    }
 }

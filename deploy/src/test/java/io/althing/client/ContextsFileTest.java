@@ -21,4 +21,9 @@ class ContextsFileTest {
         assertThat(link).isSymbolicLink();
         assertThat(Contexts.read(kept).current()).contains("town");
     }
+
+    @Test
+    void a_file_that_holds_null_holds_no_contexts(@TempDir Path dir) throws IOException {
+        assertThat(Contexts.read(Files.writeString(dir.resolve("contexts.json"), "null\n")).contexts()).isEmpty();
+    }
 }
