@@ -33,6 +33,11 @@ public final class ClusterOptions {
         String write(Object value) {
             return this == yaml ? JsonNodes.yaml(value) : JsonNodes.pretty(value);
         }
+
+        /** One of many values: a line of JSON, or a document of YAML. */
+        String next(JsonNode value) {
+            return this == yaml ? "---\n" + JsonNodes.yaml(value) : value.toString();
+        }
     }
 
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "show this help")
@@ -211,7 +216,7 @@ public final class ClusterOptions {
 
     /** Prints one of many values for a program that reads them as they come: a line of JSON each, or a document of YAML. */
     public void writeNext(JsonNode value) {
-        out().println(format == Format.yaml ? "---\n" + JsonNodes.yaml(value) : value);
+        out().println(format.next(value));
     }
 
     /** Prints the answer as it came for a program, or what the printer makes of it for a person. */

@@ -34,6 +34,11 @@ public final class Output {
         }
     }
 
+    /** Prints one of many values for a program that reads them as they come. */
+    public void writeNext(JsonNode value) {
+        mixee.commandLine().getOut().println(format.next(value));
+    }
+
     /** Prints for a person, and nothing for a program. */
     public void text(Consumer<PrintWriter> person) {
         if (!json()) {

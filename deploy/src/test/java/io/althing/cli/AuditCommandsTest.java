@@ -280,7 +280,8 @@ class AuditCommandsTest {
                     "eu-west: 300 entries verified");
             assertThat(run("prove", "17", "--out", at("receipts"))).as(err.toString()).isEqualTo(ExitCode.OK);
             assertThat(run("export", "--out", at("e.jsonl"))).as(err.toString()).isEqualTo(ExitCode.OK);
-            assertThat(run("fetch", at("copy"))).as(err.toString()).isEqualTo(ExitCode.OK);
+            assertThat(run("fetch", at("copy"), "-o", "yaml")).as(err.toString()).isEqualTo(ExitCode.OK);
+            assertThat(out.toString()).contains("log: eu-west");
         }
     }
 

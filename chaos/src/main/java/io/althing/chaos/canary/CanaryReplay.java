@@ -192,13 +192,13 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
             metric.effect().ifPresent(e -> node.put("effect", e.estimateValue()).put("effectLow", e.lowValue())
                     .put("effectHigh", e.highValue()));
         }
-        out.println(line);
+        output.writeNext(line);
     }
 
     private void print(PrintWriter out, long number, RollbackRule.Opinion opinion) {
         String verdict = opinion.rollback() ? "Rollback" : "Continue";
         if (output.json()) {
-            out.println(new ObjectMapper().createObjectNode().put("check", number).put("verdict", verdict)
+            output.writeNext(new ObjectMapper().createObjectNode().put("check", number).put("verdict", verdict)
                     .put("reason", opinion.reason()).put("score", opinion.score()));
         } else {
             out.printf(Locale.ROOT, "check %-5d %-12s %s%n", number, verdict, opinion.reason());

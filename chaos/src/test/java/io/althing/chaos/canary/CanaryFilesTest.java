@@ -353,4 +353,15 @@ class CanaryFilesTest {
         assertThat(run(new CanaryReplay(), recording, "--policy", policy)).isZero();
         assertThat(err.toString()).contains("latency_p95 is not between 0.0001 and 250000");
     }
+
+    @Test
+    void a_replay_in_yaml_is_a_document_for_each_check() throws Exception {
+        String recording = file("two.csv",
+                Recording.HEADER + "\n1,ann,canary,error_rate,0\n2,ben,stable,error_rate,0\n");
+        assertThat(run(new CanaryReplay(), recording, "--policy", policy(), "-o", "yaml")).isZero();
+        assertThat(run(new CanaryReplay(), recording, "--policy", policy(), "-o", "yaml", "--judge", "z-test"))
+                .isZero();
+        assertThat(out.toString()).containsSubsequence("---\ncheck: 1\n", "---\ncheck: 2\n", "---\ncheck: 1\n")
+                .doesNotContain("\"check\"");
+    }
 }

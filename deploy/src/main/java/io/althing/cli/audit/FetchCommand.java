@@ -29,11 +29,13 @@ final class FetchCommand implements Callable<Integer> {
                 .map(place -> LogOptions.region(client, place, Optional.empty())).toList());
         int files = Failing.at(log.name(),
                 () -> DirectoryTiles.copy(log.tiles(), CheckpointReader.unsigned(), directory));
-        cluster.out().println(cluster.json()
-                ? JsonNodes.pretty(
-                        JsonNodes.object().put("log", log.name()).put("out", directory.toString()).put("files", files))
-                : files + " files from " + log.name() + " in " + directory
-                        + "; check them with `althing audit verify --dir " + directory + "`");
+        if (cluster.json()) {
+            cluster.write(
+                    JsonNodes.object().put("log", log.name()).put("out", directory.toString()).put("files", files));
+        } else {
+            cluster.out().println(files + " files from " + log.name() + " in " + directory
+                    + "; check them with `althing audit verify --dir " + directory + "`");
+        }
         cluster.out().flush();
         return ExitCode.OK;
     }
