@@ -49,7 +49,7 @@ final class SuccessRates {
     /**
      * A rollout that regions left.
      *
-     * @param patience how long after its rollback each region that still watches its users has to say whether they recovered
+     * @param patience how long after its rollback each region has to say whether its users recovered
      */
     record Left(Rollout rollout, Map<Region, Duration> patience) {
         /** Copies the map. */
@@ -60,15 +60,17 @@ final class SuccessRates {
         static Left of(RegistryState state, Rollout rollout) {
             long lost = Policies.global(state, rollout.policySet()).regionLostAfterMillis();
             return new Left(rollout, state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
-                    .filter(part -> part.recovery() == RegionRollout.Recovery.WATCHING)
                     .collect(Collectors.toMap(RegionRollout::region, part -> Duration.ofMillis(
                             lost + ModelPolicies.of(state, rollout, part).rollback().recoveryWindowMillis()))));
         }
 
         /** A rollout that went back in some regions only, or was aborted, never escalates. */
         private boolean silent(Region region, Duration waited) {
-            return rollout.state() == Rollout.State.ESCALATED
-                    || (patience.containsKey(region) && waited.compareTo(patience.get(region)) > 0);
+            return rollout.state() == Rollout.State.ESCALATED || late(region, waited);
+        }
+
+        private boolean late(Region region, Duration waited) {
+            return patience.containsKey(region) && waited.compareTo(patience.get(region)) > 0;
         }
     }
 
@@ -123,7 +125,10 @@ final class SuccessRates {
                     switch (event) {
                         case Event.TargetChanged e -> by(entry, e, left).ifPresent(all::add);
                         case Event.ActualReported e -> all.replaceAll(back -> back.with(entry, e));
-                        case Event.RegionRecovery e -> all.replaceAll(back -> back.with(e));
+                        case Event.RegionRecovery e -> {
+                            all.removeIf(back -> back.cutShort(entry, e));
+                            all.replaceAll(back -> back.with(e));
+                        }
                         default -> {
                         }
                     }
@@ -164,11 +169,20 @@ final class SuccessRates {
         }
 
         private Rollback with(Event.RegionRecovery recovery) {
+            return concerns(recovery)
+                    ? new Rollback(model, region, decided, watched, confirmed, Optional.of(recovery.recovered()))
+                    : this;
+        }
+
+        private boolean concerns(Event.RegionRecovery recovery) {
             return recovery.region().equals(region)
-                    && watched.filter(r -> r.rollout().id().equals(recovery.rollout())).isPresent()
-                            ? new Rollback(model, region, decided, watched, confirmed,
-                                    Optional.of(recovery.recovered()))
-                            : this;
+                    && watched.filter(r -> r.rollout().id().equals(recovery.rollout())).isPresent();
+        }
+
+        /** Whether the next rollout ended the watch while the region still had time to report: nobody knows how its users did. */
+        private boolean cutShort(LogEntry entry, Event.RegionRecovery recovery) {
+            return concerns(recovery) && recovery.signature().isEmpty() && prompt()
+                    && !watched.orElseThrow().late(region, Duration.between(decided.time(), entry.time()));
         }
 
         private boolean prompt() {

@@ -86,6 +86,21 @@ class SuccessRatesTest {
     }
 
     @Test
+    void a_rollback_whose_watch_the_next_rollout_ends_has_not_failed() {
+        rolledBackInAp();
+        town.confirmAll();
+        town.rollout(Town.V3);
+        assertThat(rollbacks(Optional.empty())).containsExactly("digits 0 of 0");
+    }
+
+    @Test
+    void a_rollback_that_is_not_confirmed_has_failed_although_the_next_rollout_begins() {
+        rolledBackInAp();
+        town.rollout(Town.V3);
+        assertThat(rollbacks(Optional.empty())).containsExactly("digits 0 of 1");
+    }
+
+    @Test
     void a_hold_that_takes_one_models_canary_back_counts_for_no_other_model() {
         town.does(Town.OPERATOR, new Command.CreateModel(FRAUD, "", "olga"));
         List.of(Town.V1, Town.V2).forEach(this::fraudInAp);
