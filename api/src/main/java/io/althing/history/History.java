@@ -19,12 +19,10 @@ import io.althing.store.RegistryStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -61,8 +59,7 @@ public final class History {
         Rollout rollout = rows.rollout();
         List<LogEntry> named = named(rollout);
         List<LogEntry> since = since(rollout, named);
-        List<Period> periods = Periods.all(rollout.model(), withRemovals(since), rollouts(since)).stream()
-                .filter(period -> period.rollout().equals(Optional.of(rollout.id()))).toList();
+        List<Period> periods = Periods.all(rollout.model(), withRemovals(since), rollouts(since));
         List<LogEntry> failures = log.all(of(rollout.model()).with(EntryField.VERSION, rollout.version().value())
                 .between(Optional.empty(), Optional.of(rollout.requestedAt())),
                 List.of(Event.VersionQuarantined.class));
@@ -132,9 +129,12 @@ public final class History {
 
     /** A region that was lost reports no end of what it served, and its removal need not name the model. */
     private List<LogEntry> withRemovals(List<LogEntry> entries) {
+        return inOrder(Stream.concat(entries.stream(), removals().stream()));
+    }
+
+    private static List<LogEntry> inOrder(Stream<LogEntry> entries) {
         var all = new TreeMap<Long, LogEntry>();
-        Stream.concat(entries.stream(), removals().stream())
-                .forEach(entry -> all.put(entry.auditIndex(), entry));
+        entries.forEach(entry -> all.put(entry.auditIndex(), entry));
         return List.copyOf(all.values());
     }
 
@@ -150,24 +150,16 @@ public final class History {
         return log.all(EntryFilter.ALL.with(EntryField.ROLLOUT, rollout.id().value()));
     }
 
-    /** The model's entries from the request until every region has reported once more after the last word about the version. */
+    /** What became of the version since the request: in each region while that had it, and who requested it or rolled it back. */
     private List<LogEntry> since(Rollout rollout, List<LogEntry> named) {
-        EntryFilter version = of(rollout.model()).with(EntryField.VERSION, rollout.version().value());
-        Optional<Instant> until = Stream
-                .concat(named.stream(), SERVING.stream().flatMap(type -> log.newest(version, type).limit(1)))
-                .max(Comparator.comparingLong(LogEntry::auditIndex)).map(last -> reportedAfter(last, rollout));
-        return log.all(of(rollout.model()).between(Optional.of(rollout.requestedAt()), until), List.of(
-                Event.TargetChanged.class, Event.ActualReported.class, Event.RolloutRequested.class));
-    }
-
-    private Instant reportedAfter(LogEntry last, Rollout rollout) {
         Stream<Region> regions = Stream.concat(rollout.scope().stream(),
                 read(state -> state.all(Table.REGIONS, "")).stream().map(RegionRecord::region)).distinct();
-        return regions.flatMap(region -> log
-                .after(last, of(rollout.model()).with(EntryField.REGION, region.value()), Event.ActualReported.class)
-                .filter(entry -> entry.events(Event.ActualReported.class).anyMatch(e -> e.region().equals(region)))
-                .findFirst().stream()).map(LogEntry::time).reduce(last.time(), BinaryOperator.maxBy(Instant::compareTo))
-                .plusMillis(1);
+        Stream<LogEntry> served = regions.flatMap(region -> named.stream().limit(1)
+                .flatMap(request -> new RegionLog(log, rollout.model(), region).having(rollout, request).stream()));
+        List<LogEntry> asked = log.all(of(rollout.model()).with(EntryField.VERSION, rollout.version().value())
+                .between(Optional.of(rollout.requestedAt()), Optional.empty()),
+                List.of(Event.RolloutRequested.class, Event.ModelRolledBack.class));
+        return inOrder(Stream.concat(served, asked.stream()));
     }
 
     /** The rollouts that brought what the entries tell of. */

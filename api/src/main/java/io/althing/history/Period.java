@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A time in which users of a region got a version without a break.
+ * A time in which users of a region got a version without a break. A rollout that brings a withdrawn version again begins a new one.
  *
  * @param weightBasisPoints the share of the region's users who got it last, or at the instant that was asked for
  * @param highestWeightBasisPoints the highest share until then

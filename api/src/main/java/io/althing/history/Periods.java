@@ -11,9 +11,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Puts together which versions of a model regions served, from the targets they got and what they reported. */
@@ -26,6 +28,8 @@ final class Periods {
     private final Map<RolloutId, Rollout> rollouts;
     private final Map<Region, Target> targets = new HashMap<>();
     private final Map<Region, Map<VersionId, Period>> serving = new TreeMap<>();
+    /** What each region was told to serve no more since its last report. */
+    private final Map<Region, Set<VersionId>> withdrawn = new HashMap<>();
     private final List<Period> over = new ArrayList<>();
 
     /** Why a region is to serve something, and since when that or less of it may be so. */
@@ -68,6 +72,9 @@ final class Periods {
             for (Event event : entry.events()) {
                 if (event instanceof Event.TargetChanged changed && changed.model().equals(model)) {
                     targets.put(changed.region(), target(entry, changed));
+                    serving.getOrDefault(changed.region(), Map.of()).keySet().stream()
+                            .filter(version -> !names(changed, version))
+                            .forEach(withdrawn.computeIfAbsent(changed.region(), region -> new HashSet<>())::add);
                 } else if (event instanceof Event.ActualReported report && report.model().equals(model)) {
                     Instant since = since(entry, report);
                     if (!since.isAfter(last)) {
@@ -80,6 +87,11 @@ final class Periods {
             }
         }
         return this;
+    }
+
+    static boolean names(Event.TargetChanged target, VersionId version) {
+        return target.stable().equals(Optional.of(version))
+                || target.canary().filter(share -> share.version().equals(version)).isPresent();
     }
 
     private static Target target(LogEntry entry, Event.TargetChanged changed) {
@@ -100,7 +112,11 @@ final class Periods {
     private void reported(Event.ActualReported report, Instant since) {
         Map<VersionId, Integer> now = shares(report.actual());
         Map<VersionId, Period> before = serving.computeIfAbsent(report.region(), region -> new TreeMap<>());
-        List.copyOf(before.keySet()).stream().filter(version -> !now.containsKey(version))
+        Set<VersionId> gone = Optional.ofNullable(withdrawn.remove(report.region())).orElse(Set.of());
+        // a rollout may bring a version again before the region has confirmed that it left
+        List.copyOf(before.keySet()).stream()
+                .filter(version -> !now.containsKey(version)
+                        || (gone.contains(version) && bringing(report.region(), version).isPresent()))
                 .forEach(version -> over.add(before.remove(version).until(since)));
         now.forEach((version, weight) -> before.put(version, Optional.ofNullable(before.get(version))
                 .orElseGet(() -> begun(report.region(), version, since)).weighing(weight)));
@@ -116,10 +132,14 @@ final class Periods {
         return shares;
     }
 
+    private Optional<Rollout> bringing(Region region, VersionId version) {
+        return Optional.ofNullable(targets.get(region)).flatMap(Target::rollout).map(rollouts::get)
+                .filter(brought -> brought.version().equals(version));
+    }
+
     private Period begun(Region region, VersionId version, Instant since) {
         Optional<Target> target = Optional.ofNullable(targets.get(region));
-        Optional<Rollout> rollout = target.flatMap(Target::rollout).flatMap(id -> Optional.ofNullable(rollouts.get(id)))
-                .filter(brought -> brought.version().equals(version));
+        Optional<Rollout> rollout = bringing(region, version);
         return new Period(region, version, 0, 0, since, Optional.empty(),
                 rollout.map(Rollout::reason).orElseGet(() -> target.map(Target::why).orElse("")),
                 rollout.map(Rollout::id),

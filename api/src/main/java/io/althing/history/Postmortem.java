@@ -8,13 +8,17 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionEvidence;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RollbackVote;
+import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.Vote;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -93,22 +97,24 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
 
     /**
      * @param story the entries that tell of the rollout, oldest first
-     * @param periods in which regions served what it brought
+     * @param served periods of the model since the request, newest first
      * @param failures the entries before it that name its version and quarantine any
      */
-    static Postmortem of(RolloutRows rows, List<LogEntry> story, List<Period> periods, List<LogEntry> failures,
+    static Postmortem of(RolloutRows rows, List<LogEntry> story, List<Period> served, List<LogEntry> failures,
             Instant now) {
         Rollout rollout = rows.rollout();
+        List<Period> periods = served.stream().filter(period -> period.rollout().equals(Optional.of(rollout.id())))
+                .toList();
         Optional<Exposure> exposure = Exposure.of(periods, now);
         boolean ended = rollout.ended(rows.parts());
-        return new Postmortem(rollout, ended, summary(rollout, ended, story, exposure),
+        return new Postmortem(rollout, ended, summary(rollout, ended, story, exposure, returned(rollout, served, now)),
                 decision(story).map(Postmortem::decider), exposure,
                 rows.parts().stream().map(part -> part(rows, part, story, periods, now)).toList(), rows.difference(),
                 Suggestions.of(rows, story, failures), story.stream().map(Happened::of).toList());
     }
 
     private static List<String> summary(Rollout rollout, boolean ended, List<LogEntry> story,
-            Optional<Exposure> exposure) {
+            Optional<Exposure> exposure, Optional<String> returned) {
         String what = rollout.requestedBy() + " requested the rollout of " + rollout.model() + " " + rollout.version()
                 + " to " + String.join(", ", rollout.scope().stream().map(Region::value).toList()) + " at "
                 + Words.time(rollout.requestedAt()) + " UTC" + because(rollout.reason());
@@ -122,10 +128,65 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
                 + " for " + Words.duration(Duration.ofSeconds(e.seconds())) + ", at most "
                 + Words.share(e.highestWeightBasisPoints()) + " of a region's users")
                 .orElse("No user " + (ended ? "got " : "has got ") + rollout.version());
-        Stream<String> back = story.stream().flatMap(entry -> entry.events(Event.ModelRolledBack.class)
-                .map(e -> entry.who() + " rolled " + e.version() + " back at " + Words.time(entry.time()) + " UTC"
-                        + in(e.regions()) + because(e.reason())));
-        return Stream.concat(Stream.of(what, end, users), back).toList();
+        List<RollbackVoteId> own = story.stream().flatMap(entry -> entry.events(Event.RollbackVoteOpened.class))
+                .map(Event.RollbackVoteOpened::rollbackVote).toList();
+        return Stream.of(Stream.of(what, end, users), returned.stream(),
+                story.stream().flatMap(entry -> takenBack(rollout, entry, own))).flatMap(each -> each).toList();
+    }
+
+    /** What the entry did to the version, unless the rollout's own end says that. */
+    private static Stream<String> takenBack(Rollout rollout, LogEntry entry, List<RollbackVoteId> ownVotes) {
+        String at = " at " + Words.time(entry.time()) + " UTC";
+        List<Event.TargetChanged> targets = entry.events(Event.TargetChanged.class).toList();
+        Stream<String> rolled = entry.events(Event.ModelRolledBack.class)
+                .map(e -> entry.who() + " rolled " + e.version() + " back" + at + in(e.regions())
+                        + because(e.reason()));
+        Stream<String> stopped = entry.events(Event.ServingStopped.class)
+                .map(e -> entry.who() + " stopped " + e.model() + at + in(e.regions()) + because(e.reason()));
+        Stream<String> voted = Story.rollbackVotes(entry).filter(vote -> !ownVotes.contains(vote))
+                .map(vote -> "The vote of a later rollout rolled " + rollout.version() + " back" + at
+                        + in(targets.stream().map(Event.TargetChanged::region).distinct().sorted().toList())
+                        + because(targets.getFirst().why()));
+        Stream<String> failed = entry.events(Event.VersionQuarantined.class)
+                .filter(e -> entry.events(Event.RolloutMoved.class).findAny().isEmpty())
+                .map(e -> e.version() + " was quarantined" + at + because(e.why()));
+        List<String> decided = Stream.of(rolled, stopped, voted).flatMap(each -> each).toList();
+        return decided.isEmpty() ? failed : decided.stream();
+    }
+
+    /** That regions which had the version from the rollout went back to it later, and for how long any of them served it again. */
+    private static Optional<String> returned(Rollout rollout, List<Period> served, Instant now) {
+        Set<Region> reached = new HashSet<>();
+        List<Period> again = new ArrayList<>();
+        for (Period period : served.reversed()) {
+            if (period.rollout().equals(Optional.of(rollout.id()))) {
+                reached.add(period.region());
+            } else if (period.version().equals(rollout.version()) && period.rollout().isPresent()) {
+                reached.remove(period.region());
+            } else if (period.version().equals(rollout.version()) && reached.contains(period.region())) {
+                again.add(period);
+            }
+        }
+        return again.stream().findFirst().map(first -> "From " + Words.time(first.from()) + " UTC on, users"
+                + in(again.stream().map(Period::region).distinct().sorted().toList())
+                + (again.stream().allMatch(period -> period.to().isPresent()) ? " had " : " have had ")
+                + rollout.version() + " again, as the way back from another version, for "
+                + Words.duration(covered(again, now)));
+    }
+
+    /** @param periods oldest first */
+    private static Duration covered(List<Period> periods, Instant now) {
+        Duration sum = Duration.ZERO;
+        Instant counted = Instant.MIN;
+        for (Period period : periods) {
+            Instant from = period.from().isAfter(counted) ? period.from() : counted;
+            Instant to = period.to().orElse(now);
+            if (to.isAfter(from)) {
+                sum = sum.plus(Duration.between(from, to));
+                counted = to;
+            }
+        }
+        return sum;
     }
 
     private static String in(List<Region> regions) {

@@ -5,9 +5,11 @@ import io.althing.audit.entry.EntryFilter;
 import io.althing.registry.Event;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
+import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.VersionId;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -31,6 +33,42 @@ record RegionLog(EntryReader log, ModelName model, Region region) {
                 .map(entry -> entry.only(event -> !(event instanceof Event.ActualReported e) || own(e))).toList();
     }
 
+    /**
+     * Its targets and reports from a rollout's request on, without the times in which it lacked the version, until another rollout brings that.
+     */
+    List<LogEntry> having(Rollout rollout, LogEntry request) {
+        List<LogEntry> all = new ArrayList<>();
+        EntryFilter always = between(Optional.empty(), Optional.empty());
+        Optional<LogEntry> start = Optional.of(request);
+        while (start.isPresent()) {
+            Optional<LogEntry> end = reports(log.after(start.get(), always, Event.ActualReported.class))
+                    .filter(entry -> isRidOf(rollout.version(), entry)).findFirst();
+            log.all(between(start.map(LogEntry::time), end.map(last -> last.time().plusMillis(1))),
+                    List.of(Event.TargetChanged.class, Event.ActualReported.class)).stream()
+                    .filter(entry -> report(entry).isPresent() || targets(entry).findAny().isPresent())
+                    .forEach(all::add);
+            start = end.flatMap(last -> log
+                    .after(last, always.with(EntryField.VERSION, rollout.version().value()), Event.TargetChanged.class)
+                    .filter(entry -> targets(entry).anyMatch(target -> Periods.names(target, rollout.version())))
+                    .findFirst())
+                    .filter(entry -> entry.events(Event.RegionAdvanced.class)
+                            .noneMatch(e -> e.region().equals(region) && !e.rollout().equals(rollout.id())));
+        }
+        return all;
+    }
+
+    /** A region that takes its canary back by itself gets a new target with that report, and confirms it in the next. */
+    private boolean isRidOf(VersionId version, LogEntry report) {
+        ServingTarget.Actual actual = report(report).orElseThrow();
+        return !actual.stable().equals(Optional.of(version)) && !actual.canary().equals(Optional.of(version))
+                && targets(report).findAny().isEmpty();
+    }
+
+    private Stream<Event.TargetChanged> targets(LogEntry entry) {
+        return entry.events(Event.TargetChanged.class)
+                .filter(e -> e.model().equals(model) && e.region().equals(region));
+    }
+
     /** The newest report since which no version was served without a break until the instant; empty if one was from the first report on. */
     private Optional<LogEntry> lastBreak(Instant at) {
         Iterator<LogEntry> reports = reports(
@@ -52,8 +90,7 @@ record RegionLog(EntryReader log, ModelName model, Region region) {
     private Optional<Instant> ordered(LogEntry report) {
         return log
                 .newest(between(Optional.empty(), Optional.of(report.time().plusMillis(1))), Event.TargetChanged.class)
-                .filter(entry -> entry.auditIndex() < report.auditIndex() && entry.events(Event.TargetChanged.class)
-                        .anyMatch(e -> e.model().equals(model) && e.region().equals(region)))
+                .filter(entry -> entry.auditIndex() < report.auditIndex() && targets(entry).findAny().isPresent())
                 .findFirst().map(LogEntry::time);
     }
 

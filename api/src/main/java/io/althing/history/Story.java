@@ -2,13 +2,14 @@ package io.althing.history;
 
 import io.althing.registry.Event;
 import io.althing.registry.Region;
+import io.althing.registry.RollbackVote;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
-import io.althing.registry.ServingTarget;
-import io.althing.registry.VersionId;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,11 +21,11 @@ public final class Story {
     private Story() {}
 
     /**
-     * The entries that name the rollout, regions' reports on the targets it set, and what people did to its version afterwards. Once
+     * The entries that name the rollout, regions' reports on the targets it set, and what people and votes did to its version afterwards. Once
      * somebody has requested that version again, only rollbacks in regions that still have it from this rollout belong here.
      *
      * @param named the entries that name the rollout
-     * @param later the model's entries since the request in which targets changed or were reported, or rollouts were requested
+     * @param later the entries since the request in which regions' targets or reports concern the version, or it was requested or rolled back
      */
     static List<LogEntry> of(Rollout rollout, List<LogEntry> named, List<LogEntry> later) {
         var story = new TreeMap<Long, LogEntry>();
@@ -33,16 +34,22 @@ public final class Story {
             story.put(entry.auditIndex(), entry);
             targets.add(entry.entry().at().index());
         }
-        Set<Region> reached = new HashSet<>();
+        Map<Region, Boolean> has = new HashMap<>();
+        Set<RollbackVoteId> votes = new HashSet<>();
         boolean again = false;
         for (LogEntry entry : later) {
             again |= requestsAgain(entry, rollout);
             List<Event.ModelRolledBack> backs = entry.events(Event.ModelRolledBack.class)
                     .filter(e -> e.model().equals(rollout.model()) && e.version().equals(rollout.version())).toList();
             boolean back = again
-                    ? backs.stream().flatMap(e -> e.regions().stream()).anyMatch(reached::contains)
+                    ? backs.stream().flatMap(e -> e.regions().stream())
+                            .anyMatch(region -> has.getOrDefault(region, false))
                     : !backs.isEmpty();
-            follow(reached, entry, rollout);
+            if (follow(has, entry, rollout)) {
+                List<RollbackVoteId> voted = rollbackVotes(entry).toList();
+                votes.addAll(voted);
+                back |= !voted.isEmpty() || entry.events(Event.ServingStopped.class).findAny().isPresent();
+            }
             if (back) {
                 targets.add(entry.entry().at().index());
             }
@@ -51,28 +58,53 @@ public final class Story {
                 story.put(entry.auditIndex(), entry);
             }
         }
-        return own(rollout, List.copyOf(story.values()));
+        return own(rollout, List.copyOf(story.values()), votes);
     }
 
-    /** Keeps up which regions have the version from the rollout. */
-    private static void follow(Set<Region> reached, LogEntry entry, Rollout rollout) {
-        entry.events(Event.RegionAdvanced.class).filter(e -> e.rollout().equals(rollout.id()))
-                .forEach(e -> reached.add(e.region()));
-        Optional<VersionId> version = Optional.of(rollout.version());
-        entry.events(Event.TargetChanged.class)
-                .filter(e -> e.model().equals(rollout.model()) && !e.stable().equals(version)
-                        && !e.canary().map(ServingTarget.CanaryShare::version).equals(version))
-                .forEach(e -> reached.remove(e.region()));
+    /** The votes that end with a rollback in this entry. */
+    static Stream<RollbackVoteId> rollbackVotes(LogEntry entry) {
+        return entry.events(Event.RollbackVoteSettled.class).filter(e -> e.result() == RollbackVote.Result.ROLLBACK)
+                .map(Event.RollbackVoteSettled::rollbackVote);
+    }
+
+    /**
+     * Tells whether the entry takes the version from a region that has it from the rollout.
+     *
+     * @param has kept up: whether each region that got the version from the rollout, and from no other since, has it now
+     */
+    private static boolean follow(Map<Region, Boolean> has, LogEntry entry, Rollout rollout) {
+        boolean taken = false;
+        for (Event.TargetChanged target : entry.events(Event.TargetChanged.class)
+                .filter(e -> e.model().equals(rollout.model())).toList()) {
+            Region region = target.region();
+            List<RolloutId> steps = entry.events(Event.RegionAdvanced.class).filter(e -> e.region().equals(region))
+                    .map(Event.RegionAdvanced::rollout).toList();
+            if (!Periods.names(target, rollout.version())) {
+                taken |= Boolean.TRUE.equals(has.replace(region, false));
+            } else if (steps.contains(rollout.id())) {
+                has.put(region, true);
+            } else if (steps.isEmpty()) {
+                has.replace(region, true);
+            } else {
+                has.remove(region, false);
+            }
+        }
+        return taken;
     }
 
     /** The entries without what they say of other rollouts: one that begins may end the one before, and a region leaves many at once. */
     public static List<LogEntry> own(Rollout rollout, List<LogEntry> entries) {
+        return own(rollout, entries, Set.of());
+    }
+
+    /** @param later votes of other rollouts whose results are told, too */
+    private static List<LogEntry> own(Rollout rollout, List<LogEntry> entries, Set<RollbackVoteId> later) {
         Set<RollbackVoteId> votes = Stream.concat(rollout.rollbackVote().stream(), entries.stream()
                 .flatMap(entry -> entry.events(Event.RollbackVoteOpened.class))
                 .filter(opened -> opened.rollout().equals(rollout.id())).map(Event.RollbackVoteOpened::rollbackVote))
                 .collect(Collectors.toSet());
         return entries.stream().map(entry -> entry.only(event -> switch (event) {
-            case Event.RollbackVoteSettled e -> votes.contains(e.rollbackVote());
+            case Event.RollbackVoteSettled e -> votes.contains(e.rollbackVote()) || later.contains(e.rollbackVote());
             case Event.TargetChanged e -> e.model().equals(rollout.model());
             case Event.VersionQuarantined e ->
                 e.model().equals(rollout.model()) && e.version().equals(rollout.version());

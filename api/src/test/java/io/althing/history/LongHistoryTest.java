@@ -8,6 +8,8 @@ import io.althing.codec.Codecs;
 import io.althing.codec.RecordJson;
 import io.althing.registry.Command;
 import io.althing.registry.NodeId;
+import io.althing.registry.Papers;
+import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
@@ -72,6 +74,10 @@ class LongHistoryTest {
                 town.confirmAll();
             }
         }
+        logged();
+    }
+
+    private void logged() {
         for (; proposed < town.asked().size(); proposed++) {
             millis.addAndGet(10);
             store.propose(town.asked().get(proposed), Duration.ofSeconds(5)).join();
@@ -84,7 +90,22 @@ class LongHistoryTest {
         return read.get();
     }
 
+    private void passes(Duration time) {
+        logged();
+        millis.addAndGet(time.toMillis());
+        town.at(clock.instant());
+    }
+
+    private RolloutId abortedInAp() {
+        RolloutId aborted = town.rollout(Town.V2);
+        town.advance(aborted, Town.AP);
+        town.confirmAll();
+        town.does(Town.OPERATOR, new Command.AbortRollout(aborted, "a typo"));
+        return aborted;
+    }
+
     private Postmortem postmortem(RolloutId id) {
+        logged();
         return history.postmortem(
                 store.read(new Consistency.Local(), state -> RolloutRows.of(state, id)).join().value().orElseThrow());
     }
@@ -99,6 +120,80 @@ class LongHistoryTest {
 
         assertThat(entriesRead(() -> postmortem(first))).isLessThan(early * 3 / 2);
         assertThat(postmortem(first)).as("its version has not served since").isEqualTo(told);
+    }
+
+    @Test
+    void the_postmortem_of_an_old_rollout_reads_hardly_more_after_its_version_was_rolled_out_again() {
+        RolloutId aborted = abortedInAp();
+        town.confirmAll();
+        lives(6);
+        long before = entriesRead(() -> postmortem(aborted));
+        town.live(Town.V2);
+
+        assertThat(entriesRead(() -> postmortem(aborted))).isLessThan(before * 3 / 2);
+    }
+
+    @Test
+    void users_of_a_second_try_do_not_count_for_the_first_although_its_abort_was_never_confirmed() {
+        RolloutId aborted = abortedInAp();
+        RolloutId again = town.live(Town.V2);
+
+        assertThat(postmortem(aborted).exposure().orElseThrow()).satisfies(had -> {
+            assertThat(had.to()).isPresent();
+            assertThat(had.highestWeightBasisPoints()).isEqualTo(1_000);
+        });
+        assertThat(history.periods(Town.DIGITS, clock.instant())).hasSize(3)
+                .allMatch(period -> period.rollout().equals(Optional.of(again)));
+    }
+
+    @Test
+    void a_postmortem_tells_how_long_users_had_the_version_again_after_the_next_was_rolled_back() {
+        RolloutId rollout = town.live(Town.V2);
+        town.live(Town.V3);
+        passes(Duration.ofHours(1));
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V3)));
+        town.confirmAll();
+        passes(Duration.ofHours(24));
+
+        assertThat(postmortem(rollout).summary().getLast())
+                .contains("users in ap-south, eu-west, us-east have had v2 again").endsWith("for 24 h");
+    }
+
+    @Test
+    void a_postmortem_tells_that_the_vote_of_a_later_rollout_took_its_version_back() {
+        RolloutId first = town.rollout(Town.V2, Town.AP, Town.US);
+        List.of(Town.AP, Town.US).forEach(region -> town.promote(first, region));
+        RolloutId late = town.rollout(Town.V2, Town.EU);
+        town.advance(late, Town.EU);
+        town.confirmAll();
+        town.does(Town.agent(Town.EU), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), late, Town.EU));
+        town.confirmAll();
+
+        Postmortem told = postmortem(first);
+        assertThat(told.summary().getLast()).startsWith("The vote of a later rollout rolled v2 back");
+        assertThat(told.timeline()).flatExtracting(Happened::what).containsSubsequence("rollback vote: rollback",
+                "us-east serves v1");
+        assertThat(postmortem(late).summary()).hasSize(3);
+    }
+
+    @Test
+    void a_postmortem_tells_of_harm_and_a_stop_after_the_end() {
+        RolloutId rollout = town.live(Town.V2);
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), rollout, Town.AP));
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "enough"));
+        town.confirmAll();
+
+        assertThat(postmortem(rollout).summary()).anyMatch(said -> said.startsWith("v2 was quarantined"))
+                .anyMatch(said -> said.startsWith("olga stopped digits"));
+    }
+
+    @Test
+    void a_postmortem_tells_of_a_rollback_of_its_version_that_no_region_served_any_more() {
+        RolloutId rollout = town.live(Town.V2);
+        town.live(Town.V3);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+
+        assertThat(postmortem(rollout).summary().getLast()).startsWith("olga rolled v2 back");
     }
 
     @Test
