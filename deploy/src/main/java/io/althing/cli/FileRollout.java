@@ -15,12 +15,14 @@ import io.althing.policy.RequestedRollout;
 import io.althing.registry.Blob;
 import io.althing.registry.Region;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -148,22 +150,39 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
 
     /** Why the version is quarantined; empty if it is not. */
     Optional<String> quarantine(ApiClient client) {
+        return version(client).map(version -> version.path("quarantine").textValue());
+    }
+
+    private Optional<JsonNode> version(ApiClient client) {
         ApiResponse answer = client
                 .send(ApiRequest.get("/v1/models/" + asked.model() + "/versions/" + asked.version()));
-        return answer.status() == MISSING
-                ? Optional.empty()
-                : Optional.ofNullable(answer.orThrow().json().path("quarantine").textValue());
+        return answer.status() == MISSING ? Optional.empty() : Optional.of(answer.orThrow().json());
     }
 
     /** The file's regions in which the model was stopped or had no way back, each with the index of the log at which that happened. */
     Map<String, Long> stopped(ApiClient client) {
+        return stopped(client, target -> true);
+    }
+
+    /** Those of them that had not confirmed the stop when the version was registered: only for these may the file be older than the stop. */
+    Set<String> stoppedSinceRegistration(ApiClient client) {
+        return stopped(client, target -> !target.at("/actual/index").equals(target.path("index"))
+                || !registeredAfter(client, Instant.parse(target.at("/actual/at").asText()))).keySet();
+    }
+
+    private boolean registeredAfter(ApiClient client, Instant time) {
+        return version(client).filter(version -> Instant.parse(Views.text(version, "createdAt")).isAfter(time))
+                .isPresent();
+    }
+
+    private Map<String, Long> stopped(ApiClient client, Predicate<JsonNode> which) {
         ApiResponse answer = client
                 .send(ApiRequest
                         .get("/v1/models/" + asked.model() + "/serving?consistency=linearizable&pageSize=1000"));
         Map<String, Long> stopped = new TreeMap<>();
         if (answer.status() != MISSING) {
             answer.orThrow().json().path("items").valueStream()
-                    .filter(target -> !target.hasNonNull("stable") && !target.hasNonNull("canary"))
+                    .filter(target -> !target.hasNonNull("stable") && !target.hasNonNull("canary")).filter(which)
                     .forEach(target -> stopped.put(Views.text(target, "region"), target.path("index").asLong()));
         }
         stopped.keySet()

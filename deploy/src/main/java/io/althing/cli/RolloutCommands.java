@@ -44,7 +44,7 @@ final class RolloutCommands {
         private Optional<VersionId> version = Optional.empty();
 
         @Option(names = {"-f",
-                "--file"}, paramLabel = "FILE", description = "what a file of the kind Rollout asks for, in place of MODEL and VERSION; a file starts one rollout, however often it is named; exit code 1 if that rollout has failed, or if one of its regions has ceased to serve the model")
+                "--file"}, paramLabel = "FILE", description = "what a file of the kind Rollout asks for, in place of MODEL and VERSION; a file starts one rollout, however often it is named; exit code 1 if that rollout has failed, or if one of its regions has ceased to serve the model since the version was registered")
         private Optional<Path> file = Optional.empty();
 
         @Option(names = "--regions", split = ",", paramLabel = "REGION,…", description = "only these (default: every region)")
@@ -78,7 +78,7 @@ final class RolloutCommands {
             if (quarantine.isPresent() && named.reasonIsUsed(operator)) {
                 throw new UserError(ExitCode.REFUSED, named.path() + " " + named.heldBy(quarantine.get()));
             }
-            Set<String> stopped = named.stopped(operator).keySet();
+            Set<String> stopped = named.stoppedSinceRegistration(operator);
             if (!stopped.isEmpty()) {
                 throw new UserError(ExitCode.REFUSED,
                         named.path() + " " + named.heldByStop(stopped, "run `" + named.command() + "`"));

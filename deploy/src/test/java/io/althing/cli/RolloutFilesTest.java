@@ -379,4 +379,16 @@ class RolloutFilesTest {
         assertThat(told.toString()).contains("no longer served in us-east", "althing rollout start digits v2");
         assertThat(requests()).isEmpty();
     }
+
+    @ParameterizedTest
+    @CsvSource({"2026-03-01T09:00:00Z, 1", "2026-03-01T11:00:00Z, 0"})
+    void only_a_version_that_is_newer_than_the_stop_is_started_by_its_file(String registered, int exit)
+            throws IOException {
+        us.answer("GET /v1/models/digits/serving?consistency=linearizable&pageSize=1000", 200,
+                """
+                        {"items": [{"region": "us-east", "index": 14, "actual": {"index": 14, "at": "2026-03-01T10:00:00Z"}}]}""");
+        us.answer("GET /v1/models/digits/versions/v2", 200, "{\"createdAt\": \"" + registered + "\"}");
+
+        assertThat(start("-f", write("digits", "v2", PLAIN).toString())).isEqualTo(exit);
+    }
 }
