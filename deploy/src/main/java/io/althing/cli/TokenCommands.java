@@ -93,7 +93,7 @@ final class TokenCommands {
         return digest.equals(begin) || (begin.length() >= Views.SHOWN_DIGITS && digest.startsWith(begin));
     }
 
-    @Command(description = "Take back all tokens of somebody, or the one with this digest, at every node.")
+    @Command(description = "Take back all tokens that the cluster issued to somebody, or the one with this digest, at every node. Tokens in a node's own file are taken back there.")
     int revoke(@Mixin ClusterOptions cluster,
             @Parameters(paramLabel = "NAME|SHA256", description = "whose, in upper or lower case, or which, as `token list` shows it") String which) {
         ApiClient client = cluster.client("admin");
