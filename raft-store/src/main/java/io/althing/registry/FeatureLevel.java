@@ -46,7 +46,7 @@ public final class FeatureLevel {
     /**
      * From this level on, a rollback soon after another must name its version, {@code --to} holds where a version leaves in steps, a region that has
      * to keep a version leaves its rollout, one that departs keeps a version that all its users have, and a long rejection is shortened.
-     * A veto holds outside a rollout, {@code --to} moves a holdback alone, and a monitoring that a rollback ends opens no other region's gate.
+     * A veto holds for a version from an earlier rollout, {@code --to} moves a holdback alone, and a monitoring that a rollback ends opens no other region's gate.
      */
     public static final int NAMED_WAY_BACK = 8;
 

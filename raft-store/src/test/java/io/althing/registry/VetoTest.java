@@ -130,6 +130,33 @@ class VetoTest {
     }
 
     @Test
+    void a_person_decides_for_them_also_if_the_rollout_that_catches_up_names_all_regions() {
+        for (boolean begun : new boolean[]{false, true}) {
+            Town town = Town.serving(p -> p, VetoTest::vetoOfEu);
+            RolloutId first = town.rollout(Town.V2, Town.US, Town.EU);
+            town.promote(first, Town.US);
+            town.passes(1_000);
+            town.promote(first, Town.EU);
+            RolloutId id = town.rollout(Town.V2);
+            town.promote(id, Town.AP);
+            if (begun) {
+                town.promote(id, Town.US);
+            }
+            var vote = new RollbackVoteId(town.ulid());
+            town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, vote, id, Town.AP));
+            afterVote(town, vote, Town.US, Vote.Choice.ROLLBACK);
+            assertThat(afterVote(town, vote, Town.EU, Vote.Choice.ROLLBACK)).isEqualTo(RollbackVote.Result.ROLLBACK);
+            town.confirmAll();
+            assertThat(Town.REGIONS).map(region -> town.target(region).words()).containsExactly("v1", "v2", "v2");
+            assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ROLLED_BACK);
+            assertThat(town.rollout(id).why()).contains("still served in eu-west, us-east");
+
+            town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+            assertThat(Town.REGIONS).map(region -> town.target(region).words()).containsOnly("v1");
+        }
+    }
+
+    @Test
     void a_region_that_neither_takes_part_nor_serves_the_version_keeps_it_for_nobody() {
         Town town = Town.serving(p -> p, VetoTest::vetoOfEu);
         failedCatchingUp(town, Town.US);

@@ -348,12 +348,18 @@ final class RollbackVoteDecisions {
         if (!minor && FeatureLevel.agreed(story.state()) >= FeatureLevel.RULES) {
             Rollbacks.hurry(story, rollout, rollout.scope().stream().filter(concerned).toList(), why);
         }
-        List<Region> vetoes = Rollbacks.vetoesOutside(story.state(), rollout, rules(story.state(), rollbackVote));
-        Predicate<Region> spared = region -> !vetoes.isEmpty() && !rollout.scope().contains(region);
+        List<Region> vetoes = Rollbacks.earlierVetoes(story.state(), rollout, rules(story.state(), rollbackVote));
+        Predicate<Region> spared = region -> !vetoes.isEmpty()
+                && Rollbacks.hasFromEarlier(story.state(), rollout, region);
         Predicate<Region> leaves = concerned.and(spared.negate());
-        Rollbacks.in(story, rollout, leaves, minor ? WayBack.Harm.MINOR : WayBack.Harm.CRITICAL,
-                Rollbacks.withKept(story.state(), rollout, leaves, why)
-                        + Rollbacks.spared(story.state(), rollout, concerned.and(spared), vetoes));
+        String reason = Rollbacks.withKept(story.state(), rollout, leaves, why)
+                + Rollbacks.spared(story.state(), rollout, concerned.and(spared), vetoes);
+        Rollbacks.parts(story.state(), rollout).stream()
+                .filter(p -> p.phase() != RegionRollout.Phase.ROLLED_BACK && concerned.and(spared).test(p.region()))
+                .forEach(p -> story
+                        .add(new Event.RegionRolledBack(rollout.id(), p.region(), false, false, p.lastCheck(),
+                                reason)));
+        Rollbacks.in(story, rollout, leaves, minor ? WayBack.Harm.MINOR : WayBack.Harm.CRITICAL, reason);
         Rollbacks.elsewhere(story, rollout, leaves, why);
         Succession.beside(story.state(), rollout.model(), rollout.version()).ifPresent(next -> Succession.leave(story,
                 next, concerned, why));

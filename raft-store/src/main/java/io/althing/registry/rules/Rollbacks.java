@@ -216,12 +216,19 @@ final class Rollbacks {
         }
     }
 
-    /** Regions with a veto that have the version from an earlier rollout. They cannot vote, so a person decides for all outside this one. */
-    static List<Region> vetoesOutside(RegistryState state, Rollout rollout, GlobalPolicy.RollbackVoteRules rules) {
+    /** Regions with a veto that have the version from an earlier rollout. They have no checks of it, so a person decides for all such regions. */
+    static List<Region> earlierVetoes(RegistryState state, Rollout rollout, GlobalPolicy.RollbackVoteRules rules) {
         return FeatureLevel.agreed(state) < FeatureLevel.NAMED_WAY_BACK
                 ? List.of()
-                : serving(state, rollout, region -> rules.veto().contains(region) && !rollout.scope().contains(region)
-                        && Regions.present(state, region));
+                : serving(state, rollout,
+                        region -> rules.veto().contains(region) && hasFromEarlier(state, rollout, region)
+                                && Regions.present(state, region));
+    }
+
+    /** Whether the version, if the region serves it, did not come by this rollout. */
+    static boolean hasFromEarlier(RegistryState state, Rollout rollout, Region region) {
+        return state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), region))
+                .filter(p -> !p.previous().equals(Optional.of(rollout.version()))).isEmpty();
     }
 
     /** Names the regions that keep the version because of these vetoes. */
@@ -230,7 +237,7 @@ final class Rollbacks {
         return spared.isEmpty()
                 ? ""
                 : "; " + rollout.version() + " is still served in " + RolloutEnd.names(spared) + ", because "
-                        + RolloutEnd.names(vetoes) + " has a veto and could not vote. To roll it back there: "
+                        + RolloutEnd.names(vetoes) + " has a veto and no checks of it. To roll it back there: "
                         + command(rollout.model(), rollout.version());
     }
 
