@@ -28,6 +28,12 @@ final class PolicyTraits {
                 .map(millis -> Duration.ofMillis(waitsByItself ? Math.max(millis, LABEL_WINDOW.toMillis()) : millis));
     }
 
+    /** How long the metrics that decide anything wait for labels. */
+    static Duration awaited(RegionPolicy policy) {
+        return Duration.ofMillis(Gating.metrics(policy).stream().flatMap(rule -> rule.labelWindowMillis().stream())
+                .max(Long::compare).orElse(0L));
+    }
+
     /**
      * Whether every metric has a value of every user. One that counts only the labels or values that came has the canary's share of
      * these, which the version itself may change; a bet by the weight would scale its harm up or down by as much.

@@ -130,7 +130,7 @@ public final class RegionAgent implements AutoCloseable {
             show(now, SHOW_AT_REST);
             return;
         }
-        contacts.view().ifPresent(view -> analyses.passes(now, AgentPlan.held(view, now.wall())));
+        contacts.view().ifPresent(view -> analyses.passes(now, AgentPlan.waiting(view, now.wall())));
         analyses.checkIfDue(this::actual, troubles, now);
         watchRecovery(now);
         Set<AgentAction> done = new HashSet<>();

@@ -61,19 +61,16 @@ final class RolloutAnalysis {
     private final CanaryAnalysis analysis;
     private final CheckHistory history;
     private final Hindrances hindrances;
+    private final AnalysisTime time;
     private Optional<Check> last = Optional.empty();
     /** Whether the last check was taken in this step, and since the agent started. */
     private boolean current;
     private RegionEvidence evidence = new RegionEvidence(0, LogWealth.ONE, LogWealth.ONE, List.of());
     private Optional<Long> settleAt = Optional.empty();
     private Optional<Running> interrupted = Optional.empty();
-    private Optional<AgentTime> seenAt = Optional.empty();
-    private Optional<Instant> storedAt = Optional.empty();
     private int step = -1;
     private int weight;
     private Observations.Counting counting = Observations.Counting.UNITS;
-    private long since;
-    private Duration beforeStep = Duration.ZERO;
     private Duration lasted = Duration.ZERO;
     private long nextCheck;
     private boolean closed;
@@ -93,6 +90,7 @@ final class RolloutAnalysis {
         this.analysis = analysis;
         this.history = new CheckHistory(matter, checks, earlierChecks);
         this.hindrances = new Hindrances(matter, labels);
+        this.time = new AnalysisTime(analysis, PolicyTraits.awaited(matter.policy()));
     }
 
     private void note(Check check) {
@@ -107,7 +105,7 @@ final class RolloutAnalysis {
      * @param requests what requests looked like, a {@link RequestWatch}
      * @param counted who was counted, as {@link Observations#counted} gave it
      * @param running the step under way
-     * @param at when it was stored; earlier builds do not say
+     * @param at until when the analysis' time counts; earlier builds do not say
      */
     record Memory(int schema, RolloutId rollout, Blob analysis, List<CheckCounts> checks, long earlierChecks,
             Optional<Blob> requests, LabelTrust labels, Optional<Blob> counted, Optional<Running> running,
@@ -118,8 +116,8 @@ final class RolloutAnalysis {
         }
     }
 
-    /** A step and its weight. */
-    record Running(int step, int weightBasisPoints) {}
+    /** A step, its weight, and how much of its pause is over; earlier builds do not say that. */
+    record Running(int step, int weightBasisPoints, Optional<Long> watchedMillis) {}
 
     /**
      * Goes on from a memory.
@@ -139,7 +137,7 @@ final class RolloutAnalysis {
             analysis.judgeAsIn(memory.checks().getLast().step());
             analysis.note(analysis.analysis.again(memory.checks().getLast(), memory.at().orElse(Instant.EPOCH)));
         }
-        analysis.storedAt = memory.at();
+        analysis.time.resume(memory.at());
         analysis.interrupted = memory.running();
         return analysis;
     }
@@ -147,8 +145,11 @@ final class RolloutAnalysis {
     Memory memory(Optional<Blob> requests, Optional<Blob> counted) {
         return new Memory(3, matter.rollout(), Blob.of(analysis.snapshot()), history.checks(), history.earlier(),
                 requests, hindrances.labels(),
-                counted, step < 0 ? interrupted : Optional.of(new Running(step, weight)),
-                seenAt.map(AgentTime::wall).or(() -> storedAt));
+                counted,
+                step < 0
+                        ? interrupted
+                        : Optional.of(new Running(step, weight, Optional.of(time.keptOfStep().toMillis()))),
+                time.keptUntil());
     }
 
     Matter matter() {
@@ -162,22 +163,23 @@ final class RolloutAnalysis {
 
     /** Whether this is the step that an agent's restart interrupted. */
     boolean interruptedIn(int newStep, int newWeight) {
-        return interrupted.equals(Optional.of(new Running(newStep, newWeight)));
+        return interrupted.filter(was -> was.step() == newStep && was.weightBasisPoints() == newWeight).isPresent();
     }
 
     /** A weight became active, or the agent was started again under it. */
     void enter(int newStep, int newWeight, AgentTime now) {
-        passes(now, false);
         boolean first = last.isEmpty() && step < 0;
         current = false;
         boolean goesOn = interruptedIn(newStep, newWeight);
+        time.enter(now,
+                goesOn
+                        ? interrupted.flatMap(Running::watchedMillis).map(Duration::ofMillis).orElse(lasted)
+                        : Duration.ZERO);
         interrupted = Optional.empty();
         hindrances.newStep();
         step = newStep;
         judgeAsIn(step);
         weight = newWeight;
-        since = now.nanos();
-        beforeStep = analysis.lasted(now.wall());
         nextCheck = now.nanos() + interval().toNanos();
         if (goesOn) {
             settleAt = Optional.of(nextCheck);
@@ -196,13 +198,8 @@ final class RolloutAnalysis {
         analysis.shifting(PolicyTraits.step(matter.policy(), index, RegionPolicy.Step.Explore.class).isPresent());
     }
 
-    /** Time passed. It does not count as the analysis' own while the rollout was held up or the agent away, nor does a clock that somebody set. */
     void passes(AgentTime now, boolean held) {
-        storedAt.ifPresent(before -> analysis.clockSet(Duration.between(before, now.wall())));
-        storedAt = Optional.empty();
-        seenAt.ifPresent(before -> analysis.clockSet(Duration.between(before.wall(), now.wall())
-                .minus(held ? Duration.ZERO : now.since(before.nanos()))));
-        seenAt = Optional.of(now);
+        time.passes(now, held);
     }
 
     private Duration interval() {
@@ -313,7 +310,7 @@ final class RolloutAnalysis {
     AnalysisState state(Map<Finding, String> signals) {
         AnalysisState.Finding found = finding(false);
         Optional<Check.Totals> ofStep = last.filter(check -> current).map(Check::totals);
-        return new AnalysisState(matter.model(), matter.rollout(), step, weight, since, evidence,
+        return new AnalysisState(matter.model(), matter.rollout(), step, weight, time.since(), evidence,
                 found,
                 lacking()
                         .or(() -> finding(true) == AnalysisState.Finding.DOUBTFUL
@@ -326,7 +323,7 @@ final class RolloutAnalysis {
                 last.filter(check -> check.verdict() instanceof Verdict.Rollback back && !back.critical()).isPresent(),
                 MetricWords.figures(metrics(), mirrored), !entered() || explored().isPresent() ? chosen : weight,
                 signals, finding(true),
-                lasted, seenAt.map(now -> analysis.lasted(now.wall()).minus(beforeStep)).orElse(Duration.ZERO));
+                lasted, time.stepLasted(), time.watchedEarlier());
     }
 
     /** @param extended whether there is more time than the policy's {@code maxDuration} */

@@ -48,6 +48,37 @@ class RestartedAnalysisTest extends UsersStory {
     }
 
     @Test
+    void a_pause_that_outlasts_the_label_window_still_has_labels_judged() {
+        policy(QUARTER, BRISK, ERRORS + ", {name: accuracy, kind: rate, bad: decrease, labelWindow: 7s}");
+        world.rollout(World.V3, AP);
+        world.passes(6_000);
+        world.station(AP).restart();
+        world.passes(12_000);
+        assertThat(world.serves(AP, World.V1)).isTrue();
+    }
+
+    @Test
+    void a_pause_goes_on_where_it_was() {
+        policy(QUARTER, BRISK, ERRORS);
+        rollsOutFor(4);
+        world.station(AP).restart();
+        world.passes(4_000);
+        world.station(AP).restart();
+        world.passes(5_000);
+        assertThat(world.serves(AP, V2)).isTrue();
+    }
+
+    @Test
+    void the_time_whose_labels_were_lost_is_given_back() {
+        policy(steps("{setWeight: 25}"), BRISK + ", onInconclusive: rollback",
+                ERRORS + "," + ACCURACY.replace("3s", "11s"));
+        rollsOutFor(10);
+        world.station(AP).restart();
+        world.passes(20_000);
+        assertThat(world.serves(AP, V2)).isTrue();
+    }
+
+    @Test
     void users_whose_labels_were_lost_count_after_a_second_restart_too() {
         policy(QUARTER, BRISK.replace("20s", "60s"), ERRORS + "," + ACCURACY.replace("3s", "15s"));
         users.regulars = 600;

@@ -99,6 +99,33 @@ class TimeIsUpTest extends UsersStory {
     }
 
     @Test
+    void a_person_who_answers_late_takes_no_time_from_the_next_step() {
+        policy(steps("{setWeight: 5}, {pause: {}}, {setWeight: 50}"), BRISK + ", onInconclusive: rollback",
+                ERRORS.replace("0.05", "0.005"));
+        world.promote(rollsOutFor(25));
+        world.until("promoted", () -> world.serves(AP, V2));
+    }
+
+    @Test
+    void a_last_step_without_its_proof_is_undecided_while_it_waits_for_a_person() {
+        policy(steps("{setWeight: 5}, {pause: {}}"), BRISK + ", onInconclusive: rollback",
+                ERRORS.replace("0.05", "0.005"));
+        rollsOutFor(25);
+        assertThat(world.serves(AP, V1)).isTrue();
+    }
+
+    @Test
+    void the_time_in_which_a_version_loads_is_no_part_of_its_pause() {
+        policy(QUARTER, BRISK, ERRORS);
+        world.away.add(V2);
+        rollsOutFor(8);
+        world.away.clear();
+        world.until("a quarter", () -> world.weight(AP) == 2_500);
+        world.passes(9_000);
+        assertThat(world.weight(AP)).isEqualTo(2_500);
+    }
+
+    @Test
     void a_pause_is_no_time_without_data() {
         policy(QUARTER, BRISK + ", onNoData: rollback", ERRORS);
         users.perTick = 0;

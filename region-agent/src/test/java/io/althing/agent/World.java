@@ -370,6 +370,10 @@ public final class World implements AutoCloseable {
                 .isTrue();
     }
 
+    void promote(RolloutId id) {
+        assertThat(asks(ADMIN, Optional.of(rollout(id).revision()), new Command.PromoteRollout(id, ""))).isTrue();
+    }
+
     void callVote(RolloutId id) {
         does(ADMIN, new Command.CallRollbackVote(id, "complaints"));
     }

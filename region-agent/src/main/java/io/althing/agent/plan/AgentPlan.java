@@ -1,10 +1,12 @@
 package io.althing.agent.plan;
 
+import io.althing.canary.StepStart;
 import io.althing.registry.Command;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
 import io.althing.registry.Windows;
+import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.RegionView;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a region's agent does next, as a value: a pure function of the registry's view, the agent's own state and the time. The
@@ -52,6 +55,19 @@ public record AgentPlan(List<AgentAction> actions, Map<String, RuntimeException>
         return view.rollouts().stream().filter(part -> halted(view, part.rollout()) || (!part.part().mayPass(at)
                 && Windows.closed(part.policy().gates().windows(), at).isPresent()))
                 .map(part -> part.rollout().id()).collect(Collectors.toSet());
+    }
+
+    /** The rollouts whose analyses lose no time now: those that are {@link #held}, and those that wait for a step in which they go on. */
+    public static Set<RolloutId> waiting(RegionView view, Instant at) {
+        return Stream.concat(held(view, at).stream(),
+                view.rollouts().stream().filter(AgentPlan::betweenSteps).map(part -> part.rollout().id()))
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean betweenSteps(RegionView.Part part) {
+        int step = part.part().step();
+        return part.part().passed() >= step && Policies.nextWeightStep(part.policy(), step).stream()
+                .anyMatch(next -> Policies.weightAt(part.policy(), next) < StepStart.FULL);
     }
 
     private static boolean halted(RegionView view, Rollout rollout) {

@@ -175,10 +175,10 @@ final class AnalysisPlan {
                 : List.of();
     }
 
+    /** The registry counts a pause from its order, also while the version loads or nobody watches. */
     private static boolean paused(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
         long pause = Policies.pauseAfter(part.policy(), part.part().step()) * (part.part().slow() ? 2 : 1);
-        return now.now().since(state.since()).toMillis() >= pause
-                || now.view().agreedMillis() - part.part().stepSince() >= pause;
+        return now.now().since(state.since()).plus(state.watchedEarlier()).toMillis() >= pause;
     }
 
     /** A policy without metrics has nothing to wait for but its pauses, which the registry counts. */

@@ -153,7 +153,8 @@ class AgentPlanTest {
         state.computeIfPresent(ROLLOUT, (id, s) -> new AnalysisState(s.model(), id, s.step(), s.weightBasisPoints(),
                 s.since(), s.evidence(), s.finding(), s.words(), s.stepCanary(), s.stepStable(), s.minor(),
                 s.figures(), s.chosen(), s.signals(), AnalysisState.Finding.CONTINUE,
-                Duration.ofMillis((long) (times * POLICY.analysis().maxDurationMillis())), Duration.ofSeconds(1)));
+                Duration.ofMillis((long) (times * POLICY.analysis().maxDurationMillis())), Duration.ofSeconds(1),
+                Duration.ZERO));
     }
 
     private void wentBack(JournalAct.Cause cause, boolean waiting) {

@@ -1,0 +1,82 @@
+package io.althing.agent;
+
+import io.althing.agent.plan.AgentTime;
+import io.althing.canary.CanaryAnalysis;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * How much time an analysis and its step have had. A restart loses the labels that are awaited, so the time in which their requests came counts for
+ * neither afterwards. Not thread-safe.
+ */
+final class AnalysisTime {
+    private final CanaryAnalysis analysis;
+    private final Duration awaited;
+    private Optional<AgentTime> seenAt = Optional.empty();
+    private Optional<Instant> storedAt = Optional.empty();
+    private Optional<Duration> beforeStart = Optional.empty();
+    private Duration beforeStep = Duration.ZERO;
+    private Duration watchedEarlier = Duration.ZERO;
+    private long since;
+
+    /** @param awaited how long the labels that decide anything are waited for */
+    AnalysisTime(CanaryAnalysis analysis, Duration awaited) {
+        this.analysis = analysis;
+        this.awaited = awaited;
+    }
+
+    /** Goes on from what {@link #keptUntil} gave before a restart. */
+    void resume(Optional<Instant> keptUntil) {
+        storedAt = keptUntil;
+    }
+
+    /** Time passed. It does not count as the analysis' own while the rollout was held up or the agent away, nor does a clock that somebody set. */
+    void passes(AgentTime now, boolean held) {
+        storedAt.ifPresent(before -> analysis.clockSet(Duration.between(before, now.wall())));
+        storedAt = Optional.empty();
+        seenAt.ifPresent(before -> analysis.clockSet(Duration.between(before.wall(), now.wall())
+                .minus(held ? Duration.ZERO : now.since(before.nanos()))));
+        seenAt = Optional.of(now);
+    }
+
+    /** @param earlier how long the step was watched before the agent started */
+    void enter(AgentTime now, Duration earlier) {
+        passes(now, false);
+        since = now.nanos();
+        watchedEarlier = earlier;
+        beforeStep = analysis.lasted(now.wall());
+        beforeStart = beforeStart.or(() -> Optional.of(beforeStep));
+    }
+
+    /** Monotonic nanoseconds at which the step was entered. */
+    long since() {
+        return since;
+    }
+
+    Duration watchedEarlier() {
+        return watchedEarlier;
+    }
+
+    /** How much of the analysis' time the step has had since it was entered. */
+    Duration stepLasted() {
+        return seenAt.map(now -> analysis.lasted(now.wall()).minus(beforeStep)).orElse(Duration.ZERO);
+    }
+
+    /** Until when the analysis' time still counts after a restart. */
+    Optional<Instant> keptUntil() {
+        return seenAt.map(AgentTime::wall).map(now -> now.minus(
+                beforeStart.map(before -> lost(analysis.lasted(now).minus(before))).orElse(Duration.ZERO)))
+                .or(() -> storedAt);
+    }
+
+    /** How much of the step's pause is still over after a restart. */
+    Duration keptOfStep() {
+        Duration watched = seenAt.map(now -> now.since(since)).orElse(Duration.ZERO);
+        return watchedEarlier.plus(watched).minus(lost(watched));
+    }
+
+    private Duration lost(Duration of) {
+        return of.compareTo(awaited) < 0 ? of : awaited;
+    }
+}
