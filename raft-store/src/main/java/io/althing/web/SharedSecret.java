@@ -3,9 +3,11 @@ package io.althing.web;
 import io.althing.files.EditedText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,10 +26,19 @@ public final class SharedSecret {
 
     private record Lines(Stamp stamp, List<String> tokens) {}
 
-    /** The size tells a file that was found empty from the one that was written a moment later. */
-    private record Stamp(long changed, long size) {
+    /** Tokens have one length, and some tools give all files one time: a replacement then shows only in its identity or its inode's time. */
+    private record Stamp(Map<String, Object> attributes) {
+        private static final Stamp NONE = new Stamp(Map.of());
+
         static Stamp of(Path file) {
-            return new Stamp(file.toFile().lastModified(), file.toFile().length());
+            try {
+                return new Stamp(Files.readAttributes(file,
+                        file.getFileSystem().supportedFileAttributeViews().contains("unix")
+                                ? "unix:lastModifiedTime,size,fileKey,ctime"
+                                : "lastModifiedTime,size,fileKey"));
+            } catch (IOException e) {
+                return NONE;
+            }
         }
     }
 
@@ -38,7 +49,7 @@ public final class SharedSecret {
 
     /** One that stays as it is. Blanks and ends of lines around it are left out, as in a file. */
     public static SharedSecret of(String token) {
-        return new SharedSecret(Optional.empty(), new Lines(new Stamp(0, 0), List.of(token.strip())));
+        return new SharedSecret(Optional.empty(), new Lines(Stamp.NONE, List.of(token.strip())));
     }
 
     /** @throws IOException if the file cannot be read, or is empty */

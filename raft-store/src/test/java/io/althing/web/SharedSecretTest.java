@@ -8,6 +8,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
@@ -74,5 +75,21 @@ class SharedSecretTest {
         assertThat(secret.shown()).isEqualTo("first");
         write(file, "second\n", 1);
         assertThat(secret.shown()).isEqualTo("second");
+    }
+
+    @Test
+    void a_file_that_is_replaced_by_one_of_the_same_time_and_size_is_read_again(@TempDir Path directory)
+            throws Exception {
+        Path file = directory.resolve("token");
+        write(file, "first\n", 0);
+        SharedSecret secret = SharedSecret.in(file);
+        Path next = directory.resolve("next");
+        write(next, "other\n", 0);
+        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        assertThat(secret.accepts("first")).isFalse();
+        assertThat(secret.shown()).isEqualTo("other");
+
+        Files.delete(file);
+        assertThat(secret.shown()).as("what a missing file leaves").isEqualTo("other");
     }
 }
