@@ -86,7 +86,7 @@ final class WrittenNumbers {
             double number = Double.parseDouble(written);
             return number == Math.rint(number) ? OptionalLong.of((long) number) : OptionalLong.empty();
         }
-        String text = BLANKS.matcher(written.strip()).replaceAll("").replaceFirst("^([0-9]+)[.,]0{1,2}$", "$1");
+        String text = BLANKS.matcher(written.strip()).replaceAll("").replaceFirst("^([0-9]+)[.,](0{1,2}|0{4,})$", "$1");
         String plain = text.matches("-?[0-9]{1,3}([.,][0-9]{3})+") ? text.replaceAll("[.,]", "") : text;
         return plain.matches("-?[0-9]{1,18}") ? OptionalLong.of(Long.parseLong(plain)) : OptionalLong.empty();
     }

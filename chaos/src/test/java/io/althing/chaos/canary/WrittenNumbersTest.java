@@ -58,6 +58,8 @@ class WrittenNumbersTest {
         assertThat(WrittenNumbers.whole("1,234")).hasValue(1234);
         assertThat(WrittenNumbers.whole("1.234")).hasValue(1234);
         assertThat(WrittenNumbers.whole("12.0")).hasValue(12);
+        assertThat(WrittenNumbers.whole("12.000000")).hasValue(12);
+        assertThat(WrittenNumbers.whole("12.000")).hasValue(12_000);
         assertThat(WrittenNumbers.whole("12.5")).isEmpty();
     }
 }
