@@ -35,7 +35,7 @@ record GivenPolicies(List<RegionPolicy> regions, Optional<GlobalPolicy> global) 
                 case PolicyFile.Result.Faulty faulty -> faults.add(faulty.text());
             }
         }
-        if (globals.size() > 1) {
+        if (globals.stream().distinct().count() > 1) {
             faults.add("two of the files are a GlobalPolicy; name one");
         }
         if (!faults.isEmpty()) {

@@ -153,6 +153,12 @@ class ExitCodesTest {
     }
 
     @Test
+    void a_global_policy_that_two_patterns_name_is_no_fault() {
+        assertThat(execute("policy", "validate", "policies/global.yaml", "policies/global.yaml")).as(told.toString())
+                .isZero();
+    }
+
+    @Test
     void a_file_is_fetched_over_a_longer_leftover() throws IOException {
         String digest = ArtifactFile.of(Files.writeString(dir.resolve("wanted"), "{}")).digest();
         us.answer("GET /v1/artifacts/" + digest, 200, "{}").answer("GET /v1/models/m/versions/v1", 200,
