@@ -11,11 +11,13 @@ import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
 import io.althing.client.Trouble;
 import io.althing.client.UserError;
+import io.althing.files.EditedText;
 import io.althing.local.ClusterHome;
 import io.althing.registry.ModelName;
 import io.althing.web.SharedSecret;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -70,6 +72,9 @@ public final class ClusterOptions {
     @SuppressWarnings("NullAway.Init") // picocli sets it before the command runs
     private CommandSpec mixee;
 
+    private Optional<Contexts.Context> meant = Optional.empty();
+    private Optional<SharedSecret> found = Optional.empty();
+
     /** The directory of endpoints.json, where a cluster on one machine keeps its other files too. */
     public Path home() {
         return cluster().target().toAbsolutePath().resolveSibling(".").normalize();
@@ -83,11 +88,16 @@ public final class ClusterOptions {
         return via.isPresent();
     }
 
-    /** The cluster that is meant. */
-    private Contexts.Context cluster() {
+    /** The cluster that is meant; it stays the same if somebody chooses another context while the command runs. */
+    private synchronized Contexts.Context cluster() {
+        meant = meant.or(() -> Optional.of(chooseCluster()));
+        return meant.orElseThrow();
+    }
+
+    private Contexts.Context chooseCluster() {
         if (target.isPresent() && context.isPresent()) {
             return new Contexts.Context(target.get(), Contexts.read().chosen(context)
-                    .filter(chosen -> chosen.target().equals(target.get().toAbsolutePath().normalize()))
+                    .filter(chosen -> chosen.isAt(target.get()))
                     .orElseThrow(
                             () -> UserError.usage("--target and --context name different clusters; give one of them"))
                     .tokenFile());
@@ -162,8 +172,14 @@ public final class ClusterOptions {
         return new FollowedEndpoints(cluster().target(), via, client);
     }
 
+    /** Looked for until it is found, and no more: a pipe gives its token only once. */
+    private synchronized Optional<SharedSecret> secret() {
+        found = found.or(this::findSecret);
+        return found;
+    }
+
     /** What the command line names, else the environment, else the context; empty to take a token of tokens.json. */
-    private Optional<SharedSecret> secret() {
+    private Optional<SharedSecret> findSecret() {
         Optional<String> typed = token.filter(given -> !given.isBlank());
         if (tokenFile.isPresent()) {
             return tokenFile.map(ClusterOptions::secretIn);
@@ -172,12 +188,28 @@ public final class ClusterOptions {
             return Optional.empty();
         }
         return typed.or(() -> Optional.ofNullable(System.getenv("ALTHING_TOKEN")).filter(set -> !set.isBlank()))
-                .map(SharedSecret::of).or(() -> cluster().tokenFile().map(ClusterOptions::secretIn));
+                .map(SharedSecret::of).or(() -> tokenOfContext().map(ClusterOptions::secretIn));
+    }
+
+    /** Who names the current context's own file still means that context. Who names a file needs no contexts that can be read. */
+    private Optional<Path> tokenOfContext() {
+        Contexts.Context chosen = cluster();
+        if (chosen.tokenFile().isPresent() || context.isPresent()) {
+            return chosen.tokenFile();
+        }
+        try {
+            return Contexts.read().currentTokenAt(chosen.target());
+        } catch (UserError e) {
+            return Optional.empty();
+        }
     }
 
     private static SharedSecret secretIn(Path file) {
         try {
-            return SharedSecret.in(file);
+            return Files.isRegularFile(file)
+                    ? SharedSecret.in(file)
+                    : SharedSecret.of(EditedText.read(file).strip().lines().findFirst()
+                            .orElseThrow(() -> UserError.usage(file + " is empty; it must hold a token")));
         } catch (IOException e) {
             throw new UserError(ExitCode.USAGE, Trouble.with(file, e), e);
         }

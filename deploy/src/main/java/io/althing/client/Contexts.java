@@ -32,7 +32,22 @@ public record Contexts(@JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Str
      * @param tokenFile the token to act with; without one that of tokens.json beside the target
      */
     public record Context(@JsonProperty(required = true) Path target,
-            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Path> tokenFile) {}
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Path> tokenFile) {
+        /** Whether that is its endpoints.json, by whichever path or link. */
+        public boolean isAt(Path file) {
+            try {
+                return Files.isSameFile(target, file);
+            } catch (IOException e) {
+                return target.equals(file.toAbsolutePath().normalize());
+            }
+        }
+    }
+
+    /** The current context's token, if that is its endpoints.json. */
+    public Optional<Path> currentTokenAt(Path target) {
+        return current.map(name -> contexts.get(name)).filter(context -> context.isAt(target))
+                .flatMap(Context::tokenFile);
+    }
 
     private static Path file() {
         return Optional.ofNullable(System.getenv("XDG_CONFIG_HOME")).filter(name -> !name.isBlank()).map(Path::of)

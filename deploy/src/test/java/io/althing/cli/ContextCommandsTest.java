@@ -2,13 +2,17 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.client.ApiRequest;
 import io.althing.client.Contexts;
+import io.althing.client.Endpoints;
+import io.althing.client.Tokens;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -17,6 +21,7 @@ import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 @DisabledIfEnvironmentVariable(named = "XDG_CONFIG_HOME", matches = ".+", disabledReason = "it would change the real contexts")
@@ -59,5 +64,65 @@ class ContextCommandsTest {
         set("town.json", "--token-file", token.toString());
         assertThat(set("village.json")).isEmpty();
         assertThat(told.toString()).contains("no longer acts with " + token);
+    }
+
+    private static ClusterOptions options(String... words) {
+        return CommandLine.populateCommand(new ClusterOptions(), words);
+    }
+
+    /** The endpoints.json of the current context, which has Ada's token; the first tokens lie beside it. */
+    private Path adasTown(FakeRegion region) throws IOException {
+        set("town.json", "--token-file", Files.writeString(token, "ada\n").toString());
+        new Tokens(Map.of("approver-1", "first")).write(dir.resolve("tokens.json"));
+        Path town = dir.resolve("town.json");
+        new Endpoints("town", List.of(region.endpoint()), Optional.empty(), Optional.empty()).write(town);
+        return town;
+    }
+
+    private static String approver(FakeRegion region, ClusterOptions options) {
+        options.client("approver-1").send(ApiRequest.get("/v1/rollouts"));
+        return region.asked.remove().authorization();
+    }
+
+    @Test
+    void who_names_the_file_of_the_current_context_still_acts_with_its_token() throws IOException {
+        try (var us = new FakeRegion("us-east")) {
+            Path town = adasTown(us);
+            Path link = Files.createSymbolicLink(dir.resolve("link.json"), town);
+            Path other = Files.copy(town, dir.resolve("village.json"));
+            assertThat(approver(us, options("--target=" + town))).isEqualTo("Bearer ada");
+            assertThat(approver(us, options("--target=" + link))).isEqualTo("Bearer ada");
+            assertThat(approver(us, options("--target=" + other))).isEqualTo("Bearer first");
+            assertThat(approver(us, options("--target=" + town, "--as=approver-1"))).isEqualTo("Bearer first");
+        }
+    }
+
+    @Test
+    void damaged_contexts_do_not_stop_a_command_that_names_its_cluster() throws IOException {
+        try (var us = new FakeRegion("us-east")) {
+            Path town = adasTown(us);
+            Files.writeString(dir.resolve(".config/althing/contexts.json"), "{");
+            assertThat(approver(us, options("--target=" + town))).isEqualTo("Bearer first");
+        }
+    }
+
+    @Test
+    void a_token_that_can_be_read_only_once_serves_the_whole_command() throws IOException {
+        try (var us = new FakeRegion("us-east")) {
+            ClusterOptions command = options("--target=" + adasTown(us), "--token-file=" + token);
+            assertThat(approver(us, command)).isEqualTo("Bearer ada");
+            Files.writeString(token, "");
+            assertThat(approver(us, command)).isEqualTo("Bearer ada");
+        }
+    }
+
+    @Test
+    void a_command_stays_with_its_cluster_when_another_is_chosen_meanwhile() throws IOException {
+        set("town.json");
+        ClusterOptions command = options();
+        Endpoints before = command.endpoints();
+        set("village.json");
+        Files.delete(dir.resolve("village.json"));
+        assertThat(command.endpoints()).isEqualTo(before);
     }
 }
