@@ -21,6 +21,11 @@ record EntryReader(AuditSearch search, AuditEntryCodec codec) {
         return walk(filter, AuditSearch.Order.OLDEST_FIRST, Optional.empty(), AT_ONCE).toList();
     }
 
+    /** The entries with such an event, oldest first, for one who reads them all and keeps none. */
+    Stream<LogEntry> each(EntryFilter filter, Class<? extends Event> type) {
+        return walk(with(filter, type), AuditSearch.Order.OLDEST_FIRST, Optional.empty(), AT_ONCE);
+    }
+
     /** The entries with such an event, newest first; only those that are asked for are read. */
     Stream<LogEntry> newest(EntryFilter filter, Class<? extends Event> type) {
         return walk(with(filter, type), AuditSearch.Order.NEWEST_FIRST, Optional.empty(), FEW);
@@ -33,7 +38,7 @@ record EntryReader(AuditSearch search, AuditEntryCodec codec) {
 
     /** The entries with such an event that follow this one, oldest first; only those that are asked for are read. */
     Stream<LogEntry> after(LogEntry entry, EntryFilter filter, Class<? extends Event> type) {
-        return walk(with(filter, type), AuditSearch.Order.OLDEST_FIRST, Optional.of(entry.auditIndex() + 1), FEW);
+        return walk(with(filter, type), AuditSearch.Order.OLDEST_FIRST, Optional.of(entry.auditIndex() + 1), 1);
     }
 
     private Stream<LogEntry> walk(EntryFilter filter, AuditSearch.Order order, Optional<Long> start, int atOnce) {

@@ -108,22 +108,16 @@ public final class History {
     public List<SuccessRate> success(Optional<ModelName> model, Instant since) {
         EntryFilter filter = model.map(History::of).orElse(EntryFilter.ALL).between(Optional.of(since),
                 Optional.empty());
-        List<RolloutId> moved = log.all(filter, List.of(Event.RolloutMoved.class)).stream()
-                .flatMap(entry -> entry.events(Event.RolloutMoved.class))
-                .map(Event.RolloutMoved::rollout).distinct().toList();
-        List<SuccessRates.Ended> rollouts = read(state -> moved.stream()
-                .flatMap(id -> state.get(Table.ROLLOUTS, id.value()).stream())
-                .map(rollout -> new SuccessRates.Ended(rollout,
-                        state.all(Table.REGION_ROLLOUTS, rollout.id() + "/")))
-                .filter(each -> each.rollout().ended(each.parts()))
-                .toList());
-        List<LogEntry> entries = log.all(filter,
-                List.of(Event.TargetChanged.class, Event.ActualReported.class, Event.RegionRecovery.class));
+        List<SuccessRates.Ended> rollouts = log.each(filter, Event.RolloutMoved.class)
+                .flatMap(entry -> entry.events(Event.RolloutMoved.class)).map(Event.RolloutMoved::rollout).distinct()
+                .flatMap(id -> read(state -> SuccessRates.Ended.of(state, id)).stream()).toList();
+        List<LogEntry> entries = log.all(filter, List.of(Event.RegionRolledBack.class, Event.ModelRolledBack.class,
+                Event.RollbackVoteSettled.class, Event.RegionRecovery.class));
         Map<RolloutId, Rollout> named = rollouts(entries.stream()
                 .flatMap(entry -> entry.events(Event.RegionRolledBack.class)).map(Event.RegionRolledBack::rollout));
         Map<RolloutId, SuccessRates.Left> left = read(state -> named.values().stream()
                 .collect(Collectors.toMap(Rollout::id, rollout -> SuccessRates.Left.of(state, rollout))));
-        return SuccessRates.of(rollouts, entries, left, clock.instant()).stream()
+        return SuccessRates.of(rollouts, entries, left, log, clock.instant()).stream()
                 .filter(rate -> model.map(rate.model()::equals).orElse(true)).toList();
     }
 

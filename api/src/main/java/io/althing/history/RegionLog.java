@@ -8,6 +8,7 @@ import io.althing.registry.Region;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.VersionId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -55,6 +56,12 @@ record RegionLog(EntryReader log, ModelName model, Region region) {
                             .noneMatch(e -> e.region().equals(region) && !e.rollout().equals(rollout.id())));
         }
         return all;
+    }
+
+    /** Whether it reported the entry's target, or a later one, within that time. The log takes no report of an earlier one. */
+    boolean confirmed(LogEntry target, Duration within) {
+        return reports(log.after(target, between(Optional.empty(), Optional.empty()), Event.ActualReported.class))
+                .findFirst().filter(next -> !next.time().isAfter(target.time().plus(within))).isPresent();
     }
 
     /** A region that takes its canary back by itself gets a new target with that report, and confirms it in the next. */

@@ -14,6 +14,7 @@ import io.althing.registry.rules.Policies;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,19 +31,24 @@ final class SuccessRates {
 
     private SuccessRates() {}
 
-    /** A rollout that ended, and its regions. */
-    record Ended(Rollout rollout, List<RegionRollout> parts) {
-        /** Copies the list. */
+    /**
+     * A rollout that ended.
+     *
+     * @param promoted whether the version came to all users, for each region that took a step
+     */
+    record Ended(ModelName model, boolean succeeded, Map<Region, Boolean> promoted) {
+        /** Copies the map. */
         Ended {
-            parts = List.copyOf(parts);
+            promoted = Map.copyOf(promoted);
         }
 
-        private boolean reached(Region region) {
-            return parts.stream().anyMatch(part -> part.region().equals(region) && part.step() >= 0);
-        }
-
-        private boolean promoted(Region region) {
-            return parts.stream().anyMatch(part -> part.region().equals(region) && part.full());
+        /** Empty if it goes on, or no region took a step. */
+        static Optional<Ended> of(RegistryState state, RolloutId id) {
+            List<RegionRollout> parts = state.all(Table.REGION_ROLLOUTS, id + "/");
+            Map<Region, Boolean> promoted = parts.stream().filter(part -> part.step() >= 0)
+                    .collect(Collectors.toMap(RegionRollout::region, RegionRollout::full));
+            return state.get(Table.ROLLOUTS, id.value()).filter(rollout -> rollout.ended(parts) && !promoted.isEmpty())
+                    .map(rollout -> new Ended(rollout.model(), rollout.state() == Rollout.State.SUCCEEDED, promoted));
         }
     }
 
@@ -77,26 +83,25 @@ final class SuccessRates {
     /**
      * For each model the rates of all regions together, then of each region.
      *
-     * @param entries in which targets changed, or regions reported what they serve or whether users recovered, oldest first
+     * @param entries in which versions were taken back, or regions reported whether users recovered, oldest first
      * @param left the rollouts that regions leave in the entries
      */
     static List<SuccessRate> of(List<Ended> rollouts, List<LogEntry> entries, Map<RolloutId, Left> left,
-            Instant now) {
-        List<Rollback> rollbacks = Rollback.in(entries, left).stream().filter(back -> back.over(now)).toList();
+            EntryReader log, Instant now) {
+        List<Rollback> rollbacks = Rollback.in(entries, left, log).stream().filter(back -> back.over(now)).toList();
         Map<ModelName, Set<Region>> places = new TreeMap<>();
-        rollouts.forEach(ended -> ended.parts().stream().filter(part -> part.step() >= 0).forEach(part -> places
-                .computeIfAbsent(ended.rollout().model(), model -> new TreeSet<>()).add(part.region())));
+        rollouts.forEach(ended -> places.computeIfAbsent(ended.model(), model -> new TreeSet<>())
+                .addAll(ended.promoted().keySet()));
         rollbacks.forEach(back -> places.computeIfAbsent(back.model(), model -> new TreeSet<>()).add(back.region()));
         List<SuccessRate> rates = new ArrayList<>();
         places.forEach((model, regions) -> {
-            List<Ended> ended = rollouts.stream().filter(r -> r.rollout().model().equals(model)).toList();
+            List<Ended> ended = rollouts.stream().filter(r -> r.model().equals(model)).toList();
             List<Rollback> back = rollbacks.stream().filter(r -> r.model().equals(model)).toList();
-            rates.add(SuccessRate.of(model, Optional.empty(),
-                    count(ended.stream().filter(r -> r.parts().stream().anyMatch(part -> part.step() >= 0)),
-                            r -> r.rollout().state() == Rollout.State.SUCCEEDED),
+            rates.add(SuccessRate.of(model, Optional.empty(), count(ended.stream(), Ended::succeeded),
                     count(back.stream(), Rollback::good)));
             regions.forEach(region -> rates.add(SuccessRate.of(model, Optional.of(region),
-                    count(ended.stream().filter(r -> r.reached(region)), r -> r.promoted(region)),
+                    count(ended.stream().filter(r -> r.promoted().containsKey(region)),
+                            r -> r.promoted().get(region)),
                     count(back.stream().filter(r -> r.region().equals(region)), Rollback::good))));
         });
         return rates;
@@ -112,33 +117,33 @@ final class SuccessRates {
      *
      * @param decided the entry that did
      * @param watched the rollout that the region left, if it watches its users
-     * @param confirmed when the region reported that it serves this target or a later one
+     * @param prompt whether the region reported in time that it serves this target or a later one
      * @param recovered what it said of its users
      */
     private record Rollback(ModelName model, Region region, LogEntry decided, Optional<Left> watched,
-            Optional<Instant> confirmed, Optional<Boolean> recovered) {
-        /** All of them, by the order in which they were decided. */
-        static List<Rollback> in(List<LogEntry> entries, Map<RolloutId, Left> left) {
-            List<Rollback> all = new ArrayList<>();
+            boolean prompt, Optional<Boolean> recovered) {
+        static List<Rollback> in(List<LogEntry> entries, Map<RolloutId, Left> left, EntryReader log) {
+            Map<Optional<RolloutId>, List<Rollback>> byWatch = new HashMap<>();
             for (LogEntry entry : entries) {
                 for (Event event : entry.events()) {
-                    switch (event) {
-                        case Event.TargetChanged e -> by(entry, e, left).ifPresent(all::add);
-                        case Event.ActualReported e -> all.replaceAll(back -> back.with(entry, e));
-                        case Event.RegionRecovery e -> {
-                            all.removeIf(back -> back.cutShort(entry, e));
-                            all.replaceAll(back -> back.with(e));
-                        }
-                        default -> {
-                        }
+                    if (event instanceof Event.TargetChanged target) {
+                        by(entry, target, left, log).ifPresent(back -> byWatch
+                                .computeIfAbsent(back.watched().map(r -> r.rollout().id()), id -> new ArrayList<>())
+                                .add(back));
+                    } else if (event instanceof Event.RegionRecovery recovery) {
+                        List<Rollback> watched = byWatch.getOrDefault(Optional.of(recovery.rollout()),
+                                new ArrayList<>());
+                        watched.removeIf(back -> back.cutShort(entry, recovery));
+                        watched.replaceAll(back -> back.with(recovery));
                     }
                 }
             }
-            return all;
+            return byWatch.values().stream().flatMap(List::stream).toList();
         }
 
         /** One entry may change the targets of several models in a region, each for another reason. */
-        private static Optional<Rollback> by(LogEntry entry, Event.TargetChanged target, Map<RolloutId, Left> left) {
+        private static Optional<Rollback> by(LogEntry entry, Event.TargetChanged target, Map<RolloutId, Left> left,
+                EntryReader log) {
             List<Event.RegionRolledBack> leaving = entry.events(Event.RegionRolledBack.class)
                     .filter(e -> e.region().equals(target.region()) && Optional.ofNullable(left.get(e.rollout()))
                             .filter(each -> each.rollout().model().equals(target.model())).isPresent())
@@ -150,8 +155,8 @@ final class SuccessRates {
             }
             Optional<Left> watched = leaving.stream().filter(Event.RegionRolledBack::watching).findFirst()
                     .map(e -> left.get(e.rollout()));
-            return Optional.of(
-                    new Rollback(target.model(), target.region(), entry, watched, Optional.empty(), Optional.empty()));
+            boolean prompt = new RegionLog(log, target.model(), target.region()).confirmed(entry, PROMPT);
+            return Optional.of(new Rollback(target.model(), target.region(), entry, watched, prompt, Optional.empty()));
         }
 
         /** A vote also takes the version from regions that have it from an earlier rollout, and so leave none. */
@@ -161,44 +166,28 @@ final class SuccessRates {
                     && entry.events(Event.RegionAdvanced.class).noneMatch(e -> e.region().equals(target.region()));
         }
 
-        private Rollback with(LogEntry entry, Event.ActualReported report) {
-            return confirmed.isEmpty() && report.model().equals(model) && report.region().equals(region)
-                    && report.actual().index() >= decided.entry().at().index()
-                            ? new Rollback(model, region, decided, watched, Optional.of(entry.time()), recovered)
-                            : this;
-        }
-
         private Rollback with(Event.RegionRecovery recovery) {
-            return concerns(recovery)
-                    ? new Rollback(model, region, decided, watched, confirmed, Optional.of(recovery.recovered()))
-                    : this;
-        }
-
-        private boolean concerns(Event.RegionRecovery recovery) {
             return recovery.region().equals(region)
-                    && watched.filter(r -> r.rollout().id().equals(recovery.rollout())).isPresent();
+                    ? new Rollback(model, region, decided, watched, prompt, Optional.of(recovery.recovered()))
+                    : this;
         }
 
         /** Whether the next rollout ended the watch while the region still had time to report: nobody knows how its users did. */
         private boolean cutShort(LogEntry entry, Event.RegionRecovery recovery) {
-            return concerns(recovery) && recovery.signature().isEmpty() && prompt()
+            return recovery.region().equals(region) && recovery.signature().isEmpty() && prompt
                     && !watched.orElseThrow().late(region, Duration.between(decided.time(), entry.time()));
-        }
-
-        private boolean prompt() {
-            return confirmed.filter(at -> !at.isAfter(decided.time().plus(PROMPT))).isPresent();
         }
 
         /** A region that is late has failed whatever it says of its users, and a silent one never says anything. */
         boolean over(Instant now) {
-            return prompt()
+            return prompt
                     ? recovered.isPresent()
                             || watched.map(r -> r.silent(region, Duration.between(decided.time(), now))).orElse(true)
                     : now.isAfter(decided.time().plus(PROMPT));
         }
 
         boolean good() {
-            return prompt() && recovered.orElse(watched.isEmpty());
+            return prompt && recovered.orElse(watched.isEmpty());
         }
     }
 }

@@ -35,10 +35,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A model with many rollouts: what is told of it costs what it shows. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class LongHistoryTest {
+    private static final long STEP = 10;
+
     private final Town town = Town.serving();
     private final List<RolloutId> rollouts = new ArrayList<>();
     private final AtomicLong millis = new AtomicLong();
@@ -79,7 +83,7 @@ class LongHistoryTest {
 
     private void logged() {
         for (; proposed < town.asked().size(); proposed++) {
-            millis.addAndGet(10);
+            millis.addAndGet(STEP);
             store.propose(town.asked().get(proposed), Duration.ofSeconds(5)).join();
         }
     }
@@ -131,6 +135,27 @@ class LongHistoryTest {
         town.live(Town.V2);
 
         assertThat(entriesRead(() -> postmortem(aborted))).isLessThan(before * 3 / 2);
+    }
+
+    @Test
+    void success_rates_read_no_steps_and_no_reports_of_rollouts_that_went_well() {
+        lives(2);
+
+        assertThat(entriesRead(() -> assertThat(history.success(Optional.empty(), Town.NOON).getFirst().rollouts()
+                .good()).isEqualTo(3))).as("three rollouts began and ended").isLessThanOrEqualTo(6);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 1", "1001, 0"})
+    void a_rollback_succeeds_if_it_is_confirmed_within_a_second(long after, long good) {
+        town.live(Town.V2);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2), Town.AP));
+        passes(Duration.ofMillis(after - STEP));
+        town.confirm(Town.AP);
+        passes(Duration.ofSeconds(1));
+
+        assertThat(history.success(Optional.empty(), Town.NOON).getFirst().rollbacks())
+                .extracting(SuccessRate.Rate::good, SuccessRate.Rate::all).containsExactly(good, 1L);
     }
 
     @Test
