@@ -11,7 +11,7 @@ import java.util.Optional;
  * How often rollouts and rollbacks of a model succeeded.
  *
  * @param region where; empty for all regions together
- * @param rollouts those that succeeded, of those that ended; without those that reached no user
+ * @param rollouts those that succeeded, of those that ended after a region had taken a step
  * @param rollbacks those that the region confirmed within a second and after which its users recovered, of all that are over
  */
 public record SuccessRate(ModelName model, Optional<Region> region, Rate rollouts, Rate rollbacks) {
