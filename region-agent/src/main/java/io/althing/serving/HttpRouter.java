@@ -156,8 +156,8 @@ public final class HttpRouter implements TrafficRouter {
 
     /** Empty if nobody gets the candidate. */
     private static Optional<CanaryShare> share(JsonNode json) {
-        int live = json.path("weightBasisPoints").asInt(-1);
         int copies = json.path("mirroredBasisPoints").asInt(0);
+        int live = json.path("weightBasisPoints").asInt(copies > 0 ? 0 : -1);
         boolean mirrored = live == 0 && copies > 0;
         boolean unnamed = live < 0 && (text(json, "rollout") + text(json, "version")).isEmpty();
         return unnamed || (live == 0 && !mirrored)

@@ -137,6 +137,15 @@ class HttpRouterTest extends TrafficRouterContract {
     }
 
     @Test
+    void a_service_that_copies_requests_may_leave_the_weight_of_zero_out() {
+        actual.put(DIGITS.value(), new JsonObject().put("stable", V1.value()).put("canary", new JsonObject()
+                .put("rollout", FIRST.value()).put("version", V2.value()).put("salt", "salt")
+                .put("mirroredBasisPoints", 500)));
+
+        assertThat(router().actual(DIGITS).canary()).contains(new CanaryShare(FIRST, V2, 500, "salt", true));
+    }
+
+    @Test
     void a_service_that_copies_no_requests_gives_the_candidate_nobody_and_says_so() {
         RouteTarget mirrored = new RouteTarget(DIGITS, 4, Optional.of(V1),
                 Optional.of(new CanaryShare(FIRST, V2, 500, "salt", true)));
