@@ -34,6 +34,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RolloutAnalysisTest {
@@ -130,15 +132,19 @@ class RolloutAnalysisTest {
         assertThat(analysis.state().evidence().check()).isEqualTo(8);
     }
 
-    @Test
-    void a_memory_goes_on_where_it_stopped_and_ends_the_same() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_memory_goes_on_where_it_stopped_and_ends_the_same(boolean ofEarlierBuild) {
         var whole = new RolloutAnalysis(MATTER, 0);
         whole.enter(0, 2_500, at(0));
         var first = new RolloutAnalysis(MATTER, 0);
         first.enter(0, 2_500, at(0));
         whole.check(HARM, at(500));
         first.check(HARM, at(500));
-        byte[] written = json.write(RolloutAnalysis.Memory.class, first.memory(Optional.empty(), Optional.empty()));
+        byte[] today = json.write(RolloutAnalysis.Memory.class, first.memory(Optional.empty(), Optional.empty()));
+        byte[] written = new String(today, StandardCharsets.UTF_8)
+                .replaceAll(ofEarlierBuild ? "\"watchedMillis\":\\d+," : "^", "").getBytes(StandardCharsets.UTF_8);
+        assertThat(written.length < today.length).isEqualTo(ofEarlierBuild);
         RolloutAnalysis second = RolloutAnalysis.resume(MATTER,
                 json.read(RolloutAnalysis.Memory.class, written, RecordJson.Reading.EXACT));
         second.check(HARM, at(1_000));
