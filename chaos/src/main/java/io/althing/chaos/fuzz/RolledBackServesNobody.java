@@ -15,6 +15,7 @@ import io.althing.registry.rules.Policies;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** No region is to give a version any traffic once it was rolled back there, nor a canary of a rollout that has ended. */
 final class RolledBackServesNobody implements Promise {
@@ -39,6 +40,7 @@ final class RolledBackServesNobody implements Promise {
                         .abortScope() == GlobalPolicy.AbortScope.FLEET)
                 .ifPresent(rollout -> targets(moment, rollout)
                         .stream().filter(target -> !alone(moment, rollout, target))
+                        .filter(target -> !vetoed(moment, rollout, target))
                         .forEach(target -> judge(target, rollout.version(), wrong))));
         if (moment.changed().contains(Table.TARGETS) || moment.changed().contains(Table.ROLLOUTS)) {
             moment.state().all(Table.TARGETS, "").forEach(target -> canary(moment, target, wrong));
@@ -73,6 +75,16 @@ final class RolledBackServesNobody implements Promise {
         return (excused || moment.past().part(rollout.id(), target.region())
                 .filter(p -> p.phase() == RegionRollout.Phase.ROLLED_BACK).isPresent())
                 && only(moment.state(), target, rollout.version());
+    }
+
+    /** Whether the region had the version before the rollout, as has a region with a veto: a person decides for both. */
+    private static boolean vetoed(Moment moment, Rollout rollout, ServingTarget target) {
+        Predicate<Region> earlier = region -> moment.past().part(rollout.id(), region)
+                .map(part -> part.previous().equals(Optional.of(rollout.version())))
+                .orElseGet(() -> moment.past().target(rollout.model(), region)
+                        .filter(was -> was.names(rollout.version())).isPresent());
+        return earlier.test(target.region()) && Policies.global(moment.state(), rollout.policySet()).rollbackVote()
+                .veto().stream().anyMatch(earlier);
     }
 
     private static boolean only(RegistryState state, ServingTarget target, VersionId version) {
