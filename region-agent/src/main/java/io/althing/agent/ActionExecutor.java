@@ -150,14 +150,9 @@ final class ActionExecutor {
             return;
         }
         desk.analyses().lookBefore(target.model(), before, now);
-        before.canary().filter(share -> gains(share, target)).flatMap(share -> harm(share.rollout(), before))
+        before.canary().filter(share -> TargetPlan.gains(share, target)).flatMap(share -> harm(share.rollout(), before))
                 .ifPresentOrElse(back -> goBack(back, now),
                         () -> route(target, TargetPlan.rollsOut(view, target), now));
-    }
-
-    private static boolean gains(CanaryShare share, RouteTarget target) {
-        return target.stable().equals(Optional.of(share.version())) || target.canary()
-                .filter(next -> next.version().equals(share.version()) && next.live() > share.live()).isPresent();
     }
 
     /** What the last check found cannot wait for the next plan: that sees no canary once the version is the stable one. */

@@ -347,4 +347,10 @@ public final class TargetPlan {
                                 .stream()))
                 .limit(1).toList();
     }
+
+    /** Whether the target gives the canary's version more users. */
+    public static boolean gains(CanaryShare share, RouteTarget target) {
+        return target.stable().equals(Optional.of(share.version())) || target.canary()
+                .filter(next -> next.version().equals(share.version()) && next.live() > share.live()).isPresent();
+    }
 }
