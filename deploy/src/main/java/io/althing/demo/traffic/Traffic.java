@@ -63,8 +63,10 @@ public final class Traffic implements AutoCloseable {
 
     /** Traffic that has not begun. */
     public Traffic(String model, List<Place> places, List<Digit> digits, Plan plan) {
-        HttpClient http = vertx.createHttpClient(new HttpClientOptions().setConnectTimeout(2000),
-                new PoolOptions().setHttp1MaxSize(AT_ONCE + 1));
+        // a broken connection fails its request; without a handler Vert.x also logs an error, as at every stop
+        HttpClient http = vertx.httpClientBuilder().with(new HttpClientOptions().setConnectTimeout(2000))
+                .with(new PoolOptions().setHttp1MaxSize(AT_ONCE + 1))
+                .withConnectHandler(connection -> connection.exceptionHandler(broken -> {})).build();
         this.users = places.stream().map(place -> new GatewayUser(http, place, model, log)).toList();
         this.digits = List.copyOf(digits);
         this.plan = plan;
