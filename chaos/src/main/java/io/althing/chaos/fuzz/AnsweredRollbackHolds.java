@@ -6,6 +6,7 @@ import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
+import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
@@ -70,8 +71,22 @@ final class AnsweredRollbackHolds implements Promise {
     @Override
     public void refused(Refusal refusal, Consumer<String> wrong) {
         if (refusal.is("rolled-back-already") || refusal.is("not-served")) {
-            answered(refusal.command(), refusal.state(), wrong);
+            answered(asAnswered(refusal), refusal.state(), wrong);
         }
+    }
+
+    /** A second person who names no version is told which one the first took back, and nothing about another. */
+    private Command asAnswered(Refusal refusal) {
+        if (refusal.command() instanceof Command.RollbackModel back && back.version().isEmpty()
+                && refusal.why() instanceof Rejection.NotNow no) {
+            VersionId told = new VersionId(no.detail().split(" ")[1]);
+            if (failed.contains(Table.key(back.model(), told)) || Callers.WITH_NEWCOMER.stream()
+                    .anyMatch(region -> gone.containsKey(Table.key(back.model(), region, told)))) {
+                return new Command.RollbackModel(back.model(), Optional.of(told), back.to(), back.regions(),
+                        back.reason());
+            }
+        }
+        return refusal.command();
     }
 
     private void answered(Command command, RegistryState state, Consumer<String> wrong) {
