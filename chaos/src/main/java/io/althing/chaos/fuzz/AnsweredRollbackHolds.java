@@ -79,7 +79,7 @@ final class AnsweredRollbackHolds implements Promise {
     private Command asAnswered(Refusal refusal) {
         if (refusal.command() instanceof Command.RollbackModel back && back.version().isEmpty()
                 && refusal.why() instanceof Rejection.NotNow no) {
-            VersionId told = new VersionId(no.detail().split(" ")[1]);
+            VersionId told = new VersionId(no.detail().split(" ", 3)[1]);
             if (failed.contains(Table.key(back.model(), told)) || Callers.WITH_NEWCOMER.stream()
                     .anyMatch(region -> gone.containsKey(Table.key(back.model(), region, told)))) {
                 return new Command.RollbackModel(back.model(), Optional.of(told), back.to(), back.regions(),
