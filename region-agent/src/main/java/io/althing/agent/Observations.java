@@ -118,6 +118,9 @@ public interface Observations {
      */
     default void resume(ModelName model, RolloutId rollout, Blob counted) {}
 
+    /** The rollout's canary had requests before a restart; whether they can still be counted shows only with the next. */
+    default void hadRequests(RolloutId rollout) {}
+
     /** How many of the rollout's units are looked at. */
     default Telemetry.Shares shares(ModelName model, RolloutId rollout) {
         return Telemetry.Shares.ALL;

@@ -45,6 +45,7 @@ public final class PrometheusObservations implements Observations {
     private final Map<ModelName, AgentTime> rolledBackAt = new HashMap<>();
     private final Set<RolloutId> begun = new HashSet<>();
     private final Set<RolloutId> partial = new HashSet<>();
+    private final Map<RolloutId, Scrapes> scrapes = new HashMap<>();
     private boolean troubled;
 
     /**
@@ -87,9 +88,20 @@ public final class PrometheusObservations implements Observations {
     @Override
     public void newStep(ModelName model, RolloutId rollout) {
         parts.own().newStep(model, rollout);
-        if (!begun.contains(rollout)) {
+        if (begun.contains(rollout)) {
+            scrapes(rollout).newStep();
+        } else {
             checks.computeIfAbsent(rollout, id -> ask(() -> parts.source().drain(model, rollout)));
         }
+    }
+
+    private Scrapes scrapes(RolloutId rollout) {
+        return scrapes.computeIfAbsent(rollout, id -> new Scrapes(parts.source().delay()));
+    }
+
+    @Override
+    public void hadRequests(RolloutId rollout) {
+        scrapes(rollout).resumed();
     }
 
     @Override
@@ -139,7 +151,9 @@ public final class PrometheusObservations implements Observations {
         if (asked == null || !asked.answer().isDone()) {
             throw new UncheckedIOException(new IOException("Prometheus has not answered yet"));
         }
-        ArmWindows counted = asked.answered() ? asked.answer().join() : ArmWindows.EMPTY;
+        ArmWindows counted = asked.answered()
+                ? scrapes(rollout).counted(asked.answer().join(), parts.source().seesCanary(rollout), asked.askedAt())
+                : ArmWindows.EMPTY;
         if (asked.answered()) {
             partial.remove(rollout);
         } else {
@@ -167,12 +181,14 @@ public final class PrometheusObservations implements Observations {
     public Optional<String> missing(RolloutId rollout) {
         return partial.contains(rollout) || !begun.contains(rollout)
                 ? Optional.of("requests, errors and latencies cannot be read from Prometheus")
-                : Optional.empty();
+                : scrapes(rollout).missing();
     }
 
     @Override
     public Optional<Visits> visits(ModelName model, RolloutId rollout) {
-        return parts.own().visits(model, rollout);
+        Optional<Visits> own = parts.own().visits(model, rollout);
+        own.ifPresent(visits -> scrapes(rollout).came(visits.canary(), parts.clock().now()));
+        return own;
     }
 
     @Override
@@ -279,6 +295,7 @@ public final class PrometheusObservations implements Observations {
         parts.own().forget(model, rollout);
         begun.remove(rollout);
         partial.remove(rollout);
+        scrapes.remove(rollout);
         Question<ArmWindows> open = checks.remove(rollout);
         parts.source().forget(rollout);
         if (open != null) {

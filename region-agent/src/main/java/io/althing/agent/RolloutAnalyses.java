@@ -141,6 +141,9 @@ final class RolloutAnalyses {
                     memory.checks().isEmpty() ? 0 : memory.checks().getLast().index());
             RolloutAnalysis analysis = RolloutAnalysis.resume(matter, memory);
             memory.counted().ifPresent(who -> observations.resume(matter.model(), matter.rollout(), who));
+            if (analysis.totals().stream().anyMatch(counts -> counts.canary().n() > 0)) {
+                observations.hadRequests(matter.rollout());
+            }
             memory.requests().ifPresent(seen -> outlook(analysis).resume(RequestWatch.restore(json, seen.bytes())));
             return Optional.of(analysis);
         } catch (IOException | RecordJson.Problem | IllegalArgumentException e) {

@@ -118,8 +118,8 @@ public final class PrometheusSource implements MetricSource {
         }
     }
 
-    /** Counters as they stood: what they measure, and per series its labels and where it stands. */
-    private record Reading(Map<String, Map<JsonNode, CounterGrowth.Standing>> counters) {
+    /** Counters as they stood: what they measure, and per series its labels and where it stands; and whether the canary's requests had any. */
+    private record Reading(Map<String, Map<JsonNode, CounterGrowth.Standing>> counters, boolean canary) {
         Map<JsonNode, CounterGrowth.Standing> of(String counter) {
             return counters.getOrDefault(counter, Map.of());
         }
@@ -164,7 +164,7 @@ public final class PrometheusSource implements MetricSource {
         Reading before = last.get(reader);
         if (before == null) {
             last.put(reader, new Reading(read(model, arms).entrySet().stream().collect(
-                    Collectors.toMap(Map.Entry::getKey, counter -> CounterGrowth.begin(counter.getValue())))));
+                    Collectors.toMap(Map.Entry::getKey, counter -> CounterGrowth.begin(counter.getValue()))), false));
             return ArmWindows.EMPTY;
         }
         Map<String, Growth> growth = growth(arms, before, read(model, arms));
@@ -173,7 +173,8 @@ public final class PrometheusSource implements MetricSource {
         }
         Map<String, Map<JsonNode, CounterGrowth.Standing>> next = new TreeMap<>(before.counters());
         growth.forEach((arm, grown) -> grown.into(arm, next));
-        last.put(reader, new Reading(next));
+        last.put(reader,
+                new Reading(next, growth.containsKey(CANARY) && !growth.get(CANARY).requests().growth().isEmpty()));
         if (growth.containsKey(CANARY) && growth.get(CANARY).begins()) {
             return ArmWindows.EMPTY;
         }
@@ -202,6 +203,11 @@ public final class PrometheusSource implements MetricSource {
     public Optional<Duration> lastBucket(RolloutId rollout) {
         return Optional.ofNullable(last.get(rollout))
                 .flatMap(reading -> Buckets.lastEdge(reading.of(CANARY + LATENCY).keySet()));
+    }
+
+    /** Whether the last {@link #drain} found any series of the canary's requests; false after the first. */
+    public boolean seesCanary(RolloutId rollout) {
+        return Optional.ofNullable(last.get(rollout)).filter(Reading::canary).isPresent();
     }
 
     /** Forgets a finished rollout. */

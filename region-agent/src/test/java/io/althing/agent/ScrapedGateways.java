@@ -21,6 +21,8 @@ import java.util.function.LongSupplier;
 final class ScrapedGateways implements AutoCloseable {
     Duration scrapeInterval = Duration.ZERO;
     boolean latencies = true;
+    /** Whether the last scrape failed, so that the server has no series. */
+    volatile boolean down;
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final HttpServer server;
     private final long[] requests = new long[Arm.values().length];
@@ -57,7 +59,7 @@ final class ScrapedGateways implements AutoCloseable {
     private void answer(HttpExchange exchange) throws IOException {
         String query = exchange.getRequestURI().getQuery();
         long count = scraped[(query.contains("canary") ? Arm.CANARY : Arm.STABLE).ordinal()];
-        String series = query.contains("errors") || (query.contains("bucket") && !latencies)
+        String series = down || query.contains("errors") || (query.contains("bucket") && !latencies)
                 ? ""
                 : "{'metric':{" + (query.contains("bucket") ? "'le':'0.01'" : "") + "},'value':[1,'" + count + "']}";
         byte[] body = ("{'data':{'resultType':'vector','result':[" + series + "]}}").replace('\'', '"')

@@ -1,0 +1,162 @@
+package io.althing.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.agent.plan.AgentAction;
+import io.althing.agent.plan.AgentTime;
+import io.althing.agent.plan.AnalysisState;
+import io.althing.canary.Arm;
+import io.althing.codec.RecordJson;
+import io.althing.registry.VersionId;
+import io.althing.serving.ActualWeights;
+import io.althing.serving.Answered;
+import io.althing.serving.ArmKey;
+import io.althing.serving.CanaryShare;
+import io.althing.serving.TrafficSplit;
+import io.althing.telemetry.ArmWindow;
+import io.althing.telemetry.ArmWindows;
+import io.althing.telemetry.FeedbackJoin;
+import io.althing.telemetry.LabelCounts;
+import io.althing.telemetry.Telemetry;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Prometheus answers every question, but its samples are late or do not come. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class LaggingScrapesTest {
+    private static final Duration INTERVAL = Duration.ofSeconds(30);
+    private static final VersionId VERSION = new VersionId("v2");
+    private static final RolloutAnalysis.Matter MATTER = JudgedUsers.matter(
+            "{canary: {steps: [{setWeight: 50}, {setWeight: 100}]}}",
+            UsersStory.ERRORS + ", {name: latency_p95, kind: quantile, quantile: 0.95, bad: increase}", "30s");
+    private static final ActualWeights HALF = new ActualWeights(MATTER.model(), 1, Optional.of(new VersionId("v1")),
+            Optional.of(new CanaryShare(MATTER.rollout(), VERSION, 5_000, "salt")), Optional.empty());
+
+    private final ScrapedGateways prometheus = new ScrapedGateways();
+    private final AgentFiles files;
+    private long now;
+    private long requests;
+    private Telemetry telemetry = telemetry();
+    private RolloutAnalyses analyses;
+
+    LaggingScrapesTest(@TempDir Path directory) {
+        files = AgentFiles.onDisk(directory.resolve("eu.yaml"), directory);
+        analyses = analyses();
+        step(0);
+    }
+
+    @AfterEach
+    void stop() {
+        prometheus.close();
+    }
+
+    private Telemetry telemetry() {
+        return new Telemetry(new FeedbackJoin.Settings(Duration.ofMinutes(1), 100), () -> now);
+    }
+
+    private RolloutAnalyses analyses() {
+        var json = new RecordJson();
+        return new RolloutAnalyses(MATTER.region(), prometheus.beside(Observations.of(telemetry, 100), () -> now), json,
+                files, new RolloutAnalyses.Learned(new Foresight(json, files, Runnable::run), VersionHost.elsewhere(),
+                        Runnable::run));
+    }
+
+    private AgentTime time() {
+        return new AgentTime(now, Instant.EPOCH.plusNanos(now));
+    }
+
+    private void step(int index) {
+        analyses.start(
+                new AgentAction.StartAnalysis(MATTER.model(), MATTER.rollout(), MATTER.policy(), index, 5_000, 0),
+                time());
+    }
+
+    private void come(int usersOfEach) {
+        for (int user = 0; user < usersOfEach; user++) {
+            for (Arm arm : Arm.values()) {
+                String id = "request-" + requests++;
+                telemetry.arm(new ArmKey(MATTER.model(), VERSION, Optional.of(MATTER.rollout()), Optional.of(arm)))
+                        .answered(new Answered(id, id, TrafficSplit.Cause.BUCKET, false, 1_000_000,
+                                Optional.of(VERSION), Optional.empty(), Optional.empty()));
+                prometheus.answered(arm, now);
+            }
+        }
+    }
+
+    private AnalysisState checkAfter(int usersOfEach) {
+        come(usersOfEach);
+        now += INTERVAL.toNanos();
+        RolloutAnalysis analysis = analyses.find(MATTER.rollout()).orElseThrow();
+        while (analysis.due(time())) {
+            analyses.checkIfDue(model -> HALF, new Troubles(), time());
+        }
+        return analysis.state();
+    }
+
+    @Test
+    void no_step_passes_while_the_series_of_the_canary_are_gone() {
+        checkAfter(30);
+        prometheus.down = true;
+        assertThat(checkAfter(0).finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
+        prometheus.down = false;
+        assertThat(checkAfter(0).finding()).isEqualTo(AnalysisState.Finding.NO_DATA);
+    }
+
+    @Test
+    void no_step_passes_while_samples_have_stopped_and_users_have_not() {
+        checkAfter(30);
+        prometheus.scrapeInterval = Duration.ofDays(1);
+        assertThat(IntStream.range(0, 4).mapToObj(check -> checkAfter(5).finding()).toList()).containsExactly(
+                AnalysisState.Finding.NO_DATA, AnalysisState.Finding.NO_DATA, AnalysisState.Finding.NO_DATA,
+                AnalysisState.Finding.PARTIAL);
+        prometheus.scrapeInterval = Duration.ZERO;
+        assertThat(checkAfter(5).finding()).isEqualTo(AnalysisState.Finding.CONTINUE);
+    }
+
+    @Test
+    void a_lull_holds_up_no_step() {
+        checkAfter(30);
+        assertThat(IntStream.range(0, 5).mapToObj(check -> checkAfter(0).finding()).toList())
+                .containsOnly(AnalysisState.Finding.NO_DATA);
+    }
+
+    @Test
+    void a_restart_lets_no_step_pass_without_latencies() {
+        prometheus.latencies = false;
+        checkAfter(30);
+        telemetry = telemetry();
+        analyses = analyses();
+        step(0);
+        assertThat(checkAfter(30).finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
+        assertThat(checkAfter(30).words()).contains("no latencies");
+    }
+
+    @Test
+    void requests_of_the_step_before_do_not_count_in_the_next() {
+        checkAfter(30);
+        come(50);
+        analyses.lookBefore(MATTER.model(), HALF, time());
+        step(1);
+        checkAfter(10);
+        assertThat(checkAfter(20).stepStable()).isEqualTo(20);
+    }
+
+    @Test
+    void with_a_delay_counting_in_a_new_step_begins_so_much_later() {
+        var arm = new ArmWindow(10, 0, List.of(), LabelCounts.NONE);
+        var scrapes = new Scrapes(INTERVAL);
+        scrapes.newStep();
+        assertThat(IntStream.range(0, 3).mapToObj(check -> scrapes.counted(new ArmWindows(arm, arm), true,
+                new AgentTime(check * INTERVAL.toNanos(), Instant.EPOCH)).canary().requests()).toList())
+                .containsExactly(0L, 0L, 10L);
+    }
+}
