@@ -37,6 +37,10 @@ public final class TrafficMeters implements TrafficObserver {
     private static final int FULL = 10_000;
     /** Above the longest time that a request may take. */
     private static final Duration LAST_BUCKET = Duration.ofSeconds(70);
+    /** Small models answer within a fraction of a millisecond. */
+    private static final Duration FIRST_BUCKET = Duration.ofNanos(10_000);
+    /** The first edge of the callers' latency. The default query falls back on those buckets edge by edge, so the version's own time needs each. */
+    private static final Duration CALLERS_FIRST_BUCKET = Duration.ofMillis(1);
 
     /** Not {@code region}, which many scrape configurations set themselves. */
     static final String REGION = "althing_region";
@@ -114,6 +118,7 @@ public final class TrafficMeters implements TrafficObserver {
                 .register(meters);
         Timer answering = Timer.builder("althing.gateway.answering").tags(tags)
                 .description("the same without the time that requests waited for others").publishPercentileHistogram()
+                .minimumExpectedValue(FIRST_BUCKET).serviceLevelObjectives(CALLERS_FIRST_BUCKET)
                 .maximumExpectedValue(LAST_BUCKET)
                 .register(meters);
         return new ArmMeters(requests, errors, latency, answering);

@@ -10,13 +10,33 @@ import io.althing.serving.ArmKey;
 import io.althing.serving.TrafficSplit.Cause;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class TrafficMetersTest {
+    private static List<Double> edges(PrometheusMeterRegistry meters, String histogram) {
+        return Pattern.compile(histogram + "_seconds_bucket.*le=\"([0-9.E-]+)\"").matcher(meters.scrape()).results()
+                .map(edge -> Double.valueOf(edge.group(1))).toList();
+    }
+
+    @Test
+    void the_buckets_of_answers_within_a_millisecond_are_as_narrow_as_the_others() {
+        var meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        new TrafficMeters(meters)
+                .arm(new ArmKey(new ModelName("chat"), new VersionId("v1"), Optional.empty(), Optional.of(Arm.STABLE)));
+
+        List<Double> edges = edges(meters, "answering");
+        assertThat(edges).startsWith(0.00001).containsAll(edges(meters, "latency"));
+        for (int i = 1; i < edges.size(); i++) {
+            assertThat(edges.get(i) / edges.get(i - 1)).isLessThan(1.34);
+        }
+    }
+
     @Test
     void the_gateways_buckets_reach_above_its_longest_timeout() {
         var meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
