@@ -362,7 +362,7 @@ final class RolloutAnalysis {
 
     /** The checks' counts as they go with a failed analysis. */
     Blob checkCounts(RecordJson json) {
-        return new CheckRecord(CheckRecord.SCHEMA, matter.rollout(), matter.region(), history.checks()).blob(json);
+        return CheckRecord.of(matter.rollout(), matter.region(), history.checks(), matter.policy()).blob(json);
     }
 
     List<AgentStatus.Point> path() {

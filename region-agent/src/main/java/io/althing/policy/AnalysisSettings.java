@@ -90,6 +90,15 @@ public final class AnalysisSettings {
                 + text(rule.rollbackBeyond().orElse(new Boundary.Absolute(BigDecimal.ZERO)));
     }
 
+    /** What a metric's counts stand for, in canonical text. One region can judge another's counts exactly when this text agrees. */
+    public static String scaleText(MetricRule rule) {
+        return switch (rule.kind()) {
+            case RATE -> rule.bad() == MetricRule.Bad.INCREASE ? "rate of failures" : "rate of successes";
+            case QUANTILE -> "quantile";
+            case MEAN -> "mean" + rule.cap().map(c -> " of values up to " + plain(c)).orElse("");
+        };
+    }
+
     private static String text(Boundary boundary) {
         return switch (boundary) {
             case Boundary.Absolute b -> "absolute " + plain(b.value());

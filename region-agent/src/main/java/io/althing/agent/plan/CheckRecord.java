@@ -1,6 +1,7 @@
 package io.althing.agent.plan;
 
 import io.althing.canary.CanarySettings;
+import io.althing.canary.Check;
 import io.althing.canary.CheckCounts;
 import io.althing.canary.EvidenceReplay;
 import io.althing.canary.JoinedChecks;
@@ -8,6 +9,7 @@ import io.althing.codec.RecordJson;
 import io.althing.policy.AnalysisSettings;
 import io.althing.registry.Blob;
 import io.althing.registry.Command;
+import io.althing.registry.MetricRule;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
@@ -16,18 +18,54 @@ import io.althing.registry.rules.VoteCounting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The counts of one region's checks at one rollout, as they are kept beside a failed analysis: canonical JSON from which anyone can
  * recompute the evidence under any policy. Those of a long analysis are joined ({@link JoinedChecks}).
+ *
+ * @param scales how each metric was counted ({@link AnalysisSettings#scaleText}); earlier builds do not say
  */
-public record CheckRecord(int schema, RolloutId rollout, Region region, List<CheckCounts> checks) {
+public record CheckRecord(int schema, RolloutId rollout, Region region, List<CheckCounts> checks,
+        SortedMap<String, String> scales) {
     /** The schema this build writes. */
     public static final int SCHEMA = 1;
 
     /** Copies the list. */
     public CheckRecord {
         checks = List.copyOf(checks);
+    }
+
+    /** Checks that were counted by the policy. */
+    public static CheckRecord of(RolloutId rollout, Region region, List<CheckCounts> checks, RegionPolicy policy) {
+        SortedMap<String, String> scales = new TreeMap<>();
+        policy.analysis().metrics().forEach(rule -> scales.put(rule.name(), AnalysisSettings.scaleText(rule)));
+        return new CheckRecord(SCHEMA, rollout, region, checks, scales);
+    }
+
+    /** The policy's metrics that were counted here on another scale, so that their counts mean nothing under it. */
+    List<String> countedOtherwise(RegionPolicy policy) {
+        return policy.analysis().metrics().stream()
+                .filter(rule -> scales.containsKey(rule.name())
+                        && !scales.get(rule.name()).equals(AnalysisSettings.scaleText(rule)))
+                .map(MetricRule::name).toList();
+    }
+
+    /**
+     * The evidence of harm under the policy, by the metrics that it counts alike.
+     *
+     * @throws IllegalArgumentException if counts of an earlier build do not fit their metric
+     */
+    LogWealth evidence(RegionPolicy policy) {
+        Set<String> alike = policy.analysis().metrics().stream().map(MetricRule::name)
+                .filter(Predicate.not(countedOtherwise(policy)::contains)).collect(Collectors.toSet());
+        List<Check> judged = EvidenceReplay.replay(AnalysisSettings.settings(policy), List.of(),
+                checks.stream().map(check -> check.only(alike)).toList());
+        return judged.isEmpty() ? LogWealth.ONE : judged.getLast().evidence().peak();
     }
 
     /** The record's bytes. */
@@ -51,7 +89,8 @@ public record CheckRecord(int schema, RolloutId rollout, Region region, List<Che
      */
     public static Command.OpenRollbackVote fitting(Command.OpenRollbackVote asked, Optional<RegionPolicy> policy,
             RecordJson json) {
-        List<CheckCounts> checks = new ArrayList<>(read(json, asked.checkCounts()).checks());
+        CheckRecord whole = read(json, asked.checkCounts());
+        List<CheckCounts> checks = new ArrayList<>(whole.checks());
         boolean joined = JoinedChecks.join(checks) || (!checks.isEmpty() && checks.getLast().index() > checks.size());
         if (!joined && !JoinedChecks.tooMany(checks)) {
             return asked;
@@ -59,7 +98,8 @@ public record CheckRecord(int schema, RolloutId rollout, Region region, List<Che
         List<CheckCounts> told = policy.map(AnalysisSettings::settings)
                 .map(settings -> proving(asked.evidence().rollback(), settings, checks)).orElse(List.of());
         return new Command.OpenRollbackVote(asked.rollbackVote(), asked.rollout(), asked.region(), asked.evidence(),
-                asked.basis(), asked.minor(), new CheckRecord(SCHEMA, asked.rollout(), asked.region(), told).blob(json),
+                asked.basis(), asked.minor(),
+                new CheckRecord(SCHEMA, asked.rollout(), asked.region(), told, whole.scales()).blob(json),
                 asked.journal(), asked.signature());
     }
 

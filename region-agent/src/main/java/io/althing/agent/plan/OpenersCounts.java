@@ -1,7 +1,5 @@
 package io.althing.agent.plan;
 
-import io.althing.canary.EvidenceReplay;
-import io.althing.canary.Check;
 import io.althing.codec.RecordJson;
 import io.althing.policy.AnalysisSettings;
 import io.althing.registry.RollbackVote;
@@ -49,20 +47,25 @@ final class OpenersCounts {
             return abstain(now, rollbackVote, "no checks here, and the policy of this region has no metrics");
         }
         CheckRecord record;
+        LogWealth peak;
         try {
             record = CheckRecord.read(JSON, counts);
-        } catch (RecordJson.Problem e) {
+            peak = record.evidence(own);
+        } catch (RecordJson.Problem | IllegalArgumentException e) {
             return abstain(now, rollbackVote,
                     "the counts of " + rollbackVote.opener().orElseThrow() + " cannot be read: " + e.getMessage());
         }
-        List<Check> checks = EvidenceReplay.replay(AnalysisSettings.settings(own), List.of(), record.checks());
-        LogWealth peak = checks.isEmpty() ? LogWealth.ONE : checks.get(checks.size() - 1).evidence().peak();
+        List<String> otherwise = record.countedOtherwise(own);
         boolean harmful = peak.atLeast(VoteCounting.bound(own.analysis().alphaRollback()));
         String basis = String.format(Locale.ROOT,
-                "no checks here; the %d checks of %s give evidence of %.2f under this region's policy, whose bound is %.2f",
-                checks.isEmpty() ? 0 : checks.getLast().counts().index(), rollbackVote.opener().orElseThrow(),
+                "no checks here; the %d checks of %s give evidence of %.2f under this region's policy, whose bound is %.2f%s",
+                record.checks().isEmpty() ? 0 : record.checks().getLast().index(), rollbackVote.opener().orElseThrow(),
                 peak.toDouble(),
-                VoteCounting.bound(own.analysis().alphaRollback()).toDouble());
+                VoteCounting.bound(own.analysis().alphaRollback()).toDouble(),
+                otherwise.isEmpty()
+                        ? ""
+                        : "; " + otherwise.size() + " of its metrics, such as " + otherwise.getFirst()
+                                + ", were counted with another kind, cap or direction and left out");
         return RollbackVotePlan.unsigned(now, rollbackVote, harmful ? Vote.Choice.ROLLBACK : Vote.Choice.ABSTAIN,
                 new RegionEvidence(0, peak, LogWealth.ONE, List.of()), basis);
     }

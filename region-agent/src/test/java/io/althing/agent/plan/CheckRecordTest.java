@@ -14,6 +14,7 @@ import io.althing.canary.Verdict;
 import io.althing.codec.RecordJson;
 import io.althing.policy.AnalysisSettings;
 import io.althing.policy.PolicyFile;
+import io.althing.registry.Blob;
 import io.althing.registry.Command;
 import io.althing.registry.JournalRef;
 import io.althing.registry.Region;
@@ -73,7 +74,7 @@ class CheckRecordTest {
         }
         return new Command.OpenRollbackVote(new RollbackVoteId(ROLLOUT.value()), ROLLOUT, EU,
                 new RegionEvidence(checks.size(), evidence, LogWealth.ONE, List.of()), "error_rate is worse",
-                new CheckRecord(CheckRecord.SCHEMA, ROLLOUT, EU, checks).blob(json), new JournalRef("j", 1),
+                CheckRecord.of(ROLLOUT, EU, checks, POLICY).blob(json), new JournalRef("j", 1),
                 Signer.UNSIGNED);
     }
 
@@ -99,6 +100,49 @@ class CheckRecordTest {
     void a_long_record_by_a_policy_that_nobody_knows_any_more_proves_nothing() {
         Command.OpenRollbackVote told = CheckRecord.fitting(failed(150), Optional.empty(), json);
         assertThat(CheckRecord.read(json, told.checkCounts()).checks()).isEmpty();
+    }
+
+    private static RegionPolicy revenue(int cap, int margin) {
+        return ((PolicyFile.Result.ForRegion) PolicyFile.read("eu-west.yaml", """
+                apiVersion: althing.io/v1
+                kind: RegionPolicy
+                metadata: {region: eu-west}
+                spec:
+                  profile: standard
+                  analysis:
+                    metrics:
+                      - {name: revenue, kind: mean, cap: %d, bad: decrease, rollbackBeyond: {absolute: %d}}
+                """.formatted(cap, margin).getBytes(StandardCharsets.UTF_8))).policy();
+    }
+
+    @Test
+    void a_loss_within_the_own_margin_is_no_evidence_although_the_other_region_has_another_cap() {
+        RegionPolicy theirs = revenue(100, 1);
+        var analysis = new CanaryAnalysis(AnalysisSettings.settings(theirs));
+        List<CheckCounts> checks = new ArrayList<>();
+        while (checks.size() < 20) {
+            dice.doubles(1_000, 37, 77).forEach(value -> analysis.record(Arm.CANARY, "revenue", value));
+            dice.doubles(1_000, 40, 80).forEach(value -> analysis.record(Arm.STABLE, "revenue", value));
+            checks.add(analysis.closeCheck(Instant.EPOCH).counts());
+        }
+        CheckRecord told = CheckRecord.read(json, CheckRecord.of(ROLLOUT, EU, checks, theirs).blob(json));
+        LogWealth bound = VoteCounting.bound(theirs.analysis().alphaRollback());
+
+        assertThat(told.evidence(revenue(100, 2))).isGreaterThan(bound);
+        assertThat(told.evidence(revenue(1_000, 10))).isLessThan(bound);
+        assertThat(told.countedOtherwise(revenue(1_000, 10))).containsExactly("revenue");
+    }
+
+    @Test
+    void a_record_of_an_earlier_build_names_no_scales_and_is_judged_whole() {
+        Command.OpenRollbackVote asked = failed(5);
+        String earlier = new String(asked.checkCounts().bytes(), StandardCharsets.UTF_8)
+                .replaceFirst(",\"scales\":\\{[^}]*}", "");
+
+        CheckRecord told = CheckRecord.read(json, Blob.of(earlier.getBytes(StandardCharsets.UTF_8)));
+
+        assertThat(told.scales()).isEmpty();
+        assertThat(told.evidence(POLICY)).isEqualTo(asked.evidence().rollback());
     }
 
     @Test
