@@ -6,10 +6,13 @@ import io.althing.client.ExitCode;
 import io.althing.client.UserError;
 import io.althing.local.MachineFiles;
 import io.althing.node.GenesisFiles;
+import io.althing.node.MachinePort;
 import io.althing.registry.Genesis;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -20,6 +23,10 @@ import picocli.CommandLine.Spec;
 /** {@code althing cluster init}. */
 @Command(name = "init", mixinStandardHelpOptions = true, description = "Write everything a new cluster needs: keys, certificates, tokens, and for each machine a directory to copy there.")
 final class ClusterInitCommand implements Callable<Integer> {
+    private static final int HIGHEST_PORT = 65_535;
+    private static final List<String> WRITTEN = List.of("tokens.json", "endpoints.json", "global.yaml", "keys", "trust",
+            "machines");
+
     @Spec
     @SuppressWarnings("NullAway.Init") // picocli sets it before the command runs
     private CommandSpec spec;
@@ -44,6 +51,8 @@ final class ClusterInitCommand implements Callable<Integer> {
         try {
             GenesisFiles files = GenesisFiles.create(clusterId, origin.isEmpty() ? "althing.io/" + clusterId : origin,
                     seeds);
+            requireUsable(files.genesis());
+            requireRoom();
             files.write(directory);
             if (!ownPki) {
                 issue(files.genesis());
@@ -67,6 +76,32 @@ final class ClusterInitCommand implements Callable<Integer> {
                 .formatted(directory, clusterId));
         spec.commandLine().getOut().flush();
         return ExitCode.OK;
+    }
+
+    /** Addresses and origin stay for good, so a mistake in them must show before anything is written. */
+    private void requireUsable(Genesis genesis) {
+        if (origin.contains("://")) {
+            throw UserError.usage("--origin '" + origin + "' has a scheme; leave it out, as in example.com/log");
+        }
+        Set<String> addresses = new HashSet<>();
+        for (Genesis.Member seed : genesis.seeds()) {
+            if (MachinePort.OPERATIONS.of(seed.peer()) > HIGHEST_PORT) {
+                throw UserError
+                        .usage("--seed " + seed.peer() + ": a machine uses four ports in a row; choose a lower one");
+            }
+            if (!addresses.add(seed.peer())) {
+                throw UserError.usage("two seeds have the address " + seed.peer() + "; give each node its own");
+            }
+        }
+    }
+
+    /** An own PKI's files may be there before. A genesis is refused with its own reason. */
+    private void requireRoom() {
+        var named = new NamedDirectory(directory);
+        if (!named.has("genesis.json")) {
+            named.refuse(name -> WRITTEN.contains(name) || (!ownPki && List.of("ca", "certs").contains(name)),
+                    "nothing was written: choose a new or empty directory");
+        }
     }
 
     private void issue(Genesis genesis) throws IOException {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -19,6 +20,10 @@ import picocli.CommandLine.Spec;
 /** {@code althing demo}. */
 @Command(name = "demo", mixinStandardHelpOptions = true, description = "Tell the whole story with real processes and real models, and write target/demo/report.html. Exit code 0 only if every step held.")
 final class DemoCommand implements Callable<Integer> {
+    private static final Path USUAL = Path.of(System.getProperty("althing.home", "."), "target", "demo");
+    private static final List<String> REPORT = List.of("report.html", "report.json", "receipt", "requests.jsonl");
+    private static final List<String> WORK = List.of("models", "audit", "data");
+
     @Spec
     @SuppressWarnings("NullAway.Init") // picocli sets it before the command runs
     private CommandSpec spec;
@@ -33,8 +38,8 @@ final class DemoCommand implements Callable<Integer> {
             + UpCommand.BASE_PORT, description = "30 ports from here on (default: ${DEFAULT-VALUE})")
     private int basePort = UpCommand.BASE_PORT;
 
-    @Option(names = "--output", paramLabel = "DIR", description = "where the report goes (default: target/demo)")
-    private Path output = Path.of(System.getProperty("althing.home", ".")).resolve("target").resolve("demo");
+    @Option(names = "--output", paramLabel = "DIR", description = "where the report goes: a new or empty directory, or that of an earlier demo (default: target/demo)")
+    private Path output = USUAL;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -43,7 +48,7 @@ final class DemoCommand implements Callable<Integer> {
         ClusterFiles files = new ClusterFiles(data.toAbsolutePath().normalize(), UpCommand.ports(basePort));
         List<Integer> taken = files.ports().taken();
         if (taken.isEmpty()) {
-            delete(output);
+            clear(output);
         }
         boolean held;
         try (LocalCluster cluster = LocalCluster.prepare("demo", files, UpCommand.policies(), console::say)) {
@@ -51,11 +56,23 @@ final class DemoCommand implements Callable<Integer> {
             held = new Demo(cluster, UpCommand.policies(), output, console).run(quick, keep);
         }
         if (!keep && held) {
-            delete(data);
-            delete(output.resolve("models"));
-            delete(output.resolve("audit"));
+            WORK.forEach(name -> delete(output.resolve(name)));
         }
         return held ? ExitCode.OK : ExitCode.REFUSED;
+    }
+
+    /** Removes what an earlier demo left. A person's own {@code data} or {@code models} must never be taken for that. */
+    static void clear(Path output) {
+        var directory = new NamedDirectory(output);
+        boolean worked = directory.has("data/us-east/node.json");
+        boolean reported = worked || (directory.has("report.html") && directory.has("report.json"));
+        if (!output.equals(USUAL)) {
+            directory.refuse(
+                    name -> !name.startsWith(".") && !(worked && WORK.contains(name))
+                            && !(reported && REPORT.contains(name)),
+                    "the demo needs a directory of its own: give --output a new or empty one");
+        }
+        Stream.concat(REPORT.stream(), WORK.stream()).forEach(name -> delete(output.resolve(name)));
     }
 
     private static void delete(Path directory) {

@@ -56,6 +56,7 @@ final class TrainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException, ConfigException {
+        new NamedDirectory(data).refuse(name -> true, "give --data a new or empty directory, since it is removed");
         ClusterFiles files = new ClusterFiles(data.toAbsolutePath().normalize(), freePorts());
         files.prepare("training", UpCommand.policies());
         files.endpointsOf("training").write(files.endpoints());

@@ -1,6 +1,7 @@
 package io.althing.cli;
 
 import io.althing.client.Contexts;
+import io.althing.client.GitIgnore;
 import io.althing.client.Tokens;
 import io.althing.client.UserError;
 import io.althing.demo.DigitsLife;
@@ -32,7 +33,7 @@ final class UpCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // picocli sets it before the command runs
     private CommandSpec spec;
 
-    @Option(names = "--data", paramLabel = "DIR", defaultValue = "althing-data", description = "default: ${DEFAULT-VALUE}")
+    @Option(names = "--data", paramLabel = "DIR", defaultValue = "althing-data", description = "a new or empty directory, or that of an earlier `up` (default: ${DEFAULT-VALUE})")
     private Path data = Path.of("althing-data");
 
     @Option(names = "--base-port", paramLabel = "N", defaultValue = ""
@@ -47,6 +48,7 @@ final class UpCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         Console console = new Console(out);
         ClusterFiles files = new ClusterFiles(data.toAbsolutePath().normalize(), ports(basePort));
+        requireOwn(data);
         CountDownLatch stop = new CountDownLatch(1);
         try (LocalCluster cluster = LocalCluster.prepare("local", files, policies(), console::say)) {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
@@ -67,6 +69,17 @@ final class UpCommand implements Callable<Integer> {
             stop.await();
         }
         return 0;
+    }
+
+    /** The cluster replaces files there, and hides all from Git. Regions' policy files may be put there before the first start. */
+    static void requireOwn(Path data) {
+        var directory = new NamedDirectory(data);
+        List<String> regions = REGIONS.stream().map(Region::value).toList();
+        boolean used = regions.stream().anyMatch(region -> directory.has(region + "/node.json"));
+        if (!used && !GitIgnore.ignoresAll(data)) {
+            directory.refuse(name -> !regions.contains(name) && !List.of("lock", "lost+found").contains(name),
+                    "`up` needs a directory of its own: give --data a new or empty one");
+        }
     }
 
     static Ports ports(int base) {

@@ -17,6 +17,15 @@ public final class GitIgnore {
         line(directory, "*");
     }
 
+    /** Whether the directory ignores itself; false if that cannot be read. */
+    public static boolean ignoresAll(Path directory) {
+        try {
+            return Files.readAllLines(directory.resolve(NAME)).equals(List.of("*"));
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /** Makes the file's directory ignore it. */
     public static void file(Path secret) throws IOException {
         line(secret.toAbsolutePath().resolveSibling("."), "/" + secret.getFileName());

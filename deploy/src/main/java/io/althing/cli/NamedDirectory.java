@@ -1,0 +1,39 @@
+package io.althing.cli;
+
+import io.althing.client.ExitCode;
+import io.althing.client.Trouble;
+import io.althing.client.UserError;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** A directory that a person named for a command to write in. It may hold files of theirs. */
+record NamedDirectory(Path path) {
+    /**
+     * @param inTheWay which names of files or directories must not be there
+     * @throws UserError naming the first of them, and the remedy
+     */
+    void refuse(Predicate<String> inTheWay, String remedy) {
+        names().stream().filter(inTheWay).findFirst().ifPresent(name -> {
+            throw UserError.usage(path.resolve(name) + " is there already; " + remedy);
+        });
+    }
+
+    boolean has(String file) {
+        return Files.exists(path.resolve(file));
+    }
+
+    private List<String> names() {
+        if (!Files.isDirectory(path)) {
+            return List.of();
+        }
+        try (Stream<Path> all = Files.list(path)) {
+            return all.map(file -> file.getFileName().toString()).sorted().toList();
+        } catch (IOException e) {
+            throw new UserError(ExitCode.USAGE, Trouble.withDirectory(path, e), e);
+        }
+    }
+}
