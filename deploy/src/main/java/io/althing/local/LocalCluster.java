@@ -8,6 +8,7 @@ import io.althing.client.Tokens;
 import io.althing.client.UserError;
 import io.althing.local.Processes.Running;
 import io.althing.node.ConfigException;
+import io.althing.node.DataLock;
 import io.althing.node.Machine;
 import io.althing.registry.Region;
 import io.althing.relay.RegionLinks;
@@ -15,6 +16,7 @@ import io.althing.relay.RegionLinks.Link;
 import io.althing.relay.RelayControl;
 import io.althing.web.Http;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
@@ -58,6 +60,7 @@ public final class LocalCluster implements AutoCloseable {
 
     private final String clusterId;
     private final ClusterFiles files;
+    private final DataLock lock;
     private final RegionLinks links;
     private final RelayControl control;
     private final Await await;
@@ -66,7 +69,9 @@ public final class LocalCluster implements AutoCloseable {
     private final Map<Region, Running> nodes = new ConcurrentSkipListMap<>();
     private final Map<Region, Running> agents = new ConcurrentSkipListMap<>();
 
-    private LocalCluster(String clusterId, ClusterFiles files, Consumer<String> tell) throws IOException {
+    private LocalCluster(String clusterId, ClusterFiles files, DataLock lock, Consumer<String> tell)
+            throws IOException {
+        this.lock = lock;
         this.await = new Await(this::work, tell);
         this.clusterId = clusterId;
         this.files = files;
@@ -95,7 +100,7 @@ public final class LocalCluster implements AutoCloseable {
      * Writes the files and starts the relays; no process yet.
      *
      * @param tell hears what is waited for when it takes long
-     * @throws UserError if ports are taken, naming them; nothing was started then
+     * @throws UserError if ports are taken, naming them, or another cluster runs on the files; nothing was started then
      */
     public static LocalCluster prepare(String clusterId, ClusterFiles files, Path policies, Consumer<String> tell) {
         List<Integer> taken = files.ports().taken();
@@ -107,8 +112,14 @@ public final class LocalCluster implements AutoCloseable {
         try {
             Machine.requireLibraries();
             Machine.requireWritable(files.home());
-            files.prepare(clusterId, policies);
-            return new LocalCluster(clusterId, files, tell);
+            DataLock lock = DataLock.take(files.home(), "for this cluster");
+            try {
+                files.prepare(clusterId, policies);
+                return new LocalCluster(clusterId, files, lock, tell);
+            } catch (IOException | RuntimeException e) {
+                lock.close();
+                throw e;
+            }
         } catch (ConfigException e) {
             throw new UserError(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
@@ -281,5 +292,10 @@ public final class LocalCluster implements AutoCloseable {
         processes.close();
         control.close();
         links.close();
+        try {
+            lock.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

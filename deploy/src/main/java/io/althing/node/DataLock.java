@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /** One process at a time has a data directory. The system lets go of it when that process ends, however it ends. */
-final class DataLock implements AutoCloseable {
+public final class DataLock implements AutoCloseable {
     private static final String FILE = "lock";
 
     private final FileChannel channel;
@@ -19,6 +19,14 @@ final class DataLock implements AutoCloseable {
 
     /** @throws ConfigException if another process has the directory */
     static DataLock take(Path data) throws ConfigException {
+        return take(data, "in field 'data'");
+    }
+
+    /**
+     * @param where how another directory is named
+     * @throws ConfigException if another process has the directory
+     */
+    public static DataLock take(Path data, String where) throws ConfigException {
         Path file = data.resolve(FILE);
         try {
             FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -30,7 +38,7 @@ final class DataLock implements AutoCloseable {
             throw new ConfigException("the data directory cannot be used: " + Trouble.with(file, e), e);
         }
         throw new ConfigException("another process runs on the data directory " + data
-                + "; stop it, or name a directory of its own in field 'data'");
+                + "; stop it, or name a directory of its own " + where);
     }
 
     private static boolean isLocked(FileChannel channel) throws IOException {

@@ -9,6 +9,7 @@ import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
+import io.althing.node.DataLock;
 import io.althing.node.ProcessExit;
 import io.althing.registry.Region;
 import java.io.IOException;
@@ -81,6 +82,16 @@ class LocalClusterTest {
                     .isInstanceOf(UserError.class)
                     .hasMessageContaining(Integer.toString(taken.getLocalPort())).hasMessageContaining("--base-port");
             assertThat(files.home().resolve("genesis.json")).doesNotExist();
+        }
+    }
+
+    @Test
+    void a_second_cluster_on_other_ports_leaves_the_files_of_a_running_one_alone() throws Exception {
+        DataLock running = DataLock.take(files.home(), "");
+        try (running) {
+            assertThatThrownBy(() -> LocalCluster.prepare("test", files, policies(), line -> {}))
+                    .isInstanceOf(UserError.class).hasMessageContaining("another process runs");
+            assertThat(files.nodeConfig(US)).doesNotExist();
         }
     }
 
