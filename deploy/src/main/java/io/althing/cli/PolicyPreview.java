@@ -15,11 +15,11 @@ import io.althing.registry.rules.ActivePolicies;
 import io.althing.registry.rules.ModelPolicies;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Finds out on what a rollout of a version depends now. */
 record PolicyPreview(ApiClient client, ModelName model, VersionId version) {
@@ -45,18 +45,21 @@ record PolicyPreview(ApiClient client, ModelName model, VersionId version) {
         Map<Region, Double> users = new HashMap<>();
         its.forEach(policy -> usersPerSecond.or(() -> traffic(policy.region()))
                 .ifPresent(rate -> users.put(policy.region(), rate)));
-        return new RolloutPreview.Situation(policies.global(), its, serving(), users, now);
+        Map<Boolean, Set<Region>> hasIt = stable().entrySet().stream().collect(Collectors.partitioningBy(
+                served -> served.getValue().equals(version.value()),
+                Collectors.mapping(Map.Entry::getKey, Collectors.toSet())));
+        return new RolloutPreview.Situation(policies.global(), its, hasIt.getOrDefault(false, Set.of()),
+                hasIt.getOrDefault(true, Set.of()), users, now);
     }
 
-    /** Regions that serve another version of the model. */
-    private Set<Region> serving() {
-        Set<Region> serving = new HashSet<>();
+    /** The stable version of each region that serves the model. */
+    private Map<Region, String> stable() {
+        Map<Region, String> serving = new HashMap<>();
         client.need(ApiRequest.get("/v1/regions")).json().path("items").forEach(region -> region.path("serving")
                 .forEach(its -> {
                     String stable = Views.text(its, "stable");
-                    if (Views.text(its, "model").equals(model.value()) && !stable.isEmpty()
-                            && !stable.equals(version.value())) {
-                        serving.add(new Region(Views.text(region, "region")));
+                    if (Views.text(its, "model").equals(model.value()) && !stable.isEmpty()) {
+                        serving.put(new Region(Views.text(region, "region")), stable);
                     }
                 }));
         return serving;

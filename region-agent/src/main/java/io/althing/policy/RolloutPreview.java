@@ -36,14 +36,16 @@ public final class RolloutPreview {
      *
      * @param policies of each region the one that is for the model
      * @param serving regions that serve another version, with which the new one can be compared
+     * @param having regions that serve this version already
      * @param usersPerSecond where that is known
      */
     public record Situation(GlobalPolicy global, List<RegionPolicy> policies, Set<Region> serving,
-            Map<Region, Double> usersPerSecond, Instant at) {
+            Set<Region> having, Map<Region, Double> usersPerSecond, Instant at) {
         /** Copies the collections. */
         public Situation {
             policies = List.copyOf(policies);
             serving = Set.copyOf(serving);
+            having = Set.copyOf(having);
             usersPerSecond = Map.copyOf(usersPerSecond);
         }
     }
@@ -135,26 +137,32 @@ public final class RolloutPreview {
                         .map(other -> other.reaches(share.basisPoints()));
     }
 
-    /** The times at which others let the region begin. */
+    /** The times at which others let the region begin. One that has the version waits for nobody, nor does a model's first version. */
     private Stream<Instant> others(Part part) {
-        Stream<Part> compared = parts.values().stream()
-                .filter(other -> other.compared() && !other.policy().region().equals(part.policy().region()));
-        if (!part.compared()) {
-            return compared.map(Part::done);
+        Region region = part.policy().region();
+        if (now.having().contains(region) || (now.serving().isEmpty() && now.having().isEmpty())) {
+            return Stream.empty();
         }
+        return parts.values().stream().filter(other -> !other.policy().region().equals(region))
+                .filter(other -> !part.compared() || other.compared() || now.having().contains(other.policy().region()))
+                .flatMap(other -> waits(part, other).map(time -> plus(other.done(), Optional.of(time))));
+    }
+
+    /** How long the region waits once the other one is done, for each reason that it has to wait. */
+    private Stream<Duration> waits(Part part, Part other) {
         RegionPolicy.Gates gates = part.policy().gates();
-        boolean waves = now.global().barrier() != GlobalPolicy.Barrier.FREE;
-        return compared.flatMap(other -> {
-            Region region = other.policy().region();
-            Optional<Instant> wave = waves && other.wave() < part.wave()
-                    ? Optional.of(plus(other.done(), Optional.of(Duration.ofMillis(now.global().bakeMillis()))))
-                    : Optional.empty();
-            Optional<Instant> required = gates.requiresMonitored().contains(region)
-                    ? Optional.of(plus(other.done(), Optional.of(Duration.ofMillis(
-                            other.policy().monitoring().map(RegionPolicy.Monitoring::durationMillis).orElse(0L)))))
-                    : gates.requiresPromoted().contains(region) ? Optional.of(other.done()) : Optional.empty();
-            return Stream.concat(wave.stream(), required.stream());
-        });
+        Region region = other.policy().region();
+        Stream.Builder<Duration> waits = Stream.builder();
+        if (gates.requires().contains(region) || (other.compared() && !part.compared())) {
+            waits.add(Duration.ZERO);
+        }
+        if (now.global().barrier() != GlobalPolicy.Barrier.FREE && other.wave() < part.wave()) {
+            waits.add(Duration.ofMillis(now.global().bakeMillis()));
+        }
+        if (other.compared() && gates.requiresMonitored().contains(region)) {
+            other.policy().monitoring().ifPresent(after -> waits.add(Duration.ofMillis(after.durationMillis())));
+        }
+        return waits.build();
     }
 
     private static Instant later(Instant one, Instant other) {

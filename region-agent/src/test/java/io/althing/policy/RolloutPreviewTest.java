@@ -31,7 +31,12 @@ class RolloutPreviewTest {
     }
 
     private static Map<String, String> times(GlobalPolicy global, Set<Region> serving, RegionPolicy... policies) {
-        var now = new RolloutPreview.Situation(global, List.of(policies), serving, Map.of(), FRIDAY);
+        return times(global, serving, Set.of(), policies);
+    }
+
+    private static Map<String, String> times(GlobalPolicy global, Set<Region> serving, Set<Region> having,
+            RegionPolicy... policies) {
+        var now = new RolloutPreview.Situation(global, List.of(policies), serving, having, Map.of(), FRIDAY);
         return RolloutPreview.of(now).stream().collect(Collectors.toMap(part -> part.policy().region().value(),
                 part -> minutes(part.starts()) + "-" + minutes(part.done())));
     }
@@ -100,5 +105,17 @@ class RolloutPreviewTest {
                 policy(US, ""))).isEqualTo(Map.of("us-east", "0-10", "eu-west", "11-21", "ap-south", "21-21"));
         assertThat(times(global(GlobalPolicy.Barrier.WAVES), Set.of(), policy(EU, ""), policy(AP, "")))
                 .isEqualTo(Map.of("eu-west", "0-0", "ap-south", "0-0"));
+    }
+
+    @Test
+    void waves_hold_among_regions_with_nothing_to_compare() {
+        assertThat(times(global(GlobalPolicy.Barrier.WAVES), Set.of(US), policy(EU, ""), policy(AP, ""),
+                policy(US, ""))).isEqualTo(Map.of("us-east", "0-10", "ap-south", "10-10", "eu-west", "11-11"));
+    }
+
+    @Test
+    void a_region_that_has_the_version_waits_for_nobody_and_the_next_wave_lets_it_bake() {
+        assertThat(times(global(GlobalPolicy.Barrier.WAVES), Set.of(EU), Set.of(US), policy(EU, ""), policy(US, "")))
+                .isEqualTo(Map.of("us-east", "0-0", "eu-west", "1-11"));
     }
 }
