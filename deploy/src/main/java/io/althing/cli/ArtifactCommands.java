@@ -17,6 +17,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -65,8 +66,8 @@ final class ArtifactCommands {
         }
         try {
             Files.createDirectories(to.resolveSibling(""));
-            Path part = to.resolveSibling(to.getFileName() + ".part");
-            Files.write(part, new byte[0]);
+            Path part = Files.createFile(to.resolveSibling("althing-" + UUID.randomUUID() + ".part"));
+            part.toFile().deleteOnExit();
             try {
                 client.fetch("/v1/artifacts/" + Views.text(file, "digest"), part, file.path("size").asLong());
                 if (!ArtifactFile.of(part).digest().equals(Views.text(file, "digest"))) {

@@ -159,12 +159,13 @@ class ExitCodesTest {
     }
 
     @Test
-    void a_file_is_fetched_over_a_longer_leftover() throws IOException {
+    void a_fetched_file_leaves_a_part_file_of_another_program_alone() throws IOException {
         String digest = ArtifactFile.of(Files.writeString(dir.resolve("wanted"), "{}")).digest();
         us.answer("GET /v1/artifacts/" + digest, 200, "{}").answer("GET /v1/models/m/versions/v1", 200,
                 "{\"artifacts\": [{\"name\": \"file\", \"digest\": \"" + digest + "\", \"size\": 2}]}");
-        Files.writeString(dir.resolve("file.part"), "a longer leftover");
+        Files.writeString(dir.resolve("file.part"), "a download");
         assertThat(run("artifact", "get", "m", "v1", dir.toString())).as(told.toString()).isZero();
+        assertThat(dir.resolve("file.part")).hasContent("a download");
     }
 
     @Test
