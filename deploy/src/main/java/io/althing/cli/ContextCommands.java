@@ -5,6 +5,7 @@ import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.TextTable;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -47,6 +48,8 @@ final class ContextCommands {
                     .ifPresent(former -> output.progress(name + " no longer acts with "
                             + former + ", which was given for another endpoints.json; to keep it, add --token-file"));
         }
+        token.filter(given -> !Files.isRegularFile(given)).ifPresent(given -> output.progress("warning: " + given
+                + " is missing or a pipe; the context keeps only its name, and each command reads it anew"));
         contexts.put(name, new Contexts.Context(file, kept));
         return choose(output, new Contexts(Optional.of(name), contexts), name + ": " + found.cluster());
     }

@@ -125,4 +125,10 @@ class ContextCommandsTest {
         Files.delete(dir.resolve("village.json"));
         assertThat(command.endpoints()).isEqualTo(before);
     }
+
+    @Test
+    void a_token_file_that_later_commands_will_not_find_is_named() throws IOException {
+        set("town.json", "--token-file", token.toString());
+        assertThat(told.toString()).contains(token + " is missing or a pipe");
+    }
 }
