@@ -1,10 +1,10 @@
 package io.althing.chaos.canary;
 
 import io.althing.cli.Output;
+import io.althing.client.Trouble;
 import io.althing.client.UserError;
 import io.althing.page.Page;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ public final class BenchCanary implements Callable<Integer> {
     private CommandSpec spec = CommandSpec.create();
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() {
         only.stream().filter(name -> !BARS.contains(name)).findFirst().ifPresent(name -> {
             throw UserError
                     .usage("--only " + name + ": there is no such bar here; choose from " + String.join(", ", BARS)
@@ -56,13 +56,22 @@ public final class BenchCanary implements Callable<Integer> {
         Logger chatty = Logger.getLogger("org.tribuo");
         chatty.setLevel(Level.WARNING);
         BenchReport report = report(quick ? Effort.QUICK : Effort.FULL);
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(output.json() ? report.json() : report.markdown());
-        out.flush();
-        if (html.isPresent()) {
-            Files.writeString(html.get(), Page.of("bench.jte", new BenchPage(report)), StandardCharsets.UTF_8);
+        if (output.json()) {
+            output.writeNext(report.json());
         }
+        output.text(out -> out.println(report.markdown()));
+        spec.commandLine().getOut().flush();
+        html.ifPresent(file -> write(file, report));
         return report.allMet() ? 0 : 1;
+    }
+
+    private static void write(Path file, BenchReport report) {
+        try {
+            Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
+            Files.writeString(file, Page.of("bench.jte", new BenchPage(report)), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw UserError.usage(Trouble.with(file, e));
+        }
     }
 
     BenchReport report(Effort effort) {

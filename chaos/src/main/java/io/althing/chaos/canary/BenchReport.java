@@ -1,6 +1,5 @@
 package io.althing.chaos.canary;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -60,7 +59,7 @@ record BenchReport(List<Bar> bars, List<FigureTable> tables, List<EvidencePath> 
                 : measured + " (" + Numbers.plain(cell.published()) + ")";
     }
 
-    String json() {
+    ObjectNode json() {
         ObjectMapper mapper = new ObjectMapper();
         ObjectNode root = mapper.createObjectNode();
         root.put("allMet", allMet());
@@ -76,11 +75,7 @@ record BenchReport(List<Bar> bars, List<FigureTable> tables, List<EvidencePath> 
                 row.cells().forEach(cell -> json(cells.addObject(), cell));
             }
         }
-        try {
-            return mapper.writeValueAsString(root);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("the report cannot be written as JSON", e);
-        }
+        return root;
     }
 
     private static void json(ObjectNode node, FigureTable.Cell cell) {

@@ -69,12 +69,12 @@ class BenchCanaryTest {
     @Test
     void the_quick_benchmark_meets_the_bars_that_have_no_test_of_their_own() throws Exception {
         StringWriter out = new StringWriter();
-        Path page = directory.resolve("bench.html");
+        Path page = directory.resolve("new/bench.html");
         int exit = new CommandLine(new BenchCanary()).setOut(new PrintWriter(out)).execute("--quick", "--only",
                 "A2,A4,A5,A7,A8",
-                "-o", "json", "--html", page.toString());
+                "-o", "yaml", "--html", page.toString());
         assertThat(exit).isZero();
-        assertThat(out.toString()).startsWith("{\"allMet\":true");
+        assertThat(out.toString()).startsWith("---\nallMet: true");
         assertThat(Files.readString(page)).contains("<svg");
     }
 
