@@ -11,18 +11,19 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A directory that a person named for a command to write in. It may hold files of theirs. */
-record NamedDirectory(Path path) {
+public record NamedDirectory(Path path) {
     /**
      * @param inTheWay which names of files or directories must not be there
      * @throws UserError naming the first of them, and the remedy
      */
-    void refuse(Predicate<String> inTheWay, String remedy) {
+    public void refuse(Predicate<String> inTheWay, String remedy) {
         names().stream().filter(inTheWay).findFirst().ifPresent(name -> {
             throw UserError.usage(path.resolve(name) + " is there already; " + remedy);
         });
     }
 
-    boolean has(String file) {
+    /** Whether the file is there; its name may begin with directories. */
+    public boolean has(String file) {
         return Files.exists(path.resolve(file));
     }
 

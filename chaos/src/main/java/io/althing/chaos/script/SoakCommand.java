@@ -6,6 +6,7 @@ import io.althing.chaos.cluster.LoopbackCluster;
 import io.althing.chaos.fault.Fault;
 import io.althing.chaos.fault.Faults;
 import io.althing.chaos.history.History;
+import io.althing.cli.NamedDirectory;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.function.ToDoubleFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -33,6 +35,9 @@ import picocli.CommandLine.Spec;
  */
 @Command(name = "soak", mixinStandardHelpOptions = true, description = "One cluster under random faults for long: does it keep its promises, and does it grow?")
 public final class SoakCommand implements Callable<Integer> {
+    private static final String USUAL = "chaos/drill/soak";
+    private static final String USAGE = "usage.json";
+    private static final Pattern OWN = Pattern.compile("cluster|usage\\.json|round-\\d+\\.jsonl");
     private static final Duration ROUND = Duration.ofSeconds(150);
     private static final Duration FAULT = Duration.ofSeconds(8);
     private static final Duration EVERY = Duration.ofSeconds(28);
@@ -58,7 +63,7 @@ public final class SoakCommand implements Callable<Integer> {
     @Option(names = "--seed", defaultValue = "1", description = "draws faults, victims and load (default: ${DEFAULT-VALUE})")
     private long seed = 1;
 
-    @Option(names = "--out", defaultValue = "chaos/drill/soak", paramLabel = "DIR", description = "where the cluster lives (default: ${DEFAULT-VALUE})")
+    @Option(names = "--out", defaultValue = USUAL, paramLabel = "DIR", description = "where the cluster lives: a new or empty directory, or that of an earlier soak (default: ${DEFAULT-VALUE})")
     private Path out = Path.of("");
 
     @Spec
@@ -71,10 +76,7 @@ public final class SoakCommand implements Callable<Integer> {
             throw UserError.usage("--minutes and --rate must be at least 1");
         }
         Path home = out.toAbsolutePath();
-        if (Files.exists(home)) {
-            Trees.delete(home);
-        }
-        Files.createDirectories(home);
+        clear(home);
         List<Usage> usage = new ArrayList<>();
         boolean held;
         var plan = ProcessArena.Plan.nodesOnly(home.resolve("cluster"), 3, FLAGS, HostSetup.untouched());
@@ -83,8 +85,18 @@ public final class SoakCommand implements Callable<Integer> {
             held = rounds(arena, home);
             usage.addAll(watch.samples());
         }
-        Files.writeString(home.resolve("usage.json"), JsonNodes.pretty(JsonNodes.tree(usage)) + "\n");
+        Files.writeString(home.resolve(USAGE), JsonNodes.pretty(JsonNodes.tree(usage)) + "\n");
         return print(usage) && held ? ExitCode.OK : ExitCode.REFUSED;
+    }
+
+    /** Removes what an earlier soak left, which its file of usage marks from the start. */
+    static void clear(Path home) throws IOException {
+        var directory = new NamedDirectory(home);
+        boolean earlier = directory.has(USAGE) || home.endsWith(USUAL);
+        directory.refuse(name -> !earlier || !OWN.matcher(name).matches(),
+                "a soak needs a directory of its own: give --out a new or empty one");
+        Trees.delete(home);
+        Files.writeString(Files.createDirectories(home).resolve(USAGE), "[]\n");
     }
 
     private boolean rounds(ProcessArena arena, Path home) throws IOException, InterruptedException {
