@@ -137,14 +137,15 @@ public final class ConsoleResource implements Resource {
     private RolloutPage told(RolloutPage page) {
         Rollout rollout = page.journey().rollout();
         return page.with(Figures.of(agents.everywhere(), rollout.id()),
-                Shares.of(story(rollout, AuditSearch.Order.OLDEST_FIRST, MANY).flatMap(Happened::events).toList(),
+                Shares.of(story(rollout).flatMap(Happened::events).toList(),
                         api.clock().instant()),
-                story(rollout, AuditSearch.Order.NEWEST_FIRST, STORY).map(Happened::of).toList());
+                history.timeline(rollout).reversed().stream().limit(STORY).toList());
     }
 
-    private Stream<LogEntry> story(Rollout rollout, AuditSearch.Order order, int most) {
+    private Stream<LogEntry> story(Rollout rollout) {
         AuditSearch.Page found = search.find(new AuditSearch.Query(
-                EntryFilter.ALL.with(EntryField.ROLLOUT, rollout.id().value()), order, Optional.empty(), most));
+                EntryFilter.ALL.with(EntryField.ROLLOUT, rollout.id().value()), AuditSearch.Order.OLDEST_FIRST,
+                Optional.empty(), MANY));
         return Story.own(rollout, found.entries().stream()
                 .map(entry -> new LogEntry(entry.index(), codec.read(entry.bytes()))).toList()).stream();
     }

@@ -1,6 +1,7 @@
 package io.althing.console;
 
 import io.althing.page.Words;
+import io.althing.registry.ModelVersion;
 import io.althing.registry.Region;
 import io.althing.registry.Clock;
 import io.althing.registry.RegionPolicy;
@@ -8,6 +9,7 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
+import io.althing.registry.VersionId;
 import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.StepGates;
@@ -15,6 +17,7 @@ import io.althing.registry.rules.Regions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A rollout's way through the regions. */
 public record Journey(Rollout rollout, List<Part> parts) {
@@ -53,7 +56,9 @@ public record Journey(Rollout rollout, List<Part> parts) {
         String waits = part.open() || part.phase() == RegionRollout.Phase.MONITORING
                 ? StepGates.next(state, rollout.id(), part.region(), now).map(StepGates.Wait::detail)
                         .orElse("")
-                : part.phase() == RegionRollout.Phase.ROLLED_BACK ? back(state, rollout, part) : "";
+                : part.phase() == RegionRollout.Phase.ROLLED_BACK
+                        ? back(state, rollout, part)
+                        : promoted(state, rollout, part);
         return new Part(part.region(), Words.of(part.phase()), part.weightBasisPoints(), steps(policy, part), waits);
     }
 
@@ -63,6 +68,25 @@ public record Journey(Rollout rollout, List<Part> parts) {
                 .filter(target -> Regions.lingering(state, target).contains(rollout.version()))
                 .map(target -> "not confirmed yet, may still serve " + rollout.version() + "; " + part.why())
                 .orElse(part.why());
+    }
+
+    /** A region stays promoted in the rollout whatever it serves; this tells where the two differ. */
+    private static String promoted(RegistryState state, Rollout rollout, RegionRollout part) {
+        VersionId version = rollout.version();
+        return state.get(Table.TARGETS, Table.key(rollout.model(), part.region())).map(target -> {
+            if (!target.names(version)) {
+                return Regions.lingering(state, target).contains(version)
+                        ? "is to serve " + target.words() + " now; not confirmed yet, may still serve " + version
+                        : "serves " + target.words() + " now";
+            }
+            if (target.actual().filter(actual -> actual.stable().equals(Optional.of(version))
+                    || actual.canary().equals(Optional.of(version))).isEmpty()) {
+                return target.fault().map(fault -> "cannot serve " + fault.version() + ": " + fault.why())
+                        .orElse("not confirmed yet");
+            }
+            return state.get(Table.VERSIONS, Table.key(rollout.model(), version)).flatMap(ModelVersion::quarantine)
+                    .map(why -> "serves " + version + ", which is quarantined: " + why).orElse("");
+        }).orElse("");
     }
 
     private static List<Step> steps(RegionPolicy policy, RegionRollout part) {

@@ -99,6 +99,7 @@ function ask(button) {
   dialog.querySelector('#ask-ok').textContent = button.textContent;
   dialog.querySelector('#ask-ok').className = button.className;
   dialog.querySelector('#ask-ok').disabled = false;
+  dialog.querySelector('#ask-cancel').textContent = 'Cancel';
   dialog.querySelector('#ask-fault').textContent = '';
   const words = dialog.querySelector('#ask-words');
   words.value = '';
@@ -151,7 +152,14 @@ async function send() {
   ok.disabled = false;
   // 401 and 429 say nothing of an earlier try
   if (answer?.status < 500 && ![401, 429].includes(answer.status)) sent = {};
-  if (answer?.ok) {
+  if (answer?.ok && said.remaining?.length) {
+    ok.disabled = true;
+    dialog.querySelector('#ask-what').textContent = `${said.version} is rolled back in ${said.regions.join(', ')}.`;
+    fault.textContent = `It is still served in ${said.remaining.join(', ')}, for want of another good version. Roll one out, or serve nothing there: `
+      + `althing model stop ${post.split('/')[3]} --regions ${said.remaining.join(',')} --reason TEXT`;
+    dialog.querySelector('#ask-cancel').textContent = 'Close';
+    dialog.querySelector('#ask-cancel').focus();
+  } else if (answer?.ok) {
     dialog.close();
     document.querySelector('#live').textContent = `${pressed.textContent}: done`;
     if (post === '/v1/rollouts') location.href = `/console/rollouts/${said.id}`; else await show();

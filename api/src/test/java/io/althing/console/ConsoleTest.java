@@ -7,16 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.http.Settings;
 import io.althing.page.Page;
 import io.althing.registry.Command;
-import io.althing.registry.Papers;
 import io.althing.registry.Proposal;
-import io.althing.registry.Region;
-import io.althing.registry.RolloutId;
-import io.althing.registry.ServingTarget;
-import io.althing.registry.Table;
 import io.althing.registry.Town;
-import io.althing.registry.VersionId;
 import io.althing.resource.TestRegion;
-import io.althing.store.Consistency;
 import io.althing.store.ForwardingStore;
 import io.althing.store.Receipt;
 import io.althing.store.RegistryStore;
@@ -24,8 +17,6 @@ import io.althing.store.StoreFailure;
 import io.althing.store.StoreStatus;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -87,7 +78,7 @@ class ConsoleTest {
 
     private static void pressRollOut(TestRegion other) throws Exception {
         other.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
-        register(other, Town.V1);
+        Moves.register(other, Town.V1);
         signIn(other, Town.OPERATOR.id());
         browser.open(other.base().resolve("/console/models/digits").toString());
         browser.press("Roll out");
@@ -106,48 +97,6 @@ class ConsoleTest {
 
     private static void open(String path) throws Exception {
         browser.open(region.base().resolve(path).toString());
-    }
-
-    private static void register(TestRegion region, VersionId version) {
-        region.propose(Town.OPERATOR, Town.version(version));
-        for (var place : List.of(Town.AP, Town.EU)) {
-            region.propose(Town.node(place), new Command.ConfirmArtifacts(Town.DIGITS, version, place));
-        }
-    }
-
-    private static void agreeOnPoliciesThatAskForApproval() {
-        region.propose(Town.ADMIN, Papers.global());
-        Town.REGIONS.forEach(place -> region.propose(Town.agent(place), Papers.policy(place)));
-        region.propose(Town.CONTROLLER, new Command.AssembleCandidate(1, 600_000));
-        Town.REGIONS.forEach(place -> region.propose(Town.agent(place), Papers.accept(place, 1, 1)));
-    }
-
-    /** What the controller and the regions' agents do in a cluster. */
-    private static void promoteEverywhere(String rollout) {
-        for (Region place : Town.REGIONS.stream().sorted(Comparator.comparing(Town.EU::equals)).toList()) {
-            region.propose(Town.CONTROLLER, new Command.Tick(2_000));
-            moved(rollout, place, 4);
-        }
-    }
-
-    private static void moved(String rollout, Region place, int step) {
-        region.propose(Town.CONTROLLER,
-                new Command.AdvanceRegion(new RolloutId(rollout.replaceFirst(".*/", "")), place, step));
-        ServingTarget target = region.store().read(new Consistency.Local(),
-                state -> state.get(Table.TARGETS, Table.key(Town.DIGITS, place))).join().value().orElseThrow();
-        region.propose(Town.agent(place), new Command.ReportActual(Town.DIGITS, place, new ServingTarget.Actual(
-                target.index(), target.stable(), target.canary().map(ServingTarget.CanaryShare::version),
-                target.canary().map(ServingTarget.CanaryShare::weightBasisPoints).orElse(0), Instant.now()), "",
-                Town.signed(place)));
-    }
-
-    private static String tryV2InOneRegion() {
-        register(region, Town.V2);
-        String id = region.as(Town.OPERATOR).post("/v1/rollouts", "{\"model\":\"digits\",\"version\":\"v2\"}").json()
-                .getString("id");
-        region.as(Town.APPROVER).with("If-Match", "*").post("/v1/rollouts/" + id + "/approve", "{\"comment\":\"go\"}");
-        moved(id, Town.AP, 0);
-        return "/console/rollouts/" + id;
     }
 
     /** Nobody is kept out by colours, names or order: the rules of WCAG 2.2 AA that a program can check. */
@@ -179,11 +128,11 @@ class ConsoleTest {
         open("/");
         assertThat(browser.text()).contains("No model yet");
         region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "small pictures", "olga"));
-        register(region, Town.V1);
+        Moves.register(region, Town.V1);
         browser.await("document.body.innerText.includes('digits v1 is ready')");
         assertThat(browser.text()).as("without a reload").doesNotContain("No model yet");
 
-        agreeOnPoliciesThatAskForApproval();
+        Moves.agreeOnPoliciesThatAskForApproval(region);
         open("/console/models/digits");
         requireAccessible("model");
         browser.press("Roll out");
@@ -203,8 +152,9 @@ class ConsoleTest {
         browser.value("document.querySelector('#ask-ok').click()");
         browser.await("document.querySelector('h1 .state').textContent === 'running'");
         signIn(Town.OPERATOR.id());
-        promoteEverywhere(rollout);
-        open(tryV2InOneRegion());
+        Moves.promoteEverywhere(region, rollout);
+        Moves.register(region, Town.V2);
+        open(Moves.rollOut(region, Town.V2, "[]", Town.AP, 0));
         browser.press("Emergency rollback");
         assertThat(browser.value("document.querySelector('#ask-what').textContent").asText()).contains("at once");
         browser.value("document.querySelector('#ask-ok').click()");
@@ -229,6 +179,27 @@ class ConsoleTest {
         open("/console/cluster");
         requireAccessible("cluster");
         assertThat(browser.faults()).filteredOn(fault -> !fault.contains("401") && !fault.contains("409")).isEmpty();
+    }
+
+    @Test
+    void a_rollback_names_the_region_that_keeps_the_version_and_enters_the_page(@TempDir Path data) throws Exception {
+        try (TestRegion other = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0))) {
+            other.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
+            List.of(Town.V1, Town.V2).forEach(version -> Moves.register(other, version));
+            Moves.agreeOnPoliciesThatAskForApproval(other);
+            Moves.rollOut(other, Town.V1, "[\"ap-south\"]", Town.AP, 4);
+            String succeeded = Moves.rollOut(other, Town.V2, "[\"eu-west\"]", Town.EU, 4);
+            Moves.rollOut(other, Town.V2, "[\"ap-south\"]", Town.AP, 0);
+            signIn(other, Town.OPERATOR.id());
+            browser.open(other.base().resolve(succeeded).toString());
+            browser.press("Emergency rollback");
+            browser.type("#ask-words", "wrong answers");
+            browser.value("document.querySelector('#ask-ok').click()");
+            browser.await("document.querySelector('#ask-fault').textContent.includes('still served in eu-west')");
+            assertThat(other.as(Town.OPERATOR).get(succeeded).body()).contains("serves v2, which is quarantined");
+            browser.open("about:blank");
+            browser.faults().clear();
+        }
     }
 
     @Test

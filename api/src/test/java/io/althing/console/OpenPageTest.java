@@ -59,6 +59,19 @@ class OpenPageTest {
         }
     }
 
+    @Test
+    void the_page_of_a_rollout_that_succeeded_tells_that_its_version_was_taken_away_later(@TempDir Path data) {
+        try (TestRegion region = TestRegion.start(data)) {
+            region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
+            Moves.register(region, Town.V1);
+            Moves.agreeOnPoliciesThatAskForApproval(region);
+            String page = Moves.rollOut(region, Town.V1, "[\"ap-south\"]", Town.AP, 4);
+            region.as(Town.OPERATOR).post("/v1/models/digits/stop", "{\"reason\": \"wrong answers\"}");
+            assertThat(region.as(Town.OPERATOR).get(page).body())
+                    .contains("digits is no longer served in ap-south: wrong answers");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"POST, /console/signin", "GET, /console/audit"})
     void a_wrong_token_at_the_console_is_logged(String method, String path, @TempDir Path data) throws Exception {

@@ -90,4 +90,21 @@ class RolloutPageTest {
         assertThat(buttons(Actor.Role.APPROVER, limited("fraud-*"))).isEmpty();
         assertThat(buttons(Actor.Role.APPROVER, limited("digits", Town.EU))).isEmpty();
     }
+
+    private static List<String> notes(Town town, RolloutId rollout) {
+        var frame = new Frame("Rollout", "overview", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        return RolloutPage.of(town.state(), rollout, frame).orElseThrow().journey().parts().stream()
+                .map(Journey.Part::waits).toList();
+    }
+
+    @Test
+    void a_rollout_that_succeeded_tells_which_regions_have_left_its_version_since() {
+        Town town = Town.serving();
+        RolloutId rollout = town.live(Town.V2);
+        assertThat(notes(town, rollout)).containsOnly("");
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2), Town.AP, Town.EU));
+        town.confirm(Town.AP);
+        assertThat(notes(town, rollout)).containsExactly("serves v1 now",
+                "is to serve v1 now; not confirmed yet, may still serve v2", "");
+    }
 }

@@ -1,0 +1,66 @@
+package io.althing.console;
+
+import io.althing.registry.Command;
+import io.althing.registry.Papers;
+import io.althing.registry.Region;
+import io.althing.registry.RolloutId;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.Table;
+import io.althing.registry.Town;
+import io.althing.registry.VersionId;
+import io.althing.resource.TestRegion;
+import io.althing.store.Consistency;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+
+/** What people, the controller and the regions' agents do in a cluster. */
+final class Moves {
+    private Moves() {}
+
+    static void register(TestRegion region, VersionId version) {
+        region.propose(Town.OPERATOR, Town.version(version));
+        for (var place : List.of(Town.AP, Town.EU)) {
+            region.propose(Town.node(place), new Command.ConfirmArtifacts(Town.DIGITS, version, place));
+        }
+    }
+
+    static void agreeOnPoliciesThatAskForApproval(TestRegion region) {
+        region.propose(Town.ADMIN, Papers.global());
+        Town.REGIONS.forEach(place -> region.propose(Town.agent(place), Papers.policy(place)));
+        region.propose(Town.CONTROLLER, new Command.AssembleCandidate(1, 600_000));
+        Town.REGIONS.forEach(place -> region.propose(Town.agent(place), Papers.accept(place, 1, 1)));
+    }
+
+    static void promoteEverywhere(TestRegion region, String rollout) {
+        for (Region place : Town.REGIONS.stream().sorted(Comparator.comparing(Town.EU::equals)).toList()) {
+            region.propose(Town.CONTROLLER, new Command.Tick(2_000));
+            moved(region, rollout, place, 4);
+        }
+    }
+
+    static void moved(TestRegion region, String rollout, Region place, int step) {
+        region.propose(Town.CONTROLLER,
+                new Command.AdvanceRegion(new RolloutId(rollout.replaceFirst(".*/", "")), place, step));
+        ServingTarget target = region.store().read(new Consistency.Local(),
+                state -> state.get(Table.TARGETS, Table.key(Town.DIGITS, place))).join().value().orElseThrow();
+        region.propose(Town.agent(place), new Command.ReportActual(Town.DIGITS, place, new ServingTarget.Actual(
+                target.index(), target.stable(), target.canary().map(ServingTarget.CanaryShare::version),
+                target.canary().map(ServingTarget.CanaryShare::weightBasisPoints).orElse(0), Instant.now()), "",
+                Town.signed(place)));
+    }
+
+    /**
+     * Brings a rollout to a step in one region, and returns the address of its page.
+     *
+     * @param scope its regions, as JSON
+     */
+    static String rollOut(TestRegion region, VersionId version, String scope, Region place, int step) {
+        String id = region.as(Town.OPERATOR).post("/v1/rollouts",
+                "{\"model\":\"digits\",\"version\":\"" + version + "\",\"regions\":" + scope + "}").json()
+                .getString("id");
+        region.as(Town.APPROVER).with("If-Match", "*").post("/v1/rollouts/" + id + "/approve", "{\"comment\":\"go\"}");
+        moved(region, id, place, step);
+        return "/console/rollouts/" + id;
+    }
+}
