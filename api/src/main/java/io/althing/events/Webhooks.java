@@ -43,6 +43,7 @@ public final class Webhooks implements AutoCloseable {
     private final NodeId node;
     private final InstantSource clock;
     private final Courier courier;
+    private final AuditEntryCodec codec = new AuditEntryCodec(new RecordJson());
     private final RegistryStore.Registration registration;
     private final List<Receiver> receivers;
     private final List<Thread> threads;
@@ -79,14 +80,14 @@ public final class Webhooks implements AutoCloseable {
         private long told;
         /** The term that {@link #told} is valid in: another leader may have sent older events again. */
         private long toldIn;
-        /** Since when it has not been told what is due. */
+        /** When the event happened that it has yet to take; after a failure without one, since when that lasts. */
         private volatile Optional<Instant> behind = Optional.empty();
         private final Counter refused;
 
         private Receiver(Webhook webhook, MeterRegistry meters) {
             this.webhook = webhook;
             this.letters = new Letters(CloudEvents.cluster(store),
-                    at -> store.audit().entries(at, 1).stream().findFirst(), new AuditEntryCodec(new RecordJson()),
+                    at -> store.audit().entries(at, 1).stream().findFirst(), codec,
                     new StateSubjects(store),
                     Present.of(store));
             this.refused = Counter.builder("althing.webhook.refused").tag("webhook", webhook.name())
@@ -94,12 +95,13 @@ public final class Webhooks implements AutoCloseable {
                     .register(meters);
             Gauge.builder("althing.webhook.behind.seconds", this, Receiver::behindSeconds)
                     .tag("webhook", webhook.name())
-                    .description("How long a webhook's receiver has not taken the event that is due")
+                    .description("The age of the oldest event that a webhook's receiver has yet to take")
                     .strongReference(true).register(meters);
         }
 
         private double behindSeconds() {
-            return behind.map(since -> Duration.between(since, clock.instant()).toMillis() / 1000.0).orElse(0.0);
+            return behind.map(since -> Math.max(0, Duration.between(since, clock.instant()).toMillis()) / 1000.0)
+                    .orElse(0.0);
         }
 
         private void falls() {
@@ -148,7 +150,9 @@ public final class Webhooks implements AutoCloseable {
             boolean sent = false;
             List<byte[]> entries = store.audit().entries(told, AT_ONCE);
             for (byte[] entry : entries) {
-                for (Letters.Letter letter : letters.of(webhook, told, entry)) {
+                List<Letters.Letter> due = letters.of(webhook, told, entry);
+                behind = due.isEmpty() ? Optional.empty() : Optional.of(codec.read(entry).at().time());
+                for (Letters.Letter letter : due) {
                     if (!settled(letter, term)) {
                         return true;
                     }
@@ -173,7 +177,6 @@ public final class Webhooks implements AutoCloseable {
                     case Courier.Answer.Taken taken -> {
                         LOG.info("webhook {} was told of {} in {} ms", webhook.name(), letter.id(),
                                 Duration.between(begun, clock.instant()).toMillis());
-                        behind = Optional.empty();
                         return true;
                     }
                     case Courier.Answer.Never never -> {
@@ -194,13 +197,11 @@ public final class Webhooks implements AutoCloseable {
 
         private boolean passedOver(Letters.Letter letter, String why) {
             refused.increment();
-            behind = Optional.empty();
             LOG.error("webhook {} refuses {} and will not be told of it: {}", webhook.name(), letter.id(), why);
             return true;
         }
 
         private void rest(Letters.Letter letter, String why, Duration pause, long term) throws InterruptedException {
-            falls();
             LOG.warn("webhook {} was not told of {}: {}; trying again in {} s", webhook.name(), letter.id(), why,
                     pause.toSeconds());
             long end = System.nanoTime() + pause.toNanos();

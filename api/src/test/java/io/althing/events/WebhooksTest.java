@@ -301,4 +301,20 @@ class WebhooksTest {
         assertThat(retries.after(unknown, back.plusSeconds(599))).isPresent();
         assertThat(retries.after(unknown, back.plusSeconds(600))).isEmpty();
     }
+
+    @Test
+    void a_receiver_that_takes_every_event_but_late_is_behind() throws Exception {
+        noteAllAsTold();
+        register(0, 2);
+        BlockingQueue<Double> measured = new LinkedBlockingQueue<>();
+        receiver.createContext("/hook", exchange -> {
+            measured.add(meters.get("althing.webhook.behind.seconds").gauge().value());
+            take(exchange);
+        });
+        try (var hooks = new Webhooks(List.of(hook("chat", address(), List.of(), SECRET, true)), region.store(),
+                TestRegion.NODE, http, Clock.offset(Clock.systemUTC(), Duration.ofHours(1)), meters)) {
+            told(2);
+        }
+        assertThat(measured).hasSize(2).allMatch(seconds -> seconds > 3_500);
+    }
 }
