@@ -41,6 +41,11 @@ record EntryReader(AuditSearch search, AuditEntryCodec codec) {
         return walk(with(filter, type), AuditSearch.Order.OLDEST_FIRST, Optional.of(entry.auditIndex() + 1), 1);
     }
 
+    /** The entries with such an event from this place back, newest first; only those that are asked for are read. */
+    Stream<LogEntry> upTo(long auditIndex, EntryFilter filter, Class<? extends Event> type) {
+        return walk(with(filter, type), AuditSearch.Order.NEWEST_FIRST, Optional.of(auditIndex), 1);
+    }
+
     private Stream<LogEntry> walk(EntryFilter filter, AuditSearch.Order order, Optional<Long> start, int atOnce) {
         Function<Optional<Long>, AuditSearch.Page> from = at -> search
                 .find(new AuditSearch.Query(filter, order, at, atOnce));

@@ -19,6 +19,8 @@ import io.althing.store.RegistryStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,9 +110,7 @@ public final class History {
     public List<SuccessRate> success(Optional<ModelName> model, Instant since) {
         EntryFilter filter = model.map(History::of).orElse(EntryFilter.ALL).between(Optional.of(since),
                 Optional.empty());
-        List<SuccessRates.Ended> rollouts = log.each(filter, Event.RolloutMoved.class)
-                .flatMap(entry -> entry.events(Event.RolloutMoved.class)).map(Event.RolloutMoved::rollout).distinct()
-                .flatMap(id -> read(state -> SuccessRates.Ended.of(state, id)).stream()).toList();
+        List<SuccessRates.Ended> rollouts = ended(filter);
         List<LogEntry> entries = log.all(filter, List.of(Event.RegionRolledBack.class, Event.ModelRolledBack.class,
                 Event.RollbackVoteSettled.class, Event.RegionRecovery.class));
         Map<RolloutId, Rollout> named = rollouts(entries.stream()
@@ -119,6 +119,18 @@ public final class History {
                 .collect(Collectors.toMap(Rollout::id, rollout -> SuccessRates.Left.of(state, rollout))));
         return SuccessRates.of(rollouts, entries, left, log, clock.instant()).stream()
                 .filter(rate -> model.map(rate.model()::equals).orElse(true)).toList();
+    }
+
+    private List<SuccessRates.Ended> ended(EntryFilter filter) {
+        Map<RolloutId, Long> lastMoves = new HashMap<>();
+        log.each(filter, Event.RolloutMoved.class).forEach(entry -> entry.events(Event.RolloutMoved.class)
+                .forEach(moved -> lastMoves.put(moved.rollout(), entry.auditIndex())));
+        List<SuccessRates.Ended> all = new ArrayList<>();
+        lastMoves.forEach((id, end) -> read(state -> SuccessRates.Ended.of(state, id))
+                .map(ended -> ended.confirmedIn(
+                        region -> new RegionLog(log, ended.model(), region).served(ended.version(), end)))
+                .ifPresent(all::add));
+        return all;
     }
 
     /** A region that was lost reports no end of what it served, and its removal need not name the model. */

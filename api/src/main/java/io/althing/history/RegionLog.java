@@ -64,6 +64,13 @@ record RegionLog(EntryReader log, ModelName model, Region region) {
                 .findFirst().filter(next -> !next.time().isAfter(target.time().plus(within))).isPresent();
     }
 
+    /** Whether users got the version, by its last report up to this place in the audit log. */
+    boolean served(VersionId version, long auditIndex) {
+        return reports(log.upTo(auditIndex, between(Optional.empty(), Optional.empty()), Event.ActualReported.class))
+                .findFirst().flatMap(this::report).filter(actual -> Periods.shares(actual).containsKey(version))
+                .isPresent();
+    }
+
     /** A region that takes its canary back by itself gets a new target with that report, and confirms it in the next. */
     private boolean isRidOf(VersionId version, LogEntry report) {
         ServingTarget.Actual actual = report(report).orElseThrow();

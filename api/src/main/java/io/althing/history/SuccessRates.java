@@ -9,6 +9,7 @@ import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
+import io.althing.registry.VersionId;
 import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.Policies;
 import java.time.Duration;
@@ -36,10 +37,18 @@ final class SuccessRates {
      *
      * @param promoted whether the version came to all users, for each region that took a step
      */
-    record Ended(ModelName model, boolean succeeded, Map<Region, Boolean> promoted) {
+    record Ended(ModelName model, VersionId version, boolean succeeded, Map<Region, Boolean> promoted) {
         /** Copies the map. */
         Ended {
             promoted = Map.copyOf(promoted);
+        }
+
+        /** The same, with success only in those regions that confirmed the version. */
+        Ended confirmedIn(Predicate<Region> confirmed) {
+            return succeeded
+                    ? this
+                    : new Ended(model, version, false, promoted.entrySet().stream().collect(Collectors
+                            .toMap(Map.Entry::getKey, part -> part.getValue() && confirmed.test(part.getKey()))));
         }
 
         /** Empty if it goes on, or no region took a step. */
@@ -48,7 +57,8 @@ final class SuccessRates {
             Map<Region, Boolean> promoted = parts.stream().filter(part -> part.step() >= 0)
                     .collect(Collectors.toMap(RegionRollout::region, RegionRollout::full));
             return state.get(Table.ROLLOUTS, id.value()).filter(rollout -> rollout.ended(parts) && !promoted.isEmpty())
-                    .map(rollout -> new Ended(rollout.model(), rollout.state() == Rollout.State.SUCCEEDED, promoted));
+                    .map(rollout -> new Ended(rollout.model(), rollout.version(),
+                            rollout.state() == Rollout.State.SUCCEEDED, promoted));
         }
     }
 

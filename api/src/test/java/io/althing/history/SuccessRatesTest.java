@@ -8,6 +8,7 @@ import io.althing.registry.GlobalPolicy;
 import io.althing.registry.ModelName;
 import io.althing.registry.NodeId;
 import io.althing.registry.Papers;
+import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
@@ -47,6 +48,11 @@ class SuccessRatesTest {
     }
 
     private List<String> rollbacks(Optional<ModelName> model, Duration later) {
+        return rates(model, later).stream().filter(rate -> rate.region().isEmpty())
+                .map(rate -> rate.model() + " " + rate.rollbacks().good() + " of " + rate.rollbacks().all()).toList();
+    }
+
+    private List<SuccessRate> rates(Optional<ModelName> model, Duration later) {
         var registry = new Registry((key, statement, signature) -> true);
         try (var store = new MemoryStore(new NodeId("node-a"), registry, Codecs.create(),
                 InstantSource.fixed(Town.NOON))) {
@@ -54,9 +60,7 @@ class SuccessRatesTest {
             var search = new AuditIndex(store.audit(), new StateSubjects(store), new MemoryKeyValue(),
                     System::nanoTime);
             return new History(store, search, InstantSource.fixed(Town.NOON.plus(later)))
-                    .success(model, Town.NOON.minusSeconds(1)).stream().filter(rate -> rate.region().isEmpty())
-                    .map(rate -> rate.model() + " " + rate.rollbacks().good() + " of " + rate.rollbacks().all())
-                    .toList();
+                    .success(model, Town.NOON.minusSeconds(1));
         }
     }
 
@@ -107,7 +111,7 @@ class SuccessRatesTest {
         town.promote(town.rollout(Town.V2, Town.AP), Town.AP);
         town.does(Town.OPERATOR, new Command.HoldRegion(Town.AP, "maintenance"));
         town.confirmAll();
-        confirmFraud();
+        confirmFraud(Town.AP);
         assertThat(rollbacks(Optional.of(Town.DIGITS))).containsExactly("digits 0 of 0");
         assertThat(rollbacks(Optional.of(FRAUD))).containsExactly("fraud 1 of 1");
     }
@@ -142,23 +146,42 @@ class SuccessRatesTest {
                 .isEqualTo("397 of 399 (99.49 %), aim 99.5 % missed");
     }
 
+    @Test
+    void a_first_version_has_not_succeeded_in_a_region_that_confirms_it_only_after_the_rollout_has_ended() {
+        town.does(Town.OPERATOR, new Command.CreateModel(FRAUD, "", "olga"));
+        RolloutId rollout = fraudIn(Town.V1, List.of(Town.AP, Town.EU));
+        confirmFraud(Town.AP);
+        while (!town.rollout(rollout).state().ended()) {
+            town.passes(10_000);
+        }
+        confirmFraud(Town.EU);
+        assertThat(rates(Optional.of(FRAUD), Duration.ofDays(1)))
+                .extracting(rate -> rate.region().map(Region::value).orElse("all") + " " + rate.rollouts().good())
+                .containsExactly("all 0", "ap-south 1", "eu-west 0");
+    }
+
     private void fraudInAp(VersionId version) {
+        fraudIn(version, List.of(Town.AP));
+        confirmFraud(Town.AP);
+    }
+
+    private RolloutId fraudIn(VersionId version, List<Region> regions) {
         Command.RegisterVersion like = Town.version(version);
         town.does(Town.OPERATOR, new Command.RegisterVersion(FRAUD, version, "", like.artifacts(), like.ioSchema(),
                 like.lineage(), like.metrics()));
         Town.REGIONS.forEach(in -> town.does(Town.node(in), new Command.ConfirmArtifacts(FRAUD, version, in)));
         var rollout = new RolloutId(town.ulid());
-        town.does(Town.OPERATOR, new Command.RequestRollout(rollout, FRAUD, version, List.of(Town.AP), "better"));
-        town.advance(rollout, Town.AP);
-        confirmFraud();
+        town.does(Town.OPERATOR, new Command.RequestRollout(rollout, FRAUD, version, regions, "better"));
+        regions.forEach(region -> town.advance(rollout, region));
+        return rollout;
     }
 
-    private void confirmFraud() {
-        ServingTarget target = town.state().get(Table.TARGETS, Table.key(FRAUD, Town.AP)).orElseThrow();
-        town.does(Town.agent(Town.AP), new Command.ReportActual(FRAUD, Town.AP,
+    private void confirmFraud(Region region) {
+        ServingTarget target = town.state().get(Table.TARGETS, Table.key(FRAUD, region)).orElseThrow();
+        town.does(Town.agent(region), new Command.ReportActual(FRAUD, region,
                 new ServingTarget.Actual(target.index(), target.stable(),
                         target.canary().map(ServingTarget.CanaryShare::version),
                         target.canary().map(ServingTarget.CanaryShare::live).orElse(0), Town.NOON),
-                "", Town.signed(Town.AP)));
+                "", Town.signed(region)));
     }
 }
