@@ -80,8 +80,9 @@ public final class Markdown {
         out.append(cells.stream().map(Markdown::plain).collect(Collectors.joining(" | ", "| ", " |\n")));
     }
 
-    /** What people wrote, without meaning to Markdown or to HTML in it. */
+    /** What people wrote, without meaning to Markdown or to HTML in it. An underscore inside a word has none. */
     private static String plain(String text) {
-        return text.replaceAll("[\\s\\p{Cntrl}]+", " ").replaceAll("([\\\\`*\\[\\]|<>#])", "\\\\$1");
+        return text.replaceAll("[\\s\\p{Cntrl}]+", " ")
+                .replaceAll("([\\\\`*\\[\\]|<>#~]|(?<!\\p{Alnum})_|_(?!\\p{Alnum}))", "\\\\$1");
     }
 }

@@ -140,6 +140,7 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
         List<Event.TargetChanged> targets = entry.events(Event.TargetChanged.class).toList();
         Stream<String> rolled = entry.events(Event.ModelRolledBack.class)
                 .map(e -> entry.who() + " rolled " + e.version() + " back" + at + in(e.regions())
+                        + e.kept().map(kept -> ", but it was still served" + in(kept)).orElse("")
                         + because(e.reason()));
         Stream<String> stopped = entry.events(Event.ServingStopped.class)
                 .map(e -> entry.who() + " stopped " + e.model() + at + in(e.regions()) + because(e.reason()));

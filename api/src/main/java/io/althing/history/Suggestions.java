@@ -64,10 +64,9 @@ final class Suggestions {
                         .filter(vote -> vote.region().equals(region)))
                 .findFirst();
         return verdict.filter(vote -> !byCopies(vote.region())).flatMap(vote -> {
-            List<Integer> steps = events(story, Event.RegionAdvanced.class)
-                    .filter(step -> step.region().equals(vote.region())).map(Event.RegionAdvanced::weightBasisPoints)
-                    .toList();
-            return steps.size() == 1 ? first(vote, steps.getFirst()) : later(vote, steps);
+            List<Event.RegionAdvanced> steps = events(story, Event.RegionAdvanced.class)
+                    .filter(step -> step.region().equals(vote.region())).toList();
+            return steps.size() == 1 ? first(vote, steps.getFirst().weightBasisPoints()) : later(vote, steps);
         });
     }
 
@@ -95,16 +94,22 @@ final class Suggestions {
                                 + " users would have got " + version + " in the same time"));
     }
 
-    private Optional<Suggestion> later(Vote vote, List<Integer> steps) {
+    private Optional<Suggestion> later(Vote vote, List<Event.RegionAdvanced> steps) {
+        if (steps.isEmpty()) {
+            return Optional.empty();
+        }
+        Event.RegionAdvanced smaller = steps.get(steps.size() - 2);
         Optional<Event.StepPassed> passed = events(story, Event.StepPassed.class)
-                .filter(step -> step.region().equals(vote.region())).reduce((before, last) -> last);
+                .filter(step -> step.region().equals(vote.region()) && step.step() == smaller.step())
+                .reduce((before, last) -> last);
         long users = users(vote.evidence());
-        return steps.isEmpty() || users == 0
+        return users == 0
                 ? Optional.empty()
                 : passed.map(step -> new Suggestion(
-                        vote.region() + " found harm only at " + Words.share(steps.getLast()) + " of its users, after "
+                        vote.region() + " found harm only at " + Words.share(steps.getLast().weightBasisPoints())
+                                + " of its users, after "
                                 + users + " users of " + version + "; the step before, "
-                                + Words.share(steps.get(steps.size() - 2)) + ", had passed after "
+                                + Words.share(smaller.weightBasisPoints()) + ", had passed after "
                                 + users(step.evidence()),
                         "Stay longer at the smaller share: with a longer pause there, or with spec.analysis.minSampleSize: "
                                 + users));

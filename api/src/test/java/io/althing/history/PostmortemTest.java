@@ -7,14 +7,20 @@ import io.althing.registry.Actor;
 import io.althing.registry.Applied;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
+import io.althing.registry.MetricRule;
 import io.althing.registry.Papers;
+import io.althing.registry.RegionEvidence;
 import io.althing.registry.RegionPolicy;
+import io.althing.registry.RegionRollout;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
 import io.althing.registry.Town;
+import io.althing.registry.evidence.LogWealth;
+import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -128,5 +134,38 @@ class PostmortemTest {
         town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), rollout, Town.AP));
         assertThat(postmortem(rollout, List.of()).suggestions()).singleElement()
                 .satisfies(told -> assertThat(told.advice()).contains("by spec.strategy.canary"));
+    }
+
+    private void passAfter(RolloutId rollout, long users) {
+        town.confirmAll();
+        town.passes(2_000);
+        RegionRollout part = town.part(rollout, Town.AP);
+        RegionEvidence usual = Papers.evidence(part.lastCheck() + 1, 0);
+        LogWealth none = LogWealth.ONE;
+        var metric = new RegionEvidence.Metric("accuracy", MetricRule.Kind.RATE, "absolute 0.01", BigDecimal.ONE,
+                Collections.nCopies(7, none), new RegionEvidence.ArmCounts(users, 0),
+                usual.metrics().getFirst().stable());
+        town.does(Town.agent(Town.AP), new Command.ReportStepPassed(rollout, Town.AP, part.step(),
+                new RegionEvidence(usual.check(), none, none, List.of(metric)), true, Town.signed(Town.AP)));
+    }
+
+    @Test
+    void harm_at_a_step_that_had_passed_is_told_beside_the_users_of_the_step_before() {
+        recordAs(Town.CONTROLLER);
+        RolloutId rollout = town.rollout(Town.V2);
+        town.advance(rollout, Town.AP);
+        passAfter(rollout, 21);
+        town.advance(rollout, Town.AP);
+        passAfter(rollout, 44);
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), rollout, Town.AP));
+        assertThat(postmortem(rollout, List.of()).suggestions()).anyMatch(told -> told.fact().endsWith("after 21"));
+    }
+
+    @Test
+    void a_reason_is_not_read_as_emphasis() {
+        RolloutId rollout = town.rollout(Town.V2);
+        town.does(Town.OPERATOR, new Command.AbortRollout(rollout, "error_rate in __init__, ~5 to ~9"));
+        assertThat(Markdown.of(postmortem(rollout, List.of())))
+                .contains("error_rate in \\_\\_init\\_\\_, \\~5 to \\~9");
     }
 }
