@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -38,6 +39,8 @@ final class Letters {
     private static final int LONGEST_SUMMARY = 1_000;
     /** Of PagerDuty's {@code dedup_key}. */
     private static final int LONGEST_KEY = 255;
+    /** Mattermost calls a whole channel for these words, unless a space without width parts them from their sign. */
+    private static final Pattern EVERYBODY = Pattern.compile("(?i)@(?=(all|channel|here)\\b)");
     private static final String OF_ROLLOUT = "rollout";
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -149,8 +152,8 @@ final class Letters {
             }
             lines.set(0, about(auditIndex, entry).before(lines.getFirst()));
         }
-        return Optional.of(JSON.createObjectNode().put("text", String.join("\n", lines).replace("&", "&amp;")
-                .replace("<", "&lt;").replace(">", "&gt;")));
+        String text = String.join("\n", lines).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+        return Optional.of(JSON.createObjectNode().put("text", EVERYBODY.matcher(text).replaceAll("@\u200B")));
     }
 
     /**

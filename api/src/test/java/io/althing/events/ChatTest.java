@@ -65,4 +65,10 @@ class ChatTest {
                 new Event.RolloutMoved(DIGITS, Rollout.State.PAUSED, "harm")))
                 .containsExactly("digits v2 quarantined: harm", "digits v3: rollout paused");
     }
+
+    @Test
+    void a_reason_calls_no_whole_channel() {
+        assertThat(lines(new Event.RolloutMoved(DIGITS, Rollout.State.PAUSED, "as @channel and @allan asked")))
+                .singleElement().asString().doesNotContain("@channel").contains("channel and @allan asked");
+    }
 }
