@@ -1,6 +1,7 @@
 package io.althing.http;
 
 import io.althing.security.Authenticator;
+import io.althing.web.OwnCertificate;
 import io.althing.web.TlsEngines;
 import io.althing.web.Unexpected;
 import io.micrometer.core.instrument.config.MeterFilter;
@@ -13,16 +14,17 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
-import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.ServerSSLOptions;
+import io.vertx.ext.web.Router;
 import io.vertx.micrometer.Label;
 import io.vertx.micrometer.MetricsDomain;
 import io.vertx.micrometer.MicrometerMetricsFactory;
 import io.vertx.micrometer.MicrometerMetricsOptions;
-import io.vertx.ext.web.Router;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -86,14 +88,18 @@ public final class ApiServer implements AutoCloseable {
         return port.get();
     }
 
-    /** Uses the certificate files as they are now, for connections made from now on. */
+    /**
+     * Uses the certificate files as they are now, for connections made from now on.
+     *
+     * @throws IllegalStateException if they cannot be used; the former certificate stays
+     */
     public void reloadCertificate() {
-        settings.certificate().ifPresent(own -> servers.forEach(
-                server -> await(server.updateSSLOptions(new ServerSSLOptions().setKeyCertOptions(pem(own)), true))));
+        certificate().ifPresent(own -> servers.forEach(
+                server -> await(server.updateSSLOptions(new ServerSSLOptions().setKeyCertOptions(own), true))));
     }
 
-    private static PemKeyCertOptions pem(Settings.Certificate own) {
-        return new PemKeyCertOptions().setCertPath(own.chain().toString()).setKeyPath(own.key().toString());
+    private Optional<KeyCertOptions> certificate() {
+        return settings.certificate().map(files -> new OwnCertificate(vertx, files.chain(), files.key()).read());
     }
 
     @Override
@@ -185,8 +191,8 @@ public final class ApiServer implements AutoCloseable {
             all.resources.forEach(resource -> resource.bind(routes));
             HttpServerOptions options = plain(settings.host(), wanted == 0 ? ANY_BUT_THE_SAME : wanted)
                     .setTcpNoDelay(true).setMaxFormAttributeSize(0);
-            settings.certificate().ifPresent(
-                    own -> options.setSsl(true).setSslEngineOptions(new TlsEngines()).setKeyCertOptions(pem(own)));
+            all.certificate().ifPresent(
+                    own -> options.setSsl(true).setSslEngineOptions(new TlsEngines()).setKeyCertOptions(own));
             var connections = new Connections(vertx, settings.heartbeat().multipliedBy(HEARTBEATS_AT_REST));
             Router router = routes.build(vertx, connections);
             HttpServer server = vertx.createHttpServer(options).connectionHandler(connections::opened)

@@ -90,4 +90,21 @@ class ApiOverTlsTest {
             }
         }
     }
+
+    @Test
+    void a_certificate_whose_key_has_not_come_yet_leaves_the_former_one_in_use(@TempDir Path data) throws Exception {
+        var own = new TlsFiles(data.resolve("node.pem"), data.resolve("node.key"), data.resolve("authorities.pem"));
+        NodeCertificates authority = authority();
+        authority.issue(NODE, Duration.ofHours(1), own);
+        Certificate former = PemFiles.certificates(own.certificate()).getFirst();
+        try (TestRegion region = TestRegion.closed(data, store -> store,
+                Settings.on("127.0.0.1", 0).with(new Settings.Certificate(own.certificate(), own.key())))) {
+            authority.issue(NODE, Duration.ofHours(1),
+                    new TlsFiles(own.certificate(), data.resolve("elsewhere.key"), own.authorities()));
+
+            assertThatThrownBy(region::reloadCertificate).hasMessageContaining("is not that of certificate");
+            assertThat(shown(URI.create("https://127.0.0.1:" + region.base().getPort()), own.authorities()))
+                    .isEqualTo(former);
+        }
+    }
 }

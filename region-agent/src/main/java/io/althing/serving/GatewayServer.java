@@ -1,5 +1,6 @@
 package io.althing.serving;
 
+import io.althing.web.OwnCertificate;
 import io.althing.web.TlsEngines;
 import io.althing.web.Unexpected;
 import io.vertx.core.Future;
@@ -11,13 +12,11 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.ServerSSLOptions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -77,36 +76,28 @@ final class GatewayServer extends VerticleBase {
                 .setMaxHeaderSize(HEADER_BYTES)
                 .setReuseAddress(true).setPerFrameWebSocketCompressionSupported(false)
                 .setPerMessageWebSocketCompressionSupported(false);
-        listener.certificate()
-                .ifPresent(
-                        own -> options.setSsl(true).setSslEngineOptions(new TlsEngines()).setKeyCertOptions(pem(own)));
+        Optional<OwnCertificate> certificate = listener.certificate()
+                .map(files -> new OwnCertificate(vertx, files.chain(), files.key()));
+        certificate.ifPresent(
+                own -> options.setSsl(true).setSslEngineOptions(new TlsEngines()).setKeyCertOptions(own.read()));
         HttpServer http = vertx.createHttpServer(options).requestHandler(this::handle)
                 .invalidRequestHandler(Reply::invalid);
         server = Optional.of(http);
-        listener.certificate().ifPresent(own -> renew(http, own, changed(own)));
+        certificate.ifPresent(own -> renew(http, own));
         return http.listen(listener.wantedPort(), listener.host())
                 .onSuccess(listening -> listener.listensAt(listening.actualPort()));
     }
 
-    private static PemKeyCertOptions pem(GatewaySettings.Certificate own) {
-        return new PemKeyCertOptions().setCertPath(own.chain().toString()).setKeyPath(own.key().toString());
-    }
-
     /** Connections made after the files changed get the new certificate. */
-    private void renew(HttpServer http, GatewaySettings.Certificate own, long seen) {
-        var last = new AtomicLong(seen);
-        vertx.setPeriodic(RENEWAL_MILLIS, timer -> vertx.executeBlocking(() -> changed(own), false)
-                .compose(now -> last.getAndSet(now) == now
+    private void renew(HttpServer http, OwnCertificate own) {
+        vertx.setPeriodic(RENEWAL_MILLIS, timer -> vertx.executeBlocking(own::renewed, false)
+                .compose(renewed -> renewed.isEmpty()
                         ? Future.succeededFuture()
-                        : http.updateSSLOptions(new ServerSSLOptions().setKeyCertOptions(pem(own)), true)
+                        : http.updateSSLOptions(new ServerSSLOptions().setKeyCertOptions(renewed.get()), true)
                                 .onSuccess(done -> LOG.info("the gateway's port {} uses the new certificate",
                                         listener.port())))
-                .onFailure(e -> LOG.error("the gateway keeps its old certificate: {} cannot be used ({})", own.chain(),
+                .onFailure(e -> LOG.error("the gateway's port {} keeps its former certificate: {}", listener.port(),
                         e.getMessage())));
-    }
-
-    private static long changed(GatewaySettings.Certificate own) {
-        return own.chain().toFile().lastModified() ^ Long.rotateLeft(own.key().toFile().lastModified(), 1);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.althing.raft.transport;
 
+import io.althing.web.OwnCertificate;
 import io.althing.web.TlsEngines;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.ClientSSLOptions;
@@ -8,11 +9,9 @@ import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.ServerSSLOptions;
 import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.X509Certificate;
@@ -67,14 +66,14 @@ final class TlsMaterial {
                 + " names no node: it needs exactly one subject alternative name of the form althing://cluster/region/node"));
         PrivateKey key = PemFiles.key(files.key(), leaf.getPublicKey().getAlgorithm());
         try {
-            if (!fits(key, leaf)) {
+            if (!OwnCertificate.fits(key, leaf)) {
                 throw new IOException("key " + files.key() + " is not that of certificate " + files.certificate());
             }
             List<X509Certificate> authorities = PemFiles.certificates(files.authorities());
             X509ExtendedTrustManager trust = trust(authorities);
             trust.checkServerTrusted(chain, TLS_1_3);
             trust.checkClientTrusted(chain, TLS_1_3);
-            return new TlsMaterial(identity, active(leaf, authorities), keys(chain, key), trust);
+            return new TlsMaterial(identity, active(leaf, authorities), OwnCertificate.keys(chain, key), trust);
         } catch (CertificateException e) {
             throw new IOException("certificate " + files.certificate() + (expired(e)
                     ? " has expired; issue a new one"
@@ -103,32 +102,6 @@ final class TlsMaterial {
             }
         }
         return false;
-    }
-
-    private static boolean fits(PrivateKey key, X509Certificate leaf) throws GeneralSecurityException {
-        String algorithm = switch (key.getAlgorithm()) {
-            case "EC" -> "SHA256withECDSA";
-            case "RSA" -> "SHA256withRSA";
-            default -> key.getAlgorithm();
-        };
-        byte[] probe = "whose key is this?".getBytes(StandardCharsets.US_ASCII);
-        Signature signing = Signature.getInstance(algorithm);
-        signing.initSign(key);
-        signing.update(probe);
-        Signature verifying = Signature.getInstance(algorithm);
-        verifying.initVerify(leaf.getPublicKey());
-        verifying.update(probe);
-        return verifying.verify(signing.sign());
-    }
-
-    private static KeyManagerFactory keys(X509Certificate[] chain, PrivateKey key)
-            throws GeneralSecurityException, IOException {
-        KeyStore own = KeyStore.getInstance("PKCS12");
-        own.load(null, null);
-        own.setKeyEntry("node", key, new char[0], chain);
-        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(own, new char[0]);
-        return keys;
     }
 
     private static X509ExtendedTrustManager trust(Collection<X509Certificate> authorities)
