@@ -1,6 +1,7 @@
 package io.althing.agent;
 
 import io.althing.files.EditedText;
+import io.althing.files.Reread;
 import io.althing.keys.SigningKey;
 import io.althing.registry.Command;
 import io.althing.registry.Signature;
@@ -10,10 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.time.InstantSource;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -50,24 +52,32 @@ public final class Signer {
      * @throws IOException if it is missing, broken, or open to others than its owner; the message says what to do
      */
     public static Signer read(Path file) throws IOException {
-        var present = new AtomicReference<>(new Loaded(file.toFile().lastModified(), load(file)));
-        Supplier<Signer> now = () -> present.updateAndGet(known -> known.orNewer(file)).key();
-        return new Signer(statement -> now.get().key.apply(statement), () -> now.get().publicKey());
+        var keys = new KeyFile(file);
+        return new Signer(statement -> keys.present().key.apply(statement), () -> keys.present().publicKey());
     }
 
-    /** A key, and when its file was last changed. */
-    private record Loaded(long changed, Signer key) {
-        Loaded orNewer(Path file) {
-            long now = file.toFile().lastModified();
-            if (now == changed) {
-                return this;
-            }
+    /** The last key that could be read from a file. */
+    private static final class KeyFile {
+        private final Reread<Signer, IOException> file;
+        private Signer key;
+        private String complaint = "";
+
+        KeyFile(Path path) throws IOException {
+            this.file = new Reread<>(List.of(path), InstantSource.system(), () -> load(path));
+            this.key = file.get();
+        }
+
+        synchronized Signer present() {
             try {
-                return new Loaded(now, load(file));
+                key = file.get();
+                complaint = "";
             } catch (IOException e) {
-                LOG.error("the region signs with its former key: {}", e.getMessage());
-                return new Loaded(now, key);
+                if (!complaint.equals(e.toString())) {
+                    complaint = e.toString();
+                    LOG.error("the region signs with its former key: {}", e.getMessage());
+                }
             }
+            return key;
         }
     }
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -59,5 +60,17 @@ class SignerTest {
         Path file = key(directory, "AAAA", "rw-------");
         assertThatThrownBy(() -> Signer.read(file)).isInstanceOf(IOException.class)
                 .hasMessageContaining("32 bytes of an Ed25519 seed");
+    }
+
+    @Test
+    void a_new_key_that_was_open_to_others_signs_after_chmod(@TempDir Path directory) throws IOException {
+        Signer signer = Signer.read(key(directory, base64(new byte[32]), "rw-------"));
+        Optional<String> former = signer.publicKey();
+        Path file = key(directory, base64(SEED), "rw-r--r--");
+        assertThat(signer.publicKey()).isEqualTo(former);
+
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+
+        assertThat(signer.publicKey()).contains(base64(PUBLIC));
     }
 }
