@@ -202,17 +202,23 @@ public final class Call {
             throw Problems.anonymous().asException();
         }
         Optional<Long> revision = conditions.expectedRevision();
-        Future<Void> admitted = actor.limits().isPresent()
-                ? requireWithinLimits(new Proposal(id, actor, api.node(), revision, command))
+        Future<Void> admitted = stateDecidesRights(command)
+                ? requirePermitted(new Proposal(id, actor, api.node(), revision, command))
                 : confirmCaller();
         return admitted.compose(caller -> propose(command, id, id, revision));
     }
 
+    /** Tags are written often, so they are foreseen only where the caller is confirmed by a quorum anyway. */
+    private boolean stateDecidesRights(Command command) {
+        return actor.limits().isPresent() || command instanceof Command.ApproveRollout
+                || (!confirmed && (command instanceof Command.SetTag || command instanceof Command.DeleteTag));
+    }
+
     /**
-     * Confirms the caller, and fails with 403 if its limits forbid the proposal. A refusal by the registry would be remembered under the request's
+     * Confirms the caller, and fails with 403 if its roles or limits forbid the proposal. A refusal by the registry would be remembered under the request's
      * id, and repeated to the same caller with a wider token.
      */
-    private Future<Void> requireWithinLimits(Proposal proposal) {
+    private Future<Void> requirePermitted(Proposal proposal) {
         return read(new Consistency.Linearizable(left()), state -> foreseen(state, proposal)).compose(read -> {
             confirmed = true;
             return read.value().orElse(null) instanceof Outcome.Rejected rejected

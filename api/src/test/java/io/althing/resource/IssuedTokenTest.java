@@ -6,6 +6,7 @@ import io.althing.http.Settings;
 import io.althing.registry.Actor;
 import io.althing.registry.Command;
 import io.althing.registry.ModelName;
+import io.althing.registry.Papers;
 import io.althing.registry.Sha256;
 import io.althing.registry.Town;
 import io.althing.security.Authenticator;
@@ -276,6 +277,27 @@ class IssuedTokenTest {
                 assertThat(ada(region).post(path, "{}").status()).as(path).isEqualTo(503);
                 assertThat(region.as(Town.ADMIN).post(path, "{}").status()).as(path).isEqualTo(200);
             }
+        }
+    }
+
+    @Test
+    void an_approval_that_lacked_the_role_succeeds_under_the_same_key_with_a_wider_token(@TempDir Path data) {
+        try (TestRegion region = withAdmin(data, new ArrayList<>())) {
+            region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
+            region.propose(Town.OPERATOR, Town.version(Town.V1));
+            List.of(Town.AP, Town.EU).forEach(place -> region.propose(Town.node(place),
+                    new Command.ConfirmArtifacts(Town.DIGITS, Town.V1, place)));
+            region.propose(Town.ADMIN, Papers.global());
+            Town.REGIONS.forEach(place -> region.propose(Town.agent(place), Papers.policy(Papers.regionPolicy(place))));
+            region.propose(Town.CONTROLLER, new Command.AssembleCandidate(1, 600_000));
+            Town.REGIONS.forEach(place -> region.propose(Town.agent(place), Papers.accept(place, 1, 1)));
+            ada(region).put("/v1/tokens/" + Sha256.of("wider"), "{\"holder\": \"ada\", \"roles\": [\"approver\"]}");
+            Reply asked = region.as(Town.OPERATOR).post("/v1/rollouts", "{\"model\": \"digits\", \"version\": \"v1\"}");
+            String path = "/v1/rollouts/" + asked.json().getString("id") + "/approve";
+            Ask once = region.anyone().with("Idempotency-Key", "once").with("If-Match", asked.etag());
+
+            assertThat(once.with("Authorization", "Bearer " + SECRET).post(path, "").status()).isEqualTo(403);
+            assertThat(once.with("Authorization", "Bearer wider").post(path, "").status()).isEqualTo(200);
         }
     }
 }
