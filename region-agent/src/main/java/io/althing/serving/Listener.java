@@ -38,8 +38,10 @@ final class Listener {
 
     /** Whether a request with this {@code Authorization} header may be answered here; takes equally long for every wrong one. */
     boolean admits(@Nullable String authorization) {
-        return expected.map(token -> authorization != null && authorization.startsWith(BEARER)
-                && token.accepts(authorization.substring(BEARER.length()))).orElse(true);
+        return expected
+                .map(token -> authorization != null && authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())
+                        && token.accepts(authorization.substring(BEARER.length())))
+                .orElse(true);
     }
 
     Optional<GatewaySettings.Certificate> certificate() {

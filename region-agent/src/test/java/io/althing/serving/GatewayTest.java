@@ -128,6 +128,12 @@ class GatewayTest {
     }
 
     @Test
+    void the_operations_port_takes_the_word_bearer_in_any_case() throws Exception {
+        assertThat(bed.operationAs("bearer " + Gateways.OPERATIONS.token().shown(), "GET", "/metrics", "").statusCode())
+                .isEqualTo(200);
+    }
+
+    @Test
     void an_answer_names_version_region_arm_and_request() throws Exception {
         bed.gateway().apply(stable(1, V1));
 
