@@ -64,6 +64,12 @@ final class OnnxWords {
                 : "";
     }
 
+    /** What to tell somebody who registers such a file without examples; empty if it has no n-grams of words. */
+    Optional<String> caution() {
+        return Optional.of(unseen()).filter(fault -> !fault.isEmpty())
+                .map(fault -> "the model counts n-grams of words" + fault + ". Only --examples show this fault");
+    }
+
     /** Why it answers fewer rows than it is asked, a clause with the remedy. */
     Optional<String> dropped() {
         return dropped;

@@ -184,12 +184,16 @@ final class TrialProcess {
 
     private static Frame result(Hosting.Wanted wanted, Optional<Path> examples) {
         try {
-            return new Frame(SERVABLE, TensorBytes.of(here(wanted, examples)));
+            ModelSchema schema = here(wanted, examples);
+            if (examples.isEmpty()) {
+                OnnxWords.of(wanted.artifact()).caution().ifPresent(words -> System.err.println("warning: " + words));
+            }
+            return new Frame(SERVABLE, TensorBytes.of(schema));
         } catch (ModelLoadException e) {
             return refusal(e);
         } catch (LinkageError e) {
             return Frame.text(NO_RUNTIME, String.valueOf(e.getCause() == null ? e : e.getCause()));
-        } catch (RuntimeException | Error e) {
+        } catch (IOException | RuntimeException | Error e) {
             return Frame.text(REFUSED, "its trial failed: " + e);
         }
     }

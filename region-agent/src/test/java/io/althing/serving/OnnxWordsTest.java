@@ -2,6 +2,7 @@ package io.althing.serving;
 
 import static io.althing.serving.TrafficRouterContract.DIGITS;
 import static io.althing.serving.TrafficRouterContract.V1;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
@@ -88,5 +89,12 @@ class OnnxWordsTest {
             Hosting.ready(runtime, wanted("german"), Optional.empty(), GatewaySettings.Patience.USUAL).close();
             Hosting.ready(runtime, wanted("stopped"), Optional.empty(), GatewaySettings.Patience.USUAL).close();
         }
+    }
+
+    @Test
+    void only_an_export_with_n_grams_of_words_is_a_reason_to_warn_of_stop_words() throws Exception {
+        assertThat(OnnxWords.of(wanted("pairs").artifact()).caution()).get().asString().contains("stop_words",
+                "--examples");
+        assertThat(OnnxWords.of(wanted("english").artifact()).caution()).isEmpty();
     }
 }
