@@ -153,6 +153,9 @@ final class OipTensors implements AutoCloseable {
                     return text.get();
                 }
                 Shaped.requireFilled(name, shape, values.count);
+                if (factory == OF_CLIENTS) {
+                    values.requireRows(shape);
+                }
                 return values.tensor(name, shape);
             } catch (IllegalArgumentException e) {
                 throw new InferenceException(InferenceException.Fault.REQUEST, where + ": " + e.getMessage(), e);

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.IntSummaryStatistics;
 import java.util.Optional;
 
 /** A known number of values of one kind, filled from a JSON array of any depth. Those beyond that number are only counted. */
@@ -19,6 +20,9 @@ abstract class Values {
     final Datatype datatype;
     private final int expected;
     int count;
+    /** Of the lists that stand directly in the data. */
+    private final IntSummaryStatistics lists = new IntSummaryStatistics();
+    private int deepest;
 
     Values(String where, Datatype datatype, int expected) {
         this.expected = expected;
@@ -52,7 +56,12 @@ abstract class Values {
         }
         for (JsonToken token = parser.nextToken(); token != JsonToken.END_ARRAY; token = parser.nextToken()) {
             if (token == JsonToken.START_ARRAY) {
+                int before = count;
                 readArray(parser, depth + 1);
+                deepest = Math.max(deepest, depth + 1);
+                if (depth == 0) {
+                    lists.accept(count - before);
+                }
             } else if (count < expected) {
                 add(parser, token);
                 count++;
@@ -60,6 +69,23 @@ abstract class Values {
                 parser.skipChildren();
                 count++;
             }
+        }
+    }
+
+    /** Refuses lists that are plainly not the rows of the shape, which the values fill: read in their order, they would give other rows. */
+    final void requireRows(long[] shape) throws InferenceException {
+        if (shape.length < 2 || shape[0] < 2) {
+            return;
+        }
+        long width = count / shape[0];
+        boolean asManyAsRows = lists.getCount() == shape[0];
+        if (asManyAsRows && lists.getMin() != lists.getMax()) {
+            throw fault("'" + where + ".data' has rows of " + lists.getMin() + " to " + lists.getMax()
+                    + " values; its shape " + Arrays.toString(shape) + " needs " + width + " in each");
+        }
+        if (!asManyAsRows && shape.length == 2 && deepest == 1 && width > 1 && lists.getCount() == width) {
+            throw fault("'" + where + ".data' has " + width + " lists, one for each column of its shape "
+                    + Arrays.toString(shape) + "; send a list for each row");
         }
     }
 

@@ -118,4 +118,23 @@ class OipReaderTest {
         assertThatThrownBy(() -> read("{'inputs':[{'name':'x','shape':[1],'datatype':'FP32','data':" + deep + "}]}"))
                 .hasMessageContaining("nested deeper");
     }
+
+    private static InferRequest table(String shape, String data) throws InferenceException {
+        return read("{'inputs':[{'name':'x','datatype':'FP32','shape':" + shape + ",'data':" + data + "}]}");
+    }
+
+    @Test
+    void a_table_sent_by_columns_or_with_uneven_rows_is_refused() {
+        assertThatThrownBy(() -> table("[2,3]", "[[1,4],[2,5],[3,6]]")).hasMessageContaining("a list for each row");
+        assertThatThrownBy(() -> table("[2,3]", "[[1,2],[3,4,5,6]]")).hasMessageContaining("rows of 2 to 4 values");
+    }
+
+    @Test
+    void lists_that_keep_the_order_of_the_rows_may_be_nested_otherwise_than_the_shape() throws InferenceException {
+        for (InferRequest request : new InferRequest[]{table("[2,4]", "[[[1,2],[3,4]],[[5,6],[7,8]]]"),
+                table("[1,8]", "[[1],[2],[3],[4],[5],[6],[7],[8]]"), table("[8,1]", "[[1,2,3,4,5,6,7,8]]"),
+                table("[4,2]", "[[[1,2],[3,4]],[[5,6],[7,8]]]"), table("[2,4]", "[[1,2,3,4,5,6,7,8]]")}) {
+            assertThat(((Tensor.Floats) request.inputs().getFirst()).values()).containsExactly(1, 2, 3, 4, 5, 6, 7, 8);
+        }
+    }
 }
