@@ -50,7 +50,13 @@ public final class FeatureLevel {
      */
     public static final int NAMED_WAY_BACK = 8;
 
-    private static final int OF_BUILD = Math.max(NAMED_WAY_BACK, CommandRules.newest(Command.class));
+    /**
+     * From this level on, a region is waited for until it serves the version, no rollout cuts short a monitoring that one of its regions requires,
+     * a person's word passes no pause before its time is over, and a confirmation has at least as long as a heartbeat.
+     */
+    public static final int SERVED_FIRST = 9;
+
+    private static final int OF_BUILD = Math.max(SERVED_FIRST, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

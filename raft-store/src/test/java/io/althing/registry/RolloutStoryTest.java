@@ -401,11 +401,9 @@ class RolloutStoryTest {
 
     @Test
     void a_rollout_that_no_region_confirms_is_rolled_back_like_any_other() {
-        RolloutId id = town.rollout(Town.V2);
+        RolloutId id = town.rollout(Town.V2, Town.AP, Town.US);
         climb(id, Town.AP);
         climb(id, Town.US);
-        town.passes(1_000);
-        climb(id, Town.EU);
         town.passes(GlobalPolicy.REGION_LOST_AFTER);
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ROLLING_BACK);
         town.confirmAll();

@@ -140,8 +140,12 @@ public final class RolloutEnd {
                 .filter(r -> Deadlines.of(state, Deadline.Kind.CONFIRMATION, id.value()).isEmpty()
                         || settled(state, events, r)
                         || (today(state) && silent(state, r).stream().anyMatch(region -> told(events, r, region))))
-                .map(r -> new Event.ReportsAwaited(id, now + Policies.global(state, r.policySet())
-                        .regionLostAfterMillis() + window(state, r)));
+                .map(r -> new Event.ReportsAwaited(id, now + patience(state, r) + window(state, r)));
+    }
+
+    private static long patience(RegistryState state, Rollout rollout) {
+        return Math.max(Policies.global(state, rollout.policySet()).regionLostAfterMillis(),
+                FeatureLevel.agreed(state) < FeatureLevel.SERVED_FIRST ? 0 : Silence.SHORTEST_MILLIS);
     }
 
     private static boolean settled(RegistryState state, List<Event> events, Rollout rollout) {

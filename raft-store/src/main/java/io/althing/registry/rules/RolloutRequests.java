@@ -11,6 +11,7 @@ import io.althing.registry.Outcome;
 import io.althing.registry.PolicyState;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
+import io.althing.registry.RegionRollout;
 import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
@@ -78,9 +79,8 @@ final class RolloutRequests {
         for (Region region : scope) {
             RegionPolicy.Gates gates = ModelPolicies
                     .of(asked.state(), asked.policyState().active(), region, command.model()).gates();
-            Optional<Outcome> missing = missing(asked.follows(FeatureLevel.RULES) ? asked : next, command, scope,
-                    region,
-                    gates);
+            Optional<Outcome> missing = stillMonitored(asked, command, region, gates)
+                    .or(() -> missing(asked.follows(FeatureLevel.RULES) ? asked : next, command, scope, region, gates));
             if (missing.isPresent()) {
                 return missing;
             }
@@ -91,6 +91,23 @@ final class RolloutRequests {
             }
         }
         return Optional.empty();
+    }
+
+    /** The new rollout would end the very monitoring whose result the region wants before it gets the version. */
+    private static Optional<Outcome> stillMonitored(DecisionContext asked, Command.RequestRollout command,
+            Region region,
+            RegionPolicy.Gates gates) {
+        boolean has = asked.state().get(Table.TARGETS, Table.key(command.model(), region))
+                .filter(t -> t.names(command.version())).isPresent();
+        return Rollbacks.running(asked.state(), command.model())
+                .filter(r -> asked.follows(FeatureLevel.SERVED_FIRST) && !has && r.version().equals(command.version()))
+                .stream().flatMap(r -> Rollbacks.parts(asked.state(), r).stream())
+                .filter(p -> p.phase() == RegionRollout.Phase.MONITORING
+                        && gates.requiresMonitored().contains(p.region()))
+                .findFirst()
+                .map(p -> DecisionContext.invalid("regions", command.regions(), region + "'s policy requires that "
+                        + p.region() + " has monitored " + command.version()
+                        + " first; wait until it has: althing rollout watch " + p.rollout()));
     }
 
     private static Optional<Outcome> missing(DecisionContext asked, Command.RequestRollout command, List<Region> scope,

@@ -173,7 +173,9 @@ final class RolloutSteps {
             for (RegionRollout part : Rollbacks.parts(asked.state(), rollout)) {
                 RegionPolicy policy = ModelPolicies.of(asked.state(), rollout, part);
                 if (part.phase() == RegionRollout.Phase.CANARY && part.lifted() < part.step()
-                        && Policies.waitsForPerson(policy, part.step())) {
+                        && Policies.waitsForPerson(policy, part.step())
+                        && (!asked.follows(FeatureLevel.SERVED_FIRST)
+                                || StepGates.pauseLeft(policy, part, asked.agreed()) <= 0)) {
                     lifted.add(new Event.PauseLifted(rollout.id(), part.region(), part.step(),
                             why(asked, command.reason())));
                 }

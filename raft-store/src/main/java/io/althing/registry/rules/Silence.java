@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public final class Silence {
     /** Agents read the registry every few seconds, so no shorter silence means anything. */
-    private static final long SHORTEST_MILLIS = 10_000;
+    static final long SHORTEST_MILLIS = 10_000;
     private static final int HEARTBEATS_WITHIN = 10;
 
     private Silence() {}

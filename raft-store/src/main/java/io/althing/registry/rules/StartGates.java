@@ -49,6 +49,15 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
         return other.previous().isEmpty() && !(part.previous().isEmpty() && hold(state, rollout, part));
     }
 
+    /** Whether the version has the region's traffic. One that goes all at once is told so before it has loaded the version, and may fail to. */
+    static boolean promoted(RegistryState state, Rollout rollout, RegionRollout part) {
+        return part.full() && (FeatureLevel.agreed(state) < FeatureLevel.SERVED_FIRST || Departure.excused(state, part)
+                || state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
+                        .filter(t -> t.confirmed()
+                                || t.actual().filter(a -> a.answersWith(rollout.version())).isPresent())
+                        .isPresent());
+    }
+
     private Optional<RegionRollout> part(Region other) {
         return state.get(Table.REGION_ROLLOUTS, Table.key(place.rollout().id(), other));
     }
@@ -57,9 +66,9 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
         for (Region other : place.policy().gates().requires()) {
             boolean monitored = place.policy().gates().requiresMonitored().contains(other);
             Optional<RegionRollout> its = part(other);
-            boolean done = its.filter(p -> !later(state, place.rollout(), p, place.part())).isEmpty() || (monitored
-                    ? its.get().phase() == RegionRollout.Phase.PROMOTED
-                    : its.get().full());
+            boolean done = its.filter(p -> !later(state, place.rollout(), p, place.part())).isEmpty()
+                    || (promoted(state, place.rollout(), its.get())
+                            && (!monitored || its.get().phase() == RegionRollout.Phase.PROMOTED));
             if (!done && !Departure.waived(state, place.rollout().id(), other)) {
                 return StepGates.wait("requires", region() + " waits until " + other
                         + (monitored ? " has promoted and monitored it" : " has promoted"));
@@ -72,7 +81,7 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
         GlobalPolicy global = Policies.global(state, place.rollout().policySet());
         int wave = PolicyRules.wave(global, region());
         for (RegionRollout other : before(state, place.rollout(), place.part())) {
-            if (other.open()) {
+            if (other.open() || (other.full() && !promoted(state, place.rollout(), other))) {
                 return StepGates.wait("wave",
                         region() + " goes in wave " + (wave + 1) + " and waits for " + other.region());
             }

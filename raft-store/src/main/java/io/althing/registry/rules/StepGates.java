@@ -94,7 +94,7 @@ public final class StepGates {
         List<RegionRollout> judged = Rollbacks.parts(state, rollout).stream()
                 .filter(p -> !p.unjudged(rollout.version())).toList();
         boolean proven = judged.isEmpty() || (judged.stream().noneMatch(RegionRollout::open)
-                && judged.stream().anyMatch(RegionRollout::full));
+                && judged.stream().anyMatch(p -> StartGates.promoted(state, rollout, p)));
         return proven || place.part().previous().isPresent()
                 ? Optional.empty()
                 : wait("unjudged", place.part().region() + " serves nothing of " + rollout.model()
@@ -203,6 +203,11 @@ public final class StepGates {
                         : orAbort(place);
     }
 
+    /** Milliseconds until the timed pauses after the region's step are over. */
+    static long pauseLeft(RegionPolicy policy, RegionRollout part, long agreedMillis) {
+        return part.stepSince() + Policies.pauseAfter(policy, part.step()) * (part.slow() ? 2 : 1) - agreedMillis;
+    }
+
     private static Optional<Wait> step(RegistryState state, RolloutSteps.Place place, long agreedMillis) {
         RegionRollout part = place.part();
         boolean copies = FeatureLevel.agreed(state) >= FeatureLevel.NAMED_WAY_BACK
@@ -210,8 +215,7 @@ public final class StepGates {
         String at = part.region() + (copies ? " with copies of " : " at ")
                 + PolicyRules.percent(part.weightBasisPoints());
         boolean person = Policies.waitsForPerson(place.policy(), part.step()) && part.lifted() < part.step();
-        long pause = Policies.pauseAfter(place.policy(), part.step()) * (part.slow() ? 2 : 1);
-        long left = part.stepSince() + pause - agreedMillis;
+        long left = pauseLeft(place.policy(), part, agreedMillis);
         if (person && (left <= 0 || FeatureLevel.agreed(state) < FeatureLevel.RULES)) {
             return wait(PERSON, at + " waits for a person: althing rollout promote " + place.rollout().id());
         }

@@ -1,0 +1,126 @@
+package io.althing.registry;
+
+import static io.althing.registry.Town.AP;
+import static io.althing.registry.Town.DIGITS;
+import static io.althing.registry.Town.EU;
+import static io.althing.registry.Town.OPERATOR;
+import static io.althing.registry.Town.US;
+import static io.althing.registry.Town.V2;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.RegionPolicy.Step;
+import io.althing.registry.rules.StepGates;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+/** What a region waits for has happened before it goes on. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class ServedFirstStoryTest {
+    private static final Step FULL = new Step.SetWeight(10_000);
+    private static final Step PERSON = new Step.Pause(Optional.empty());
+
+    private Town town = Town.serving(ServedFirstStoryTest::atOnce, g -> g);
+
+    @Test
+    void no_wave_starts_after_one_that_went_all_at_once_and_could_not_load_the_version() {
+        RolloutId id = firstWave();
+        assertThat(waits(id, EU)).isEqualTo("wave");
+        for (Region region : List.of(AP, US)) {
+            town.does(Town.agent(region), new Command.ReportUnservable(DIGITS, region, town.target(region).index(), V2,
+                    "fails its examples", Town.signed(region)));
+        }
+        assertThat(town.part(id, EU).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
+    }
+
+    @Test
+    void a_wave_starts_once_each_region_before_it_serves_the_version_or_is_absent() {
+        RolloutId id = firstWave();
+        town.confirm(AP);
+        town.absent(US);
+        assertThat(waits(id, EU)).isEqualTo("nothing");
+    }
+
+    @Test
+    void below_its_feature_level_a_wave_waits_for_no_confirmation() {
+        town = Town.old(ServedFirstStoryTest::atOnce, g -> g);
+        for (int level = FeatureLevel.RULES; level < FeatureLevel.SERVED_FIRST; level++) {
+            town.does(Town.node(AP), new Command.RaiseFeatureLevel(level));
+        }
+        assertThat(waits(firstWave(), EU)).isEqualTo("nothing");
+    }
+
+    @Test
+    void a_required_region_must_serve_the_version() {
+        town = Town.serving(
+                p -> p.region().equals(US) ? p.with(new RegionPolicy.Gates(1, 60_000, List.of(AP))) : atOnce(p),
+                g -> g);
+        RolloutId id = town.rollout(V2);
+        town.advance(id, AP);
+        assertThat(waits(id, US)).isEqualTo("requires");
+        town.confirm(AP);
+        assertThat(waits(id, US)).isEqualTo("nothing");
+    }
+
+    @Test
+    void a_rollout_does_not_end_the_monitoring_that_one_of_its_regions_requires() {
+        var gates = new RegionPolicy.Gates(1, 60_000, List.of(), Actor.Role.APPROVER, List.of(AP), Optional.empty(),
+                List.of());
+        town = Town.serving(
+                p -> p.region().equals(EU) ? p.with(gates) : p.with(new RegionPolicy.Monitoring(200, 86_400_000)),
+                g -> g);
+        RolloutId first = town.rollout(V2, AP);
+        town.promote(first, AP);
+        for (List<Region> regions : List.of(List.of(EU), List.of(AP, EU), List.<Region>of())) {
+            assertThat(town
+                    .refused(OPERATOR, new Command.RequestRollout(new RolloutId(town.ulid()), DIGITS, V2, regions, ""))
+                    .detail()).contains("ap-south has monitored v2 first; wait");
+        }
+        town.monitored(first, AP);
+        town.confirm(AP);
+        town.advance(town.rollout(V2, EU), EU);
+    }
+
+    @Test
+    void a_word_for_one_region_does_not_decide_on_the_shadow_that_still_runs_in_another() {
+        town = Town.serving(p -> p.withSteps(p.region().equals(US)
+                ? List.of(new Step.Mirror(5_000), new Step.Pause(Optional.of(5_000L)), PERSON, FULL)
+                : List.of(new Step.SetWeight(500), PERSON, FULL)), g -> g);
+        RolloutId id = firstWave();
+        town.confirmAll();
+        town.passed(id, AP, true);
+        town.doesAt(OPERATOR, town.rollout(id).revision(), new Command.PromoteRollout(id, ""));
+        town.passes(5_000);
+        town.passed(id, US, true);
+        assertThat(List.of(waits(id, AP), waits(id, US))).containsExactly("nothing", StepGates.PERSON);
+    }
+
+    @Test
+    void a_region_has_ten_seconds_to_confirm_however_soon_it_is_to_be_given_up() {
+        town = Town.serving(ServedFirstStoryTest::atOnce,
+                g -> new GlobalPolicy(g.waves(), g.barrier(), 0, 1, g.policyQuorum(), g.rollbackVote(), "", 1_000));
+        RolloutId id = town.rollout(V2, AP);
+        town.advance(id, AP);
+        town.passes(9_500);
+        town.confirm(AP);
+        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED);
+    }
+
+    private static RegionPolicy atOnce(RegionPolicy policy) {
+        return policy.withSteps(List.of(FULL));
+    }
+
+    private RolloutId firstWave() {
+        RolloutId id = town.rollout(V2);
+        town.advance(id, AP);
+        town.advance(id, US);
+        town.passes(1_000);
+        return id;
+    }
+
+    private String waits(RolloutId id, Region region) {
+        return StepGates.next(town.state(), id, region, town.agreed()).map(StepGates.Wait::rule).orElse("nothing");
+    }
+}
