@@ -33,6 +33,13 @@ final class HttpAnswers {
         };
     }
 
+    /** A node names the log index of what it took; a proxy's own page does not. */
+    static RegistryAnswer<Long> written(NodeClient.Response response) {
+        return response.status() / 100 == 2 && response.index() <= 0
+                ? new RegistryAnswer.Unknown<>("the answer names no log index; check whether a proxy gave it")
+                : of(response, body -> response.index());
+    }
+
     /** A question that was not answered changed nothing. */
     static <T> RegistryAnswer<T> unheard(Throwable failure) {
         return new RegistryAnswer.NotNow<>(words(failure));

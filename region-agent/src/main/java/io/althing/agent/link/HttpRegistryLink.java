@@ -97,7 +97,7 @@ public final class HttpRegistryLink implements RegistryLink {
     private CompletableFuture<RegistryAnswer<Long>> tell(Command command, Map<String, String> headers) {
         AgentRoutes.Route route = AgentRoutes.of(json, command);
         var request = new NodeClient.Request(route.method(), route.path(), headers, Optional.of(route.body().bytes()));
-        return node.send(request, response -> HttpAnswers.of(response, body -> response.index()))
+        return node.send(request, HttpAnswers::written)
                 .exceptionally(HttpAnswers::lost);
     }
 

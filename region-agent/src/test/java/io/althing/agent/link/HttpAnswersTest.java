@@ -20,4 +20,12 @@ class HttpAnswersTest {
         assertThat(passing("about:blank")).isTrue();
         assertThat(passing("https://althing.io/problems/not-found")).isFalse();
     }
+
+    @Test
+    void a_page_of_a_proxy_is_no_accepted_write() {
+        byte[] page = "<html>sign in</html>".getBytes(StandardCharsets.UTF_8);
+        assertThat(HttpAnswers.written(new NodeClient.Response(200, 0, page)))
+                .isInstanceOf(RegistryAnswer.Unknown.class);
+        assertThat(HttpAnswers.written(new NodeClient.Response(200, 7, new byte[0])).held()).contains(7L);
+    }
 }
