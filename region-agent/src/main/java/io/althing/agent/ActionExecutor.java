@@ -67,8 +67,7 @@ final class ActionExecutor {
     /** Under which ids things are said that were refused before. */
     private final Remembered<String, String> anew = new Remembered<>(MOST_SETTLED);
     private final Map<ModelName, List<RegionPolicy.Tester>> testers = new HashMap<>();
-    /** What the router last said that it serves, where that has a version which the agent did not place. */
-    private final Map<ModelName, ActualWeights> strayed = new HashMap<>();
+    private final RouterReadings readings = new RouterReadings();
     private final Set<String> lanes = new HashSet<>();
     private final Installations installations;
     private final Rehearsals rehearsals;
@@ -199,7 +198,7 @@ final class ActionExecutor {
             placed.put(actual.model(), new LocalState.Placed(plain, now, Optional.of(now.nanos()).filter(
                     at -> parts.router().capabilities().observation() == RouterCapabilities.Observation.EXTERNAL),
                     parts.router().fence(actual.model())));
-            strayed.remove(actual.model());
+            readings.forget(actual.model());
             parts.observations().serves(plain);
         }
     }
@@ -227,21 +226,13 @@ final class ActionExecutor {
         }
     }
 
-    /** Takes another version in when two readings show it. Less of a canary may be another agent's rollback, and is left alone. */
     private void compare(LocalState.Placed before, Optional<ActualWeights> found, AgentTime now) {
-        ActualWeights believed = before.actual();
-        placed.put(believed.model(), before.read(now));
-        ActualWeights earlier = strayed.remove(believed.model());
-        found.filter(other -> !other.stable().equals(believed.stable()) || (other.canary().isPresent() && !other
-                .canary().map(CanaryShare::version).equals(believed.canary().map(CanaryShare::version))))
-                .ifPresent(other -> {
-                    strayed.put(other.model(), other);
-                    if (other.equals(earlier)) {
-                        LOG.warn("the router serves another version of model {} than this agent placed; the target "
-                                + "is applied again. Check whether the router restarted", other.model());
-                        place(other, now);
-                    }
-                });
+        placed.put(before.actual().model(), before.read(now));
+        readings.strayed(before.actual(), found).ifPresent(other -> {
+            LOG.warn("the router serves another version of model {} than this agent placed; the target "
+                    + "is applied again. Check whether the router restarted", other.model());
+            place(other, now);
+        });
     }
 
     /** A router that applies something else than it was asked for says why. A node without a quorum may have an old target. */
@@ -371,6 +362,10 @@ final class ActionExecutor {
 
     Map<ModelName, LocalState.Placed> placed() {
         return placed;
+    }
+
+    RouterReadings readings() {
+        return readings;
     }
 
     Installations installations() {

@@ -130,7 +130,8 @@ public final class RegionAgent implements AutoCloseable {
             show(now, SHOW_AT_REST);
             return;
         }
-        contacts.view().ifPresent(view -> analyses.passes(now, AgentPlan.waiting(view, now.wall())));
+        contacts.view().ifPresent(view -> analyses.passes(now,
+                contacts.contact().linearizable() ? AgentPlan.waiting(view, now.wall()) : analyses.all().keySet()));
         analyses.checkIfDue(this::actual, troubles, now);
         watchRecovery(now);
         Set<AgentAction> done = new HashSet<>();
@@ -266,7 +267,7 @@ public final class RegionAgent implements AutoCloseable {
                 local.placed().keySet().stream()
                         .collect(Collectors.toMap(model -> model, parts.observations()::requestsPerSecond)),
                 shown, policy.faults(),
-                Stream.of(troubles.all().stream(), doing.installations().unserved(),
+                Stream.of(troubles.all().stream(), doing.installations().unserved(), doing.readings().missing(),
                         lease.trouble(policy.good()).stream())
                         .flatMap(sentences -> sentences).toList(),
                 lease.shown(now), parts.signer().publicKey());

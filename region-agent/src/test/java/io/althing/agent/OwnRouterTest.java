@@ -56,5 +56,19 @@ class OwnRouterTest {
         router.apply(new RouteTarget(DIGITS, 0, Optional.of(V1), Optional.empty()));
         world.passes(12_000);
         assertThat(world.serves(AP, V1)).isTrue();
+        assertThat(world.station(AP).status().troubles()).singleElement().asString().contains("gives nobody digits v2");
+    }
+
+    @Test
+    void the_canary_of_an_aborted_rollout_does_not_pass_for_that_of_the_next() {
+        ActualWeights before = router.actual(DIGITS);
+        world.abort(rollout);
+        world.until("back", () -> world.serves(AP, V1));
+        RolloutId again = world.rollout(V2, AP);
+        world.until("the next canary runs", () -> world.weight(AP) > 0);
+        router.restart(actual -> {});
+        router.apply(new RouteTarget(DIGITS, 0, before.stable(), before.canary()));
+        world.passes(12_000);
+        assertThat(router.actual(DIGITS).canary().orElseThrow().rollout()).isEqualTo(again);
     }
 }
