@@ -52,7 +52,7 @@ public final class FeatureLevel {
 
     /**
      * From this level on, a region is waited for until it serves the version, no rollout cuts short a monitoring that one of its regions requires,
-     * a person's word passes no pause before its time is over, and a confirmation has at least as long as a heartbeat.
+     * a person's word for a region that waits is none for a region whose timed pause still runs, and a confirmation has at least as long as a heartbeat.
      */
     public static final int SERVED_FIRST = 9;
 

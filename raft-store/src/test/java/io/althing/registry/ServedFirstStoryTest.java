@@ -98,6 +98,18 @@ class ServedFirstStoryTest {
     }
 
     @Test
+    void a_word_in_advance_counts_while_no_region_waits_for_one() {
+        town = Town.serving(p -> p.withSteps(
+                List.of(new Step.SetWeight(500), new Step.Pause(Optional.of(5_000L)), PERSON, FULL)), g -> g);
+        RolloutId id = firstWave();
+        town.confirmAll();
+        town.doesAt(OPERATOR, town.rollout(id).revision(), new Command.PromoteRollout(id, ""));
+        town.passes(5_000);
+        town.passed(id, US, true);
+        assertThat(waits(id, US)).isEqualTo("nothing");
+    }
+
+    @Test
     void a_region_has_ten_seconds_to_confirm_however_soon_it_is_to_be_given_up() {
         town = Town.serving(ServedFirstStoryTest::atOnce,
                 g -> new GlobalPolicy(g.waves(), g.barrier(), 0, 1, g.policyQuorum(), g.rollbackVote(), "", 1_000));

@@ -169,14 +169,15 @@ final class RolloutSteps {
                         + " has no steps to take before it is approved: althing rollout approve " + rollout.id());
             }
             var lifted = new ArrayList<Event>();
+            var early = new ArrayList<Event>();
             boolean closed = false;
             for (RegionRollout part : Rollbacks.parts(asked.state(), rollout)) {
                 RegionPolicy policy = ModelPolicies.of(asked.state(), rollout, part);
                 if (part.phase() == RegionRollout.Phase.CANARY && part.lifted() < part.step()
-                        && Policies.waitsForPerson(policy, part.step())
-                        && (!asked.follows(FeatureLevel.SERVED_FIRST)
-                                || StepGates.pauseLeft(policy, part, asked.agreed()) <= 0)) {
-                    lifted.add(new Event.PauseLifted(rollout.id(), part.region(), part.step(),
+                        && Policies.waitsForPerson(policy, part.step())) {
+                    boolean due = !asked.follows(FeatureLevel.SERVED_FIRST)
+                            || StepGates.pauseLeft(policy, part, asked.agreed()) <= 0;
+                    (due ? lifted : early).add(new Event.PauseLifted(rollout.id(), part.region(), part.step(),
                             why(asked, command.reason())));
                 }
                 Optional<Windows.Closed> window = StepGates.closed(asked.state(), part, policy, asked.at().time())
@@ -187,6 +188,11 @@ final class RolloutSteps {
                             window.filter(shut -> asked.follows(FeatureLevel.RULES)).map(Windows.Closed::until)
                                     .filter(until -> !until.equals(Instant.MAX))));
                 }
+            }
+            // a word that answers one region's question is not meant for another that has yet to ask
+            if (lifted.isEmpty() || (command.reason().isBlank()
+                    && lifted.stream().noneMatch(Event.PauseLifted.class::isInstance))) {
+                lifted.addAll(early);
             }
             if (closed && command.reason().isBlank()) {
                 List<Event> pauses = lifted.stream().filter(Event.PauseLifted.class::isInstance).toList();
