@@ -164,6 +164,21 @@ class PolicyPartsTest {
     }
 
     @Test
+    void a_monitoring_that_the_agent_missed_still_finds_the_harm() {
+        world.under("strategy: {allAtOnce: {}}\nmonitoring: {holdback: 20, duration: 15s}").serving();
+        RolloutId id = world.rollout(V3, AP);
+        world.until("almost all traffic", () -> world.weight(AP) == 8_000);
+        world.passes(500);
+        world.station(AP).down = true;
+        world.passes(16_000);
+        world.station(AP).down = false;
+        world.station(AP).restart();
+
+        world.until("an end", () -> world.state(id) != Rollout.State.MONITORING);
+        assertThat(world.part(id, AP).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
+    }
+
+    @Test
     void a_minor_failure_leaves_in_steps() {
         world.minor().under("strategy: {canary: {steps: [{setWeight: 90}, {pause: {duration: 2s}}, {setWeight: 100}]}}"
                 + "\nrollback: {minor: {gradual: [50, 20, 0]}}").serving();

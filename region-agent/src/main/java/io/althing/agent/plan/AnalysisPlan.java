@@ -165,7 +165,8 @@ final class AnalysisPlan {
                 .orElse(Long.MAX_VALUE);
         long wanted = part.policy().monitoring().map(RegionPolicy.Monitoring::durationMillis).orElse(0L);
         boolean over = !now.halted(part.rollout()) && now.now().wall().toEpochMilli() - wanted >= since
-                && state.finding() != AnalysisState.Finding.ROLLBACK;
+                && state.finding() != AnalysisState.Finding.ROLLBACK
+                && (!comparing(part) || watched(now, state) >= wanted);
         long check = Math.max(state.evidence().check(), part.part().lastCheck() + 1);
         return over
                 ? report(now, part, part.policy().steps().size(),
@@ -178,7 +179,18 @@ final class AnalysisPlan {
     /** The registry counts a pause from its order, also while the version loads or nobody watches. */
     private static boolean paused(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
         long pause = Policies.pauseAfter(part.policy(), part.part().step()) * (part.part().slow() ? 2 : 1);
-        return now.now().since(state.since()).plus(state.watchedEarlier()).toMillis() >= pause;
+        return watched(now, state) >= pause;
+    }
+
+    /** Milliseconds for which the agent has watched the step. */
+    private static long watched(AgentPlan.Situation now, AnalysisState state) {
+        return now.now().since(state.since()).plus(state.watchedEarlier()).toMillis();
+    }
+
+    /** Whether the monitoring has something to judge, and does not only keep the version before loaded. */
+    private static boolean comparing(RegionView.Part part) {
+        return AnalysisSettings.judges(part.policy())
+                && part.policy().monitoring().filter(m -> m.holdbackBasisPoints() > 0).isPresent();
     }
 
     /** A policy without metrics has nothing to wait for but its pauses, which the registry counts. */
