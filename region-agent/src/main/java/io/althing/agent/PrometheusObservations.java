@@ -89,7 +89,7 @@ public final class PrometheusObservations implements Observations {
     public void newStep(ModelName model, RolloutId rollout) {
         parts.own().newStep(model, rollout);
         if (begun.contains(rollout)) {
-            scrapes(rollout).newStep();
+            scrapes(rollout).newStep(parts.clock().now());
         } else {
             checks.computeIfAbsent(rollout, id -> ask(() -> parts.source().drain(model, rollout)));
         }

@@ -9,7 +9,7 @@ import java.util.Optional;
 /** What a metrics server's answers about one rollout are worth. It answers also when it gets no samples, and its samples lag. Not thread-safe. */
 final class Scrapes {
     /** More than Prometheus' default time between two scrapes. */
-    private static final Duration LATEST = Duration.ofSeconds(90);
+    static final Duration LATEST = Duration.ofSeconds(90);
 
     private final Duration delay;
     private boolean hadRequests;
@@ -20,6 +20,7 @@ final class Scrapes {
     private Optional<AgentTime> answeredAt = Optional.empty();
     private boolean overdue;
     private boolean mixed;
+    private long stepBegan;
     private Optional<AgentTime> firstOfStep = Optional.empty();
 
     /** @param delay how old the counters are that the server is asked for */
@@ -32,7 +33,8 @@ final class Scrapes {
         awaited = true;
     }
 
-    void newStep() {
+    void newStep(AgentTime now) {
+        stepBegan = now.nanos();
         mixed = true;
         firstOfStep = Optional.empty();
     }
@@ -50,6 +52,9 @@ final class Scrapes {
         gone = hadRequests && !series;
         if (!mixed) {
             return answer;
+        }
+        if (askedAt.since(stepBegan).isNegative()) {
+            return ArmWindows.EMPTY;
         }
         AgentTime first = firstOfStep.orElse(askedAt);
         firstOfStep = Optional.of(first);

@@ -154,7 +154,17 @@ class LaggingScrapesTest {
     void with_a_delay_counting_in_a_new_step_begins_so_much_later() {
         var arm = new ArmWindow(10, 0, List.of(), LabelCounts.NONE);
         var scrapes = new Scrapes(INTERVAL);
-        scrapes.newStep();
+        scrapes.newStep(time());
+        assertThat(IntStream.range(0, 3).mapToObj(check -> scrapes.counted(new ArmWindows(arm, arm), true,
+                new AgentTime(check * INTERVAL.toNanos(), Instant.EPOCH)).canary().requests()).toList())
+                .containsExactly(0L, 0L, 10L);
+    }
+
+    @Test
+    void an_answer_that_was_asked_for_under_the_old_weight_is_not_the_first_of_the_step() {
+        var arm = new ArmWindow(10, 0, List.of(), LabelCounts.NONE);
+        var scrapes = new Scrapes(Duration.ZERO);
+        scrapes.newStep(new AgentTime(1, Instant.EPOCH));
         assertThat(IntStream.range(0, 3).mapToObj(check -> scrapes.counted(new ArmWindows(arm, arm), true,
                 new AgentTime(check * INTERVAL.toNanos(), Instant.EPOCH)).canary().requests()).toList())
                 .containsExactly(0L, 0L, 10L);
