@@ -93,9 +93,11 @@ final class Buckets {
         return all.values();
     }
 
-    /** The highest finite edge, or 0 if there is only the infinite one; empty without buckets. */
-    static Optional<Duration> lastEdge(Set<JsonNode> series) {
-        return series.stream().map(Buckets::edge).map(edge -> Double.isFinite(edge) ? edge : 0).max(Double::compare)
+    /** Up to where all histograms that grew have finite edges; 0 if one has only the infinite edge, empty if none grew. */
+    static Optional<Duration> lastEdge(Map<JsonNode, Double> growth) {
+        return edges(growth).stream()
+                .map(edges -> edges.stream().filter(Double::isFinite).max(Double::compare).orElse(0.0))
+                .min(Double::compare)
                 .map(seconds -> Duration.of(Math.round(seconds * MICROS), ChronoUnit.MICROS));
     }
 

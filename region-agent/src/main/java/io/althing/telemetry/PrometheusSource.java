@@ -118,8 +118,9 @@ public final class PrometheusSource implements MetricSource {
         }
     }
 
-    /** Counters as they stood: what they measure, and per series its labels and where it stands; and whether the canary's requests had any. */
-    private record Reading(Map<String, Map<JsonNode, CounterGrowth.Standing>> counters, boolean canary) {
+    /** Counters as they stood: what they measure, and per series its labels and where it stands; whether the canary's requests had any; its last bucket. */
+    private record Reading(Map<String, Map<JsonNode, CounterGrowth.Standing>> counters, boolean canary,
+            Optional<Duration> lastBucket) {
         Map<JsonNode, CounterGrowth.Standing> of(String counter) {
             return counters.getOrDefault(counter, Map.of());
         }
@@ -164,7 +165,8 @@ public final class PrometheusSource implements MetricSource {
         Reading before = last.get(reader);
         if (before == null) {
             last.put(reader, new Reading(read(model, arms).entrySet().stream().collect(
-                    Collectors.toMap(Map.Entry::getKey, counter -> CounterGrowth.begin(counter.getValue()))), false));
+                    Collectors.toMap(Map.Entry::getKey, counter -> CounterGrowth.begin(counter.getValue()))), false,
+                    Optional.empty()));
             return ArmWindows.EMPTY;
         }
         Map<String, Growth> growth = growth(arms, before, read(model, arms));
@@ -173,9 +175,10 @@ public final class PrometheusSource implements MetricSource {
         }
         Map<String, Map<JsonNode, CounterGrowth.Standing>> next = new TreeMap<>(before.counters());
         growth.forEach((arm, grown) -> grown.into(arm, next));
-        last.put(reader,
-                new Reading(next, growth.containsKey(CANARY) && !growth.get(CANARY).requests().growth().isEmpty()));
-        if (growth.containsKey(CANARY) && growth.get(CANARY).begins()) {
+        Optional<Growth> canary = Optional.ofNullable(growth.get(CANARY));
+        last.put(reader, new Reading(next, canary.filter(grown -> !grown.requests().growth().isEmpty()).isPresent(),
+                canary.flatMap(grown -> Buckets.lastEdge(grown.latency().growth())).or(before::lastBucket)));
+        if (canary.filter(Growth::begins).isPresent()) {
             return ArmWindows.EMPTY;
         }
         SinceRollback since = takenBack.get(model);
@@ -199,10 +202,9 @@ public final class PrometheusSource implements MetricSource {
         takenBack.put(model, new SinceRollback(version));
     }
 
-    /** The highest finite edge of the canary's latency buckets; empty if none was read yet. */
+    /** Up to where the canary's latest latencies could be told apart; empty if none was counted yet. */
     public Optional<Duration> lastBucket(RolloutId rollout) {
-        return Optional.ofNullable(last.get(rollout))
-                .flatMap(reading -> Buckets.lastEdge(reading.of(CANARY + LATENCY).keySet()));
+        return Optional.ofNullable(last.get(rollout)).flatMap(Reading::lastBucket);
     }
 
     /** Whether the last {@link #drain} found any series of the canary's requests; false after the first. */

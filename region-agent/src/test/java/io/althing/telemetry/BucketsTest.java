@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.althing.telemetry.ArmWindow.LatencyCount;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,14 @@ class BucketsTest {
         assertThat(counts).anyMatch(latency -> latency.micros() > 2_500_000 && latency.count() == 1);
         assertThat(above(counts, 0)).isEqualTo(201);
         assertThat(above(counts, 250_000)).isBetween(19L, 21L);
+    }
+
+    @Test
+    void latencies_are_told_apart_up_to_the_lowest_last_edge_of_the_processes_that_have_requests() {
+        Map<JsonNode, Double> all = new HashMap<>(OLD);
+        all.putAll(NEW);
+        all.putAll(histogram("idle", "0.1", 0, "+Inf", 0));
+        assertThat(Buckets.lastEdge(all)).contains(Duration.ofSeconds(1));
     }
 
     private static long above(List<LatencyCount> counts, long micros) {
