@@ -5,8 +5,10 @@ import io.althing.canary.MetricCounts;
 import io.althing.policy.AnalysisSettings;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import io.althing.registry.MetricNames;
+import io.althing.registry.MetricRule;
 import io.althing.telemetry.Visits;
 import io.althing.telemetry.ArmWindows;
 import io.althing.agent.plan.Gating;
@@ -14,6 +16,7 @@ import io.althing.canary.Arm;
 import io.althing.telemetry.ArmWindow;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What keeps a canary from going forward although no harm is proven: numbers that are missing, no room, labels that say nothing. Not thread-safe. */
@@ -124,8 +127,19 @@ final class Hindrances {
         lastBucket = edge;
     }
 
+    /** That latency in milliseconds, for each metric of latency. */
+    Map<String, Double> ceilings() {
+        return lastBucket.map(edge -> matter.policy().analysis().metrics().stream()
+                .filter(rule -> MetricNames.source(rule) == MetricNames.Source.LATENCIES)
+                .collect(Collectors.toMap(MetricRule::name, rule -> millis(edge)))).orElse(Map.of());
+    }
+
+    private static double millis(Duration edge) {
+        return edge.toNanos() / 1e6;
+    }
+
     private Optional<String> beyond(Duration edge, List<MetricCounts> totals) {
-        double millis = edge.toNanos() / 1e6;
+        double millis = millis(edge);
         return Gating.metrics(matter.policy()).stream()
                 .filter(rule -> MetricNames.source(rule) == MetricNames.Source.LATENCIES)
                 .filter(rule -> totals.stream().anyMatch(counts -> counts.metric().equals(rule.name())

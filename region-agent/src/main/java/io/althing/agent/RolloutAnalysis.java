@@ -61,6 +61,7 @@ final class RolloutAnalysis {
     private final CanaryAnalysis analysis;
     private final CheckHistory history;
     private final Hindrances hindrances;
+    private final Absence absence = new Absence();
     private final AnalysisTime time;
     private Optional<Check> last = Optional.empty();
     /** Whether the last check was taken in this step, and since the agent started. */
@@ -282,6 +283,10 @@ final class RolloutAnalysis {
         passes(now, false);
         hindrances.check(windows, Optional.of(visits).filter(known -> counting != Observations.Counting.REQUESTS),
                 lacking);
+        hindrances.ceilings().forEach(analysis::ceiling);
+        if (counting == Observations.Counting.REQUESTS) {
+            absence.check(windows, visits, now);
+        }
         Feed.all(analysis, matter.policy(), windows.withoutOutage());
         PolicyTraits.step(matter.policy(), step, RegionPolicy.Step.Mirror.class)
                 .ifPresent(copies -> Feed.mirrored(analysis, matter.policy(), windows));
@@ -357,7 +362,8 @@ final class RolloutAnalysis {
 
     /** Why nothing goes forward by what is known; empty if it may. */
     Optional<String> lacking() {
-        return hindrances.first(totals()).or(analysis::cutAtZero).or(analysis::offGrid);
+        return hindrances.first(totals()).or(analysis::cutAtZero).or(analysis::offGrid)
+                .or(() -> last.filter(check -> current).map(Check::totals).flatMap(absence::lacking));
     }
 
     /** The checks' counts as they go with a failed analysis. */

@@ -79,8 +79,7 @@ public final class CanaryAnalysis {
     /**
      * Declares the share of the canary within a step; so far it was not known, or another.
      *
-     * @param share
-     *            as {@link StepStart#weight}
+     * @param share as {@link StepStart#weight}
      */
     public void declare(int share) {
         if (weight != share) {
@@ -92,8 +91,7 @@ public final class CanaryAnalysis {
     /**
      * Tells that arrivals are routed by another share within a step.
      *
-     * @param share
-     *            as {@link StepStart#routed}
+     * @param share as {@link StepStart#routed}
      */
     public void route(int share) {
         ratio.newShare(share / (double) StepStart.FULL);
@@ -163,8 +161,7 @@ public final class CanaryAnalysis {
     /**
      * Counts equal values of a quantile, mean or distribution.
      *
-     * @param count
-     *            how many, at least 0
+     * @param count how many, at least 0
      */
     public void record(Arm arm, String metric, double value, long count) {
         if (count < 0) {
@@ -252,6 +249,11 @@ public final class CanaryAnalysis {
         return metrics.values().stream().filter(m -> m.settings().gating() && m.offGrid()).findFirst()
                 .map(m -> "the quantile of " + m.settings().name() + " is not between 0.0001 and 250000, where values"
                         + " can be compared; send them in another unit, and none below 0");
+    }
+
+    /** The metric's source only guesses at values above this: nothing proves safety while the canary lies there. Not part of a snapshot. */
+    public void ceiling(String metric, double value) {
+        process(metric).ceiling(value);
     }
 
     /** Whether the canary's share may be another in each check from now on, as under a bandit. Not part of a snapshot. */

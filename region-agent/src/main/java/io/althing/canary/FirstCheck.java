@@ -35,6 +35,13 @@ final class FirstCheck {
                 rest.total(Arm.CANARY) / (double) rest.total(), joined));
     }
 
+    /** The canary's values without stable's, for an objective. */
+    static Optional<BetProcess.Observed> alone(Cells check, Scale scale, long joined) {
+        var canary = new Cells(check.size());
+        canary.add(Arm.CANARY, check.occupied(Arm.CANARY));
+        return of(canary, scale, joined);
+    }
+
     /** The cell of the value that has so many before it. */
     private static int cell(long[] counts, long rank) {
         int cell = 0;

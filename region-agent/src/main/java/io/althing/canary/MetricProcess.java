@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
 /** Everything the engine keeps about one metric. */
@@ -35,6 +36,7 @@ final class MetricProcess {
     /** Checks that were joined with one on which nothing was bet. */
     private long unbet;
     private boolean shifting;
+    private OptionalDouble ceiling = OptionalDouble.empty();
 
     MetricProcess(MetricSettings settings, Tuning tuning) {
         this.settings = settings;
@@ -112,6 +114,16 @@ final class MetricProcess {
         return edges.filter(grid -> grid.hideHarm(totals, open)).isPresent();
     }
 
+    void ceiling(double value) {
+        ceiling = OptionalDouble.of(value);
+    }
+
+    /** Whether values were counted as others, which makes the arms look alike. A proof of safety made of them would outlast their correction. */
+    private boolean distorted() {
+        return offGrid() || cut() || ceiling.stream().anyMatch(most -> Level
+                .of(settings.kind(), cumulative().plus(counts(open)).canary()).orElse(0) > most);
+    }
+
     void shifting(boolean share) {
         shifting = share;
     }
@@ -174,7 +186,7 @@ final class MetricProcess {
         Cells lately = shared.before().total() >= Past.ENOUGH ? shared.before() : past;
         if (lately.total() >= Past.ENOUGH) {
             rollback.close(observed(lately, declared, joined));
-            promote.filter(braid -> past.total() >= Past.ENOUGH && !stopped && !outage && !down && !offGrid()
+            promote.filter(braid -> past.total() >= Past.ENOUGH && !stopped && !outage && !down && !distorted()
                     && telling()).ifPresent(braid -> braid.close(observed(past, declared, joined)));
             unbet = 0;
         } else {
@@ -213,6 +225,7 @@ final class MetricProcess {
     private void closeFirst(long joined) {
         Optional<BetProcess.Observed> first = settings.kind() instanceof MetricKind.Rate || mean.isPresent()
                 ? FirstCheck.of(open, scale, joined + unbet)
+                        .or(() -> settings.limits().slo().flatMap(slo -> FirstCheck.alone(open, scale, joined + unbet)))
                 : Optional.empty();
         first.ifPresent(rollback::close);
         unbet = first.isPresent() ? 0 : unbet + joined - 1;

@@ -1,0 +1,59 @@
+package io.althing.agent;
+
+import io.althing.agent.plan.AgentTime;
+import io.althing.canary.Check;
+import io.althing.telemetry.ArmWindow;
+import io.althing.telemetry.ArmWindows;
+import io.althing.telemetry.Visits;
+import java.util.Optional;
+
+/**
+ * Notices that nothing is reported of one version any more while the other has users. No check closes then, so the verdict stays what it was, whatever the
+ * canary does. Where the gateway splits the traffic, its arrivals show that. Not thread-safe.
+ */
+final class Absence {
+    /** Chance leaves out so many expected requests about once in a million times. */
+    private static final double EXPECTED = 14;
+
+    private final Gap canary = new Gap();
+    private final Gap stable = new Gap();
+
+    /** The time since a version's last request. */
+    private static final class Gap {
+        private Optional<AgentTime> since = Optional.empty();
+        /** Whether a late scrape does not explain it. */
+        private boolean lasting;
+        private long requestsOfOther;
+
+        void check(long own, long other, AgentTime now) {
+            since = own > 0 ? Optional.of(now) : since;
+            requestsOfOther = own > 0 ? 0 : requestsOfOther + other;
+            lasting = since.filter(at -> now.since(at.nanos()).compareTo(Scrapes.LATEST) < 0).isEmpty();
+        }
+
+        Optional<String> lacking(String version, long ownInStep, long otherInStep) {
+            return lasting && otherInStep > 0 && (double) requestsOfOther * ownInStep >= EXPECTED * otherInStep
+                    ? Optional.of("no request of " + version + " was counted during the other version's last "
+                            + requestsOfOther + "; check that it still gets requests, and that they are reported")
+                    : Optional.empty();
+        }
+    }
+
+    void check(ArmWindows windows, Visits visits, AgentTime now) {
+        long ofCanary = requests(windows.canary(), visits.canary());
+        long ofStable = requests(windows.stable(), visits.stable());
+        canary.check(ofCanary, ofStable, now);
+        stable.check(ofStable, ofCanary, now);
+    }
+
+    /** Regular users are in the visits alone, a metrics server's requests in the window alone. */
+    private static long requests(ArmWindow window, Visits.Count visits) {
+        return Math.max(window.requests(), visits.arrivals());
+    }
+
+    /** Why the versions are not compared any more; empty if they are, or if one had no users in the step. */
+    Optional<String> lacking(Check.Totals step) {
+        return canary.lacking("the canary", step.stepCanary(), step.stepStable())
+                .or(() -> stable.lacking("the stable version", step.stepStable(), step.stepCanary()));
+    }
+}

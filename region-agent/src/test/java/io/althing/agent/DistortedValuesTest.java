@@ -1,0 +1,73 @@
+package io.althing.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.agent.plan.AgentTime;
+import io.althing.agent.plan.AnalysisState.Finding;
+import io.althing.telemetry.ArmWindow;
+import io.althing.telemetry.ArmWindows;
+import io.althing.telemetry.LabelCounts;
+import io.althing.telemetry.Measured;
+import io.althing.telemetry.Outcomes;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+/** Values that were counted as others prove no safety, also after the user has done what the status advises. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class DistortedValuesTest {
+    private static final String STEPS = "{canary: {steps: [{setWeight: 50}, {setWeight: 100}]}}";
+
+    private long now;
+
+    private AgentTime time() {
+        return new AgentTime(now, Instant.EPOCH.plusNanos(now));
+    }
+
+    private RolloutAnalysis analysis(String metric) {
+        var analysis = new RolloutAnalysis(JudgedUsers.matter(STEPS, metric, "30s"), 0);
+        analysis.counts(Observations.Counting.REQUESTS);
+        analysis.enter(0, 5_000, time());
+        return analysis;
+    }
+
+    private Finding after(int checks, RolloutAnalysis analysis, ArmWindow stable, ArmWindow canary) {
+        for (int check = 0; check < checks; check++) {
+            now += Duration.ofSeconds(30).toNanos();
+            analysis.check(new ArmWindows(stable, canary), time());
+        }
+        return analysis.state().finding();
+    }
+
+    private static ArmWindow taking(long millis) {
+        return new ArmWindow(300, 0, List.of(new ArmWindow.LatencyCount(millis * 1_000, 300)), LabelCounts.NONE);
+    }
+
+    @Test
+    void latencies_above_the_last_bucket_prove_nothing_once_there_are_higher_buckets() {
+        RolloutAnalysis analysis = analysis(
+                "{name: latency_p95, kind: quantile, quantile: 0.95, bad: increase, promoteWithin: {ratio: 1.5}}");
+        analysis.hindrances().lastBucket(Optional.of(Duration.ofMillis(100)));
+        assertThat(after(5, analysis, taking(150), taking(150))).isEqualTo(Finding.PARTIAL);
+        analysis.hindrances().lastBucket(Optional.of(Duration.ofSeconds(10)));
+        assertThat(after(1, analysis, ArmWindow.EMPTY, ArmWindow.EMPTY)).isEqualTo(Finding.NO_DATA);
+        assertThat(after(5, analysis, taking(200), taking(200))).isEqualTo(Finding.PROMOTE);
+    }
+
+    private static ArmWindow earning(double most, double oneInTen) {
+        return new ArmWindow(1_000, 0, List.of(), LabelCounts.NONE, List.of(new Measured("profit",
+                List.of(new Measured.ValueCount(oneInTen, 100), new Measured.ValueCount(most, 900)))), Outcomes.NONE);
+    }
+
+    @Test
+    void values_that_were_cut_at_zero_prove_nothing_once_they_are_shifted() {
+        RolloutAnalysis analysis = analysis(
+                "{name: profit, kind: mean, cap: 1020, bad: decrease, promoteWithin: {absolute: 1}}");
+        assertThat(after(25, analysis, earning(10, 0), earning(10, -13))).isEqualTo(Finding.PARTIAL);
+        assertThat(after(4, analysis, earning(1_010, 1_000), earning(1_010, 987))).isEqualTo(Finding.CONTINUE);
+    }
+}

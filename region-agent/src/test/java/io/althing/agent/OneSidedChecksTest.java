@@ -1,0 +1,91 @@
+package io.althing.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.agent.plan.AgentTime;
+import io.althing.agent.plan.AnalysisState.Finding;
+import io.althing.telemetry.ArmWindow;
+import io.althing.telemetry.ArmWindows;
+import io.althing.telemetry.LabelCounts;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+/** Checks in which one version has few requests, or none. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class OneSidedChecksTest {
+    private static final String STEPS = "{canary: {steps: [{setWeight: 50}, {setWeight: 100}]}}";
+
+    private long now;
+
+    private AgentTime time() {
+        return new AgentTime(now, Instant.EPOCH.plusNanos(now));
+    }
+
+    private RolloutAnalysis analysis(String metric) {
+        var analysis = new RolloutAnalysis(JudgedUsers.matter(STEPS, metric, "30s"), 0);
+        analysis.counts(Observations.Counting.REQUESTS);
+        analysis.enter(0, 5_000, time());
+        return analysis;
+    }
+
+    private Finding after(int checks, RolloutAnalysis analysis, ArmWindow stable, ArmWindow canary) {
+        for (int check = 0; check < checks; check++) {
+            now += Duration.ofSeconds(30).toNanos();
+            analysis.check(new ArmWindows(stable, canary), time());
+        }
+        return analysis.state().finding();
+    }
+
+    private static ArmWindow requests(int all, int failed) {
+        return new ArmWindow(all, failed, List.of(), LabelCounts.NONE);
+    }
+
+    private RolloutAnalysis proven() {
+        RolloutAnalysis analysis = analysis(UsersStory.ERRORS);
+        assertThat(after(5, analysis, requests(300, 0), requests(300, 0))).isEqualTo(Finding.PROMOTE);
+        return analysis;
+    }
+
+    @Test
+    void a_canary_that_fails_while_nothing_is_reported_of_stable_is_not_promoted() {
+        RolloutAnalysis analysis = proven();
+        assertThat(after(3, analysis, ArmWindow.EMPTY, requests(300, 300))).isEqualTo(Finding.PARTIAL);
+        assertThat(analysis.state().words()).startsWith("no request of the stable version was counted");
+        assertThat(after(1, analysis, requests(300, 0), requests(300, 300))).isEqualTo(Finding.ROLLBACK);
+    }
+
+    @Test
+    void a_canary_that_has_ceased_to_report_waits_for_its_next_request() {
+        RolloutAnalysis analysis = proven();
+        assertThat(after(3, analysis, requests(300, 0), ArmWindow.EMPTY)).isEqualTo(Finding.PARTIAL);
+        assertThat(after(1, analysis, requests(300, 0), requests(300, 0))).isEqualTo(Finding.PROMOTE);
+    }
+
+    @Test
+    void a_restart_does_not_end_that_wait() {
+        RolloutAnalysis before = proven();
+        after(3, before, requests(300, 0), ArmWindow.EMPTY);
+        RolloutAnalysis analysis = RolloutAnalysis.resume(before.matter(),
+                before.memory(Optional.empty(), Optional.empty()));
+        analysis.counts(Observations.Counting.REQUESTS);
+        analysis.enter(0, 5_000, time());
+        assertThat(after(1, analysis, requests(300, 0), ArmWindow.EMPTY)).isEqualTo(Finding.PARTIAL);
+    }
+
+    @Test
+    void a_late_scrape_or_a_quiet_night_holds_up_nothing() {
+        assertThat(after(2, proven(), requests(300, 0), ArmWindow.EMPTY)).isEqualTo(Finding.PROMOTE);
+        assertThat(after(10, proven(), requests(1, 0), ArmWindow.EMPTY)).isEqualTo(Finding.PROMOTE);
+    }
+
+    @Test
+    void an_objective_that_few_callers_break_fails_the_analysis_although_stable_has_one_caller() {
+        RolloutAnalysis analysis = analysis("{name: error_rate, kind: rate, bad: increase, slo: 0.001}");
+        assertThat(after(1, analysis, requests(1, 0), requests(35, 35))).isEqualTo(Finding.ROLLBACK);
+    }
+}
