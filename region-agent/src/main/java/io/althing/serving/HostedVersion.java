@@ -354,7 +354,7 @@ final class HostedVersion {
 
     /** For a request of which this gateway understands the outline only. */
     private Outcome relayed(UpstreamRelay.Answer answer, OipSketch question) throws InferenceException {
-        check.requireNumbers(answer.outputs());
+        question.require(check, answer.outputs());
         return new Outcome.Answer(answer.message(), question.prediction(answer.outputs(), loaded.schema()),
                 Optional.empty());
     }

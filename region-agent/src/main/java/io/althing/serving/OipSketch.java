@@ -19,9 +19,10 @@ import java.util.function.Consumer;
  * be counted against the version.
  *
  * @param shapes of its inputs
+ * @param wanted the outputs that it names
  * @param classified whether it asks for Triton's classification, which turns scores into texts such as {@code 12.3:7:cat}
  */
-record OipSketch(List<long[]> shapes, boolean classified) {
+record OipSketch(List<long[]> shapes, List<String> wanted, boolean classified) {
     private static final ObjectMapper JSON = new ObjectMapper(OipTensors.OF_CLIENTS);
     /** Of all that a request holds beside its data. */
     private static final int MOST_TOKENS = 100_000;
@@ -34,7 +35,7 @@ record OipSketch(List<long[]> shapes, boolean classified) {
     static Optional<OipSketch> of(OipMessage message, Consumer<String> named) {
         try (JsonParser parser = FewFields.of(message)) {
             JsonNode body = parser.nextToken() == null ? JSON.missingNode() : new Outline(parser).value();
-            named.accept(body.path("id").asText());
+            named.accept(body.path("id").asText(""));
             JsonNode inputs = body.path("inputs");
             boolean whole = inputs.isArray();
             List<long[]> shapes = new ArrayList<>();
@@ -45,10 +46,20 @@ record OipSketch(List<long[]> shapes, boolean classified) {
                 shapes.add(shape);
             }
             boolean classified = body.path("outputs").findValue("classification") != null;
-            return whole ? Optional.of(new OipSketch(shapes, classified)) : Optional.empty();
+            List<String> wanted = body.path("outputs").valueStream().map(output -> output.path("name"))
+                    .filter(JsonNode::isTextual).map(JsonNode::textValue).toList();
+            return whole ? Optional.of(new OipSketch(shapes, wanted, classified)) : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
         }
+    }
+
+    /** @throws InferenceException if these outputs are no answer to this request that can be used */
+    void require(OutputCheck check, List<Tensor> outputs) throws InferenceException {
+        if (!classified) {
+            check.requireOutputs(wanted, outputs);
+        }
+        check.requireNumbers(outputs);
     }
 
     /** The prediction in an answer to this request. */

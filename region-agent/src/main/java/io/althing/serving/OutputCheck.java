@@ -23,7 +23,26 @@ final class OutputCheck {
 
     /** @throws InferenceException with the caller's fault too if the answer is NaN where values of the request are missing */
     void require(InferRequest question, List<Tensor> outputs) throws InferenceException {
-        List<String> wanted = question.outputs();
+        requireOutputs(question.outputs(), outputs);
+        try {
+            requireNumbers(outputs);
+        } catch (InferenceException e) {
+            for (Tensor input : question.inputs()) {
+                int missing = firstBad(input);
+                if (missing >= 0) {
+                    throw new InferenceException(Fault.REQUEST,
+                            "input '" + input.name() + "' has no number at position "
+                                    + missing + ", and this model does not read missing values: " + e.getMessage()
+                                    + ". Send what stood for them in training",
+                            e);
+                }
+            }
+            throw e;
+        }
+    }
+
+    /** Looks at names, kinds and shapes, and at no value. */
+    void requireOutputs(List<String> wanted, List<Tensor> outputs) throws InferenceException {
         List<String> names = new ArrayList<>(outputs.size());
         outputs.forEach(output -> names.add(output.name()));
         for (String name : wanted) {
@@ -45,21 +64,6 @@ final class OutputCheck {
                 }
             }
         }
-        try {
-            requireNumbers(outputs);
-        } catch (InferenceException e) {
-            for (Tensor input : question.inputs()) {
-                int missing = firstBad(input);
-                if (missing >= 0) {
-                    throw new InferenceException(Fault.REQUEST,
-                            "input '" + input.name() + "' has no number at position "
-                                    + missing + ", and this model does not read missing values: " + e.getMessage()
-                                    + ". Send what stood for them in training",
-                            e);
-                }
-            }
-            throw e;
-        }
     }
 
     /**
@@ -79,7 +83,6 @@ final class OutputCheck {
         return chosen.isEmpty() ? announced : chosen;
     }
 
-    /** For a request whose parameters may change what the outputs are, as Triton's classification does. */
     void requireNumbers(List<Tensor> outputs) throws InferenceException {
         for (Tensor output : outputs) {
             requireNumbers(output);

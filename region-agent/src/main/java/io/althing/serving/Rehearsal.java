@@ -145,7 +145,7 @@ public record Rehearsal(long requests, long errors, long labelled, long right, l
             }
             return () -> {
                 List<Tensor> outputs = relay.relay(message, patience, AnswerRoom.alone()).outputs();
-                check.requireNumbers(outputs);
+                sketch.get().require(check, outputs);
                 return sketch.get().prediction(outputs, model.schema());
             };
         }

@@ -156,6 +156,7 @@ class UpstreamAnswersTest {
 
     @Test
     void tritons_classification_is_no_prediction() throws Exception {
+        metadata = "{'outputs':[{'name':'y','datatype':'FP32','shape':[-1,10]}]}";
         answer = "{'outputs':[{'name':'y','datatype':'BYTES','shape':[1,1],'data':['12.3:7:cat']}]}";
 
         assertThat(ask("", "ann", ROW.replace("}]}", "}],'outputs':[{'name':'y','parameters':{'classification':1}}]}")))
@@ -334,5 +335,28 @@ class UpstreamAnswersTest {
         assertThat(missing.get()).as("a busy server").isEmpty();
         ready = 404;
         assertThat(missing.get().orElseThrow()).contains("404", "load the version there again");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"BYTES|1|null", "INT64|1|null", "FP32|-1|1"})
+    void an_answer_is_held_against_the_metadata_whatever_the_request_holds(String datatype, int rows, String value,
+            @TempDir Path directory) throws Exception {
+        metadata = "{'outputs':[{'name':'output-1','datatype':'INT64','shape':[-1,3]}]}";
+        String request = "{'inputs':[{'name':'x','datatype':'%s','shape':[%d,1],'data':[%s]}]}".formatted(datatype,
+                rows, value);
+        Path recording = Files.writeString(directory.resolve("recorded.jsonl"), request.replace('\'', '"'));
+
+        assertThat(ask("", "ann", request)).startsWith("HTTP/1.1 502").contains("announces INT64[-1, 3]");
+        assertThat(gateway.rehearse(DIGITS, V1, recording).errors()).isOne();
+    }
+
+    @Test
+    void a_request_with_a_missing_text_may_name_one_output_and_no_id() throws Exception {
+        metadata = "{'outputs':[{'name':'output-1','datatype':'INT64','shape':[-1,1]}]}";
+        answer = answer.replace("output-1", "z");
+
+        assertThat(ask("", "ann", "{'id':null,'inputs':[{'name':'x','datatype':'BYTES','shape':[1],'data':[null]}],"
+                + "'outputs':[{'name':'z'}]}")).startsWith("HTTP/1.1 200");
+        assertThat(seen.getLast().name()).isEmpty();
     }
 }
