@@ -7,8 +7,10 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IntSummaryStatistics;
+import java.util.List;
 import java.util.Optional;
 
 /** A known number of values of one kind, filled from a JSON array of any depth. Those beyond that number are only counted. */
@@ -20,9 +22,8 @@ abstract class Values {
     final Datatype datatype;
     private final int expected;
     int count;
-    /** Of the lists that stand directly in the data. */
-    private final IntSummaryStatistics lists = new IntSummaryStatistics();
-    private int deepest;
+    /** How many values the lists in the data hold, by depth. */
+    private final List<IntSummaryStatistics> lists = new ArrayList<>();
 
     Values(String where, Datatype datatype, int expected) {
         this.expected = expected;
@@ -56,12 +57,12 @@ abstract class Values {
         }
         for (JsonToken token = parser.nextToken(); token != JsonToken.END_ARRAY; token = parser.nextToken()) {
             if (token == JsonToken.START_ARRAY) {
+                if (depth == lists.size()) {
+                    lists.add(new IntSummaryStatistics());
+                }
                 int before = count;
                 readArray(parser, depth + 1);
-                deepest = Math.max(deepest, depth + 1);
-                if (depth == 0) {
-                    lists.accept(count - before);
-                }
+                lists.get(depth).accept(count - before);
             } else if (count < expected) {
                 add(parser, token);
                 count++;
@@ -74,19 +75,54 @@ abstract class Values {
 
     /** Refuses lists that are plainly not the rows of the shape, which the values fill: read in their order, they would give other rows. */
     final void requireRows(long[] shape) throws InferenceException {
-        if (shape.length < 2 || shape[0] < 2) {
+        if (shape.length < 2 || lists.isEmpty() || count == 0) {
             return;
         }
-        long width = count / shape[0];
-        boolean asManyAsRows = lists.getCount() == shape[0];
-        if (asManyAsRows && lists.getMin() != lists.getMax()) {
-            throw fault("'" + where + ".data' has rows of " + lists.getMin() + " to " + lists.getMax()
-                    + " values; its shape " + Arrays.toString(shape) + " needs " + width + " in each");
+        long rows = 1;
+        for (int i = 0; i < shape.length - 1; i++) {
+            rows *= shape[i];
+            requireEven(rows, shape);
         }
-        if (!asManyAsRows && shape.length == 2 && deepest == 1 && width > 1 && lists.getCount() == width) {
+        long width = shape[1];
+        if (shape.length == 2 && lists.size() == 1 && rows > 1 && width > 1 && width != rows
+                && lists.getFirst().getCount() == width) {
             throw fault("'" + where + ".data' has " + width + " lists, one for each column of its shape "
                     + Arrays.toString(shape) + "; send a list for each row");
         }
+        if (lists.stream().allMatch(depth -> depth.getCount() * depth.getMin() == count)
+                && permuted(nesting(), shape)) {
+            throw fault("'" + where + ".data' is nested as " + Arrays.toString(nesting()) + ", and its shape is "
+                    + Arrays.toString(shape) + "; transpose the data to that order");
+        }
+    }
+
+    private void requireEven(long rows, long[] shape) throws InferenceException {
+        for (IntSummaryStatistics depth : lists) {
+            if (depth.getCount() == rows && depth.getMin() != depth.getMax()) {
+                throw fault("'" + where + ".data' has rows of " + depth.getMin() + " to " + depth.getMax()
+                        + " values; its shape " + Arrays.toString(shape) + " needs " + count / rows + " in each");
+            }
+        }
+    }
+
+    /** The shape of the lists, if all of one depth are equally long. */
+    private long[] nesting() {
+        long[] lengths = new long[lists.size() + 1];
+        long outer = count;
+        for (int i = 0; i < lists.size(); i++) {
+            lengths[i] = outer / lists.get(i).getMin();
+            outer = lists.get(i).getMin();
+        }
+        lengths[lists.size()] = outer;
+        return lengths;
+    }
+
+    /** Whether two shapes have the same lengths in another order. The place of a 1 moves no value. */
+    private static boolean permuted(long[] one, long[] other) {
+        long[] first = Arrays.stream(one).filter(length -> length > 1).toArray();
+        long[] second = Arrays.stream(other).filter(length -> length > 1).toArray();
+        return !Arrays.equals(first, second)
+                && Arrays.equals(Arrays.stream(first).sorted().toArray(), Arrays.stream(second).sorted().toArray());
     }
 
     final InferenceException wrong(JsonParser parser) throws IOException {

@@ -137,4 +137,19 @@ class OipReaderTest {
             assertThat(((Tensor.Floats) request.inputs().getFirst()).values()).containsExactly(1, 2, 3, 4, 5, 6, 7, 8);
         }
     }
+
+    @Test
+    void a_picture_whose_channels_come_last_is_refused_where_its_shape_has_them_first() throws InferenceException {
+        String pixels = "[[[1,0,0],[1,0,0]],[[1,0,0],[1,0,0]]]";
+
+        assertThatThrownBy(() -> table("[1,3,2,2]", "[" + pixels + "]")).hasMessageContaining("as [1, 2, 2, 3]");
+        assertThatThrownBy(() -> table("[1,3,2,2]", pixels)).hasMessageContaining("as [2, 2, 3]");
+        assertThat(table("[1,2,2,3]", pixels).inputs().getFirst().size()).isEqualTo(12);
+    }
+
+    @Test
+    void a_sequence_with_uneven_steps_is_refused() {
+        assertThatThrownBy(() -> table("[1,2,3]", "[[[1,2],[3,4,5,6]]]"))
+                .hasMessageContaining("rows of 2 to 4 values");
+    }
 }
