@@ -22,6 +22,8 @@ public enum LabelMatch {
     /** From here on a probability says yes. */
     public static final double THRESHOLD = 0.5;
 
+    /** Sums in single precision leave the range of a probability: ten trees that agree give 1.0000001. */
+    private static final double ROUNDING = 1e-4;
     /** One label in so many may be of another kind than the predictions. */
     private static final int ODD_ONES = 100;
 
@@ -85,11 +87,14 @@ public enum LabelMatch {
         if (whole(predicted)) {
             return whole(label) ? WRONG : INCOMPARABLE;
         }
-        boolean probability = predicted.signum() > 0 && predicted.compareTo(BigDecimal.ONE) < 0;
         boolean yes = label.compareTo(BigDecimal.ONE) == 0;
-        return probability && (yes || label.signum() == 0)
+        return isProbability(predicted.doubleValue()) && (yes || label.signum() == 0)
                 ? right(yes == predicted.doubleValue() >= THRESHOLD)
                 : INCOMPARABLE;
+    }
+
+    static boolean isProbability(double score) {
+        return score >= -ROUNDING && score <= 1 + ROUNDING;
     }
 
     private static LabelMatch right(boolean same) {

@@ -33,7 +33,7 @@ final class Prediction {
         String name = known.isEmpty() ? null : decisive(known).name();
         for (Tensor tensor : outputs) {
             if (tensor.name().equals(name)) {
-                return oneRow(tensor, inputs) ? read(tensor) : Optional.empty();
+                return tensor.size() > 0 && oneRow(tensor, inputs) ? read(tensor) : Optional.empty();
             }
         }
         return Optional.empty();
@@ -67,7 +67,7 @@ final class Prediction {
         }
         double first = Double.parseDouble(one);
         double second = Double.parseDouble(other);
-        boolean probabilities = Math.min(first, second) >= 0 && Math.max(first, second) <= 1;
+        boolean probabilities = LabelMatch.isProbability(first) && LabelMatch.isProbability(second);
         return probabilities
                 ? (first >= LabelMatch.THRESHOLD) == (second >= LabelMatch.THRESHOLD)
                 : Examples.near(second, first);

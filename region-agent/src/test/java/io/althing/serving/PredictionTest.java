@@ -88,4 +88,18 @@ class PredictionTest {
         assertThat(Prediction.alike("13.1", "13.4")).isFalse();
         assertThat(Prediction.alike("1001", "1002")).isFalse();
     }
+
+    @Test
+    void a_probability_that_rounding_took_beyond_its_bounds_is_still_one() {
+        assertThat(LabelMatch.of("1.0000001", "1")).isEqualTo(LabelMatch.RIGHT);
+        assertThat(LabelMatch.of("1.0000001", "0")).isEqualTo(LabelMatch.WRONG);
+        assertThat(LabelMatch.of("-1.1920929E-7", "0")).isEqualTo(LabelMatch.RIGHT);
+        assertThat(LabelMatch.of("1.01", "1")).isEqualTo(LabelMatch.INCOMPARABLE);
+        assertThat(Prediction.alike("1.0000001", "0.9")).isTrue();
+    }
+
+    @Test
+    void an_empty_list_of_scores_is_no_prediction() {
+        assertThat(of(1, List.of(), floats("scores", new long[]{1, 0}))).isEmpty();
+    }
 }
