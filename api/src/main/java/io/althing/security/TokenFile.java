@@ -4,12 +4,11 @@ import io.althing.files.AtRest;
 import io.althing.files.EditedText;
 import io.althing.registry.Actor;
 import io.althing.registry.Region;
+import io.althing.registry.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.security.MessageDigest;
@@ -47,9 +46,10 @@ public final class TokenFile implements Authenticator {
     private volatile Contents contents;
     private String complaint = "";
 
-    private record Stamp(FileTime changed, long size, Object key) {
-        /** No file has it: whatever lies there next is read, also a backup with its old time. */
-        private static final Stamp NONE = new Stamp(FileTime.fromMillis(0), -1, "");
+    /** The digest of the file: all tokens' digests have one length, and some tools give all files one time. */
+    private record Stamp(Sha256 content) {
+        /** No token file has it, so whatever lies there next is read. */
+        private static final Stamp NONE = new Stamp(Sha256.of("no file"));
     }
 
     private record Contents(Stamp stamp, List<TokenEntry> entries, List<Holder> holders) {
@@ -160,8 +160,7 @@ public final class TokenFile implements Authenticator {
     }
 
     private Stamp stamp() throws IOException {
-        var attributes = Files.readAttributes(file, BasicFileAttributes.class);
-        return new Stamp(attributes.lastModifiedTime(), attributes.size(), String.valueOf(attributes.fileKey()));
+        return new Stamp(Sha256.of(Files.readAllBytes(file)));
     }
 
     private void requirePrivate() throws IOException {

@@ -238,4 +238,17 @@ class TokenFileTest {
                 .hasMessageContaining(says)
                 .hasMessageContaining(file.toString());
     }
+
+    @Test
+    void a_token_is_replaced_by_a_copy_that_keeps_the_time_of_the_file() throws IOException {
+        var tokens = new TokenFile(file, new Region("eu-west"), CLOCK);
+        FileTime time = Files.getLastModifiedTime(file);
+        write(Files.readString(file).replace(OLGA.sha256().value(), TokenEntry.digest("new secret").value()));
+        Files.setLastModifiedTime(file, time);
+        tokens.refresh();
+        tokens.refresh();
+
+        assertThat(tokens.judge(Optional.of("Bearer secret of olga"))).isInstanceOf(Judgement.Refused.class);
+        assertThat(tokens.judge(Optional.of("Bearer new secret"))).isInstanceOf(Judgement.Known.class);
+    }
 }
