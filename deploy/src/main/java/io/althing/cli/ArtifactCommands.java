@@ -69,10 +69,9 @@ final class ArtifactCommands {
             Path part = Files.createFile(to.resolveSibling("althing-" + UUID.randomUUID() + ".part"));
             part.toFile().deleteOnExit();
             try {
-                client.fetch("/v1/artifacts/" + Views.text(file, "digest"), part, file.path("size").asLong());
-                if (!ArtifactFile.of(part).digest().equals(Views.text(file, "digest"))) {
-                    throw new UserError(ExitCode.REFUSED, to.getFileName() + " arrived damaged; try again");
-                }
+                String digest = Views.text(file, "digest");
+                client.fetch("/v1/artifacts/" + digest, part, file.path("size").asLong(),
+                        arrived -> ArtifactFile.of(arrived).digest().equals(digest));
                 Files.move(part, to, StandardCopyOption.REPLACE_EXISTING);
             } finally {
                 Files.deleteIfExists(part);

@@ -24,8 +24,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /**
@@ -46,7 +48,8 @@ public final class ApiClient {
     private static final Duration CHOOSING = Duration.ofSeconds(5);
     private static final int HTTP_OK = 200;
     /** A proxy without its node, no quorum, no answer from it in time, or a full disk: another region may do better. */
-    private static final Set<Integer> UNAVAILABLE = Set.of(502, 503, 504, 507);
+    private static final Set<Integer> UNAVAILABLE = Stream.concat(ApiProblem.NO_ANSWER.stream(), Stream.of(503, 507))
+            .collect(Collectors.toUnmodifiableSet());
 
     private final HttpClient http;
     private final List<Place> places;
@@ -300,6 +303,11 @@ public final class ApiClient {
      * @throws UserError if no region gives them
      */
     public void fetch(String path, Path into, long size) {
+        fetch(path, into, size, file -> true);
+    }
+
+    /** The same, from the first region whose bytes pass the check. */
+    public void fetch(String path, Path into, long size, Predicate<Path> whole) {
         StringBuilder tried = new StringBuilder();
         boolean refused = false;
         for (Place place : places) {
@@ -309,11 +317,13 @@ public final class ApiClient {
             try {
                 HttpResponse<Path> answer = Http.send(http, request.build(), BodyHandlers.ofFile(into,
                         StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING));
-                if (answer.statusCode() == HTTP_OK) {
+                boolean given = answer.statusCode() == HTTP_OK;
+                if (given && whole.test(into)) {
                     return;
                 }
                 refused |= !UNAVAILABLE.contains(answer.statusCode());
-                tried.append("\n  ").append(place.region()).append(" answers ").append(answer.statusCode());
+                tried.append("\n  ").append(place.region())
+                        .append(given ? ": it arrived damaged" : " answers " + answer.statusCode());
             } catch (IOException e) {
                 refused |= !neverSent(e) && !(e instanceof HttpTimeoutException);
                 tried.append("\n  ").append(place.region()).append(": ").append(e);

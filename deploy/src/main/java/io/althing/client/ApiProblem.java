@@ -2,6 +2,7 @@ package io.althing.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * An error answer of the API, in the form of RFC 9457.
@@ -11,8 +12,8 @@ import java.util.Optional;
  * @param rule the rule that says not now, empty if none
  */
 public record ApiProblem(int status, String type, String title, String detail, String field, String rule) {
-    private static final int BAD_GATEWAY = 502;
-    private static final int GATEWAY_TIMEOUT = 504;
+    /** A proxy got no answer from its node; from 520 on these are Cloudflare's. */
+    static final Set<Integer> NO_ANSWER = Set.of(502, 504, 520, 521, 522, 523, 524, 525, 526, 530);
 
     static ApiProblem of(int status, Optional<JsonNode> body) {
         JsonNode json = body.orElseGet(com.fasterxml.jackson.databind.node.MissingNode::getInstance);
@@ -24,7 +25,7 @@ public record ApiProblem(int status, String type, String title, String detail, S
 
     /** Whether the change may or may not have been made. */
     public boolean outcomeUnknown() {
-        return status == BAD_GATEWAY || status == GATEWAY_TIMEOUT || "outcome-unknown".equals(type);
+        return NO_ANSWER.contains(status) || "outcome-unknown".equals(type);
     }
 
     /** Whether the region could not act because it reaches no majority; nothing was changed. */

@@ -3,12 +3,13 @@ package io.althing.client;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 
-/** The answer is a redirect or a web page, which the API never sends: a proxy has answered, and no node got the request. */
+/** The answer is a redirect, a web page or a 404 in plain text, which the API never sends: a proxy has answered, and no node got the request. */
 final class NoApiException extends IOException {
     private static final long serialVersionUID = 1L;
     private static final int FIRST_REDIRECT = 300;
     private static final int NOT_MODIFIED = 304;
     private static final int FIRST_ERROR = 400;
+    private static final int NOT_FOUND = 404;
 
     private NoApiException(String what) {
         super(what + "; write the API's own address into endpoints.json, or let the proxy pass requests on");
@@ -16,6 +17,10 @@ final class NoApiException extends IOException {
 
     static void check(HttpResponse<?> answer) throws NoApiException {
         int status = answer.statusCode();
+        String type = answer.headers().firstValue("Content-Type").orElse("");
+        if (status == NOT_FOUND && type.startsWith("text/")) {
+            throw new NoApiException("the answer is a 404 of another server, as of a proxy whose node is down");
+        }
         if (status >= FIRST_ERROR || status == NOT_MODIFIED) {
             return;
         }
@@ -24,7 +29,7 @@ final class NoApiException extends IOException {
                     + answer.headers().firstValue("Location").map(to -> " to " + to.replaceFirst("\\?.*", ""))
                             .orElse(""));
         }
-        if (answer.headers().firstValue("Content-Type").filter(type -> type.startsWith("text/html")).isPresent()) {
+        if (type.startsWith("text/html")) {
             throw new NoApiException("the answer is a web page");
         }
     }

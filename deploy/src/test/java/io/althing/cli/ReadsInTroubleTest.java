@@ -183,4 +183,38 @@ class ReadsInTroubleTest {
         assertThat(run("vote", "show", id)).isZero();
         assertThat(said.toString().lines()).contains("no vote from eu-west");
     }
+
+    @ParameterizedTest
+    @CsvSource({"404", "521", "530"})
+    void a_rollback_passes_over_a_proxy_whose_node_is_down(int status) {
+        String read = "GET /v1/models?consistency=linearizable&pageSize=1";
+        String rollback = "POST /v1/models/digits/rollback";
+        us.answer(read, status, "<html>").answer(rollback, status, "<html>").answer(REGIONS, status, "<html>");
+        eu.answer(read, 200, "{}").answer(rollback, 200, "{}");
+
+        assertThat(run("rollback", "digits", "--reason=wrong answers")).isZero();
+        assertThat(us.asked).noneMatch(asked -> asked.line().equals(rollback));
+        assertThat(run("region", "list")).isZero();
+    }
+
+    @Test
+    void a_change_that_a_proxy_gave_up_on_is_repeated_under_its_key() {
+        us.answer("POST /v1/models", 524, "<html>");
+        eu.answer("POST /v1/models", 201, "{}");
+
+        assertThat(run("model", "create", "digits")).isZero();
+        assertThat(eu.asked.remove().key()).isEqualTo(us.asked.remove().key());
+    }
+
+    @Test
+    void a_file_that_is_damaged_in_one_region_is_fetched_from_the_next() throws IOException {
+        String digest = ArtifactFile.of(Files.writeString(dir.resolve("original"), "weights")).digest();
+        us.answer("GET /v1/models/digits/versions/v1", 200,
+                "{\"artifacts\": [{\"name\": \"model.onnx\", \"digest\": \"" + digest + "\"}]}")
+                .answer("GET /v1/artifacts/" + digest, 200, "weighty");
+        eu.answer("GET /v1/artifacts/" + digest, 200, "weights");
+
+        assertThat(run("artifact", "get", "digits", "v1", dir.toString())).isZero();
+        assertThat(dir.resolve("model.onnx")).hasContent("weights");
+    }
 }
