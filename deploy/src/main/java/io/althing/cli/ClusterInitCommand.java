@@ -7,11 +7,13 @@ import io.althing.client.UserError;
 import io.althing.local.MachineFiles;
 import io.althing.node.GenesisFiles;
 import io.althing.node.MachinePort;
+import io.althing.raft.formation.HostPort;
 import io.althing.registry.Genesis;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -24,6 +26,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "init", mixinStandardHelpOptions = true, description = "Write everything a new cluster needs: keys, certificates, tokens, and for each machine a directory to copy there.")
 final class ClusterInitCommand implements Callable<Integer> {
     private static final int HIGHEST_PORT = 65_535;
+    private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "[::]");
     private static final List<String> WRITTEN = List.of("tokens.json", "endpoints.json", "global.yaml", "keys", "trust",
             "machines");
 
@@ -89,8 +92,17 @@ final class ClusterInitCommand implements Callable<Integer> {
                 throw UserError
                         .usage("--seed " + seed.peer() + ": a machine uses four ports in a row; choose a lower one");
             }
-            if (!addresses.add(seed.peer())) {
-                throw UserError.usage("two seeds have the address " + seed.peer() + "; give each node its own");
+            String host = HostPort.parse(seed.peer()).host().toLowerCase(Locale.ROOT);
+            if (WILDCARDS.contains(host)) {
+                throw UserError
+                        .usage("--seed " + seed.peer() + ": name the address at which the others reach the node");
+            }
+            for (MachinePort port : MachinePort.values()) {
+                String address = host + ":" + port.of(seed.peer());
+                if (!addresses.add(address)) {
+                    throw UserError.usage("two seeds have the address " + address
+                            + ", since a machine uses four ports in a row; give each node its own");
+                }
             }
         }
     }

@@ -116,4 +116,11 @@ class ClusterInitTest {
         assertThat(out.toString()).contains("\ngive each node",
                 Endpoints.read(directory.resolve("endpoints.json")).authorities().orElseThrow());
     }
+
+    @Test
+    void addresses_at_which_no_cluster_can_form_are_refused_before_anything_is_written(@TempDir Path town) {
+        assertThat(init(town, "us-1.us-east@127.0.0.1:7700", "eu-1.eu-west@127.0.0.1:7703")).isEqualTo(ExitCode.USAGE);
+        assertThat(init(town, "us-1.us-east@0.0.0.0:7700", "eu-1.eu-west@10.0.1.1:7700")).isEqualTo(ExitCode.USAGE);
+        assertThat(town).isEmptyDirectory();
+    }
 }
