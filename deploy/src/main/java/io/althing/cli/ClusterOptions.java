@@ -191,14 +191,14 @@ public final class ClusterOptions {
                 .map(SharedSecret::of).or(() -> tokenOfContext().map(ClusterOptions::secretIn));
     }
 
-    /** Who names the current context's own file still means that context. Who names a file needs no contexts that can be read. */
+    /** Who names a context's own file still means that context. Who names a file needs no contexts that can be read. */
     private Optional<Path> tokenOfContext() {
         Contexts.Context chosen = cluster();
         if (chosen.tokenFile().isPresent() || context.isPresent()) {
             return chosen.tokenFile();
         }
         try {
-            return Contexts.read().currentTokenAt(chosen.target());
+            return Contexts.read().tokenAt(chosen.target());
         } catch (UserError e) {
             return Optional.empty();
         }

@@ -38,7 +38,12 @@ final class ContextCommands {
             @Parameters(paramLabel = "FILE", description = "the cluster's endpoints.json") Path target,
             @Option(names = "--token-file", paramLabel = "FILE", description = "the token to act with there (default: the one that NAME has for this FILE)") Optional<Path> token) {
         Endpoints found = Endpoints.read(target);
-        var contexts = new TreeMap<>(Contexts.read().contexts());
+        return chosen(output, Contexts.change(all -> with(all, name, target, token, output)),
+                name + ": " + found.cluster());
+    }
+
+    private static Contexts with(Contexts all, String name, Path target, Optional<Path> token, Output output) {
+        var contexts = new TreeMap<>(all.contexts());
         Path file = target.toAbsolutePath().normalize();
         Optional<Contexts.Context> before = Optional.ofNullable(contexts.get(name));
         Optional<Path> kept = token.map(given -> given.toAbsolutePath().normalize())
@@ -51,18 +56,18 @@ final class ContextCommands {
         token.filter(given -> !Files.isRegularFile(given)).ifPresent(given -> output.progress("warning: " + given
                 + " is missing or a pipe; the context keeps only its name, and each command reads it anew"));
         contexts.put(name, new Contexts.Context(file, kept));
-        return choose(output, new Contexts(Optional.of(name), contexts), name + ": " + found.cluster());
+        return new Contexts(Optional.of(name), contexts);
     }
 
     @Command(mixinStandardHelpOptions = true, description = "Let commands mean another cluster from now on.")
     int use(@Mixin Output output, @Parameters(paramLabel = "NAME") String name) {
-        Contexts all = Contexts.read();
-        all.chosen(Optional.of(name));
-        return choose(output, new Contexts(Optional.of(name), all.contexts()), name);
+        return chosen(output, Contexts.change(all -> {
+            all.chosen(Optional.of(name));
+            return new Contexts(Optional.of(name), all.contexts());
+        }), name);
     }
 
-    private static int choose(Output output, Contexts contexts, String words) {
-        contexts.write();
+    private static int chosen(Output output, Contexts contexts, String words) {
         output.print(() -> JsonNodes.tree(contexts), out -> out.println(ClusterOptions.targetOfEnvironment()
                 .map(target -> overruledBy(target) + "; unset it, and they mean " + words)
                 .orElse("commands mean " + words)));
@@ -75,12 +80,12 @@ final class ContextCommands {
 
     @Command(mixinStandardHelpOptions = true, description = "Forget a name. Nothing happens to the cluster.")
     int delete(@Mixin Output output, @Parameters(paramLabel = "NAME") String name) {
-        Contexts all = Contexts.read();
-        all.chosen(Optional.of(name));
-        var contexts = new TreeMap<>(all.contexts());
-        contexts.remove(name);
-        var left = new Contexts(all.current().filter(current -> !current.equals(name)), contexts);
-        left.write();
+        Contexts left = Contexts.change(all -> {
+            all.chosen(Optional.of(name));
+            var contexts = new TreeMap<>(all.contexts());
+            contexts.remove(name);
+            return new Contexts(all.current().filter(current -> !current.equals(name)), contexts);
+        });
         output.print(() -> JsonNodes.tree(left), out -> out.println(name + " is forgotten"));
         return ExitCode.OK;
     }

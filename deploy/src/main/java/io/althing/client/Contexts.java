@@ -5,12 +5,17 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.althing.files.EditedText;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The clusters a person works with, by names of their own: the content of {@code althing/contexts.json} under {@code XDG_CONFIG_HOME}, or
@@ -43,10 +48,12 @@ public record Contexts(@JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Str
         }
     }
 
-    /** The current context's token, if that is its endpoints.json. */
-    public Optional<Path> currentTokenAt(Path target) {
-        return current.map(name -> contexts.get(name)).filter(context -> context.isAt(target))
-                .flatMap(Context::tokenFile);
+    /** The token for an endpoints.json: the current context's if that names the file, else the one that all which name it agree on. */
+    public Optional<Path> tokenAt(Path target) {
+        List<Optional<Path>> tokens = current.map(name -> contexts.get(name)).filter(context -> context.isAt(target))
+                .map(Stream::of).orElseGet(() -> contexts.values().stream().filter(context -> context.isAt(target)))
+                .map(Context::tokenFile).distinct().toList();
+        return tokens.size() == 1 ? tokens.getFirst() : Optional.empty();
     }
 
     private static Path file() {
@@ -78,15 +85,33 @@ public record Contexts(@JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Str
         }
     }
 
-    /** @throws UserError if the file cannot be written */
-    public void write() {
-        write(file());
+    /**
+     * Replaces the contexts by what the edit makes of them, one command after the other.
+     *
+     * @throws UserError if the file cannot be read or written
+     */
+    public static Contexts change(UnaryOperator<Contexts> edit) {
+        return change(file(), edit);
+    }
+
+    static synchronized Contexts change(Path file, UnaryOperator<Contexts> edit) {
+        Path lock = file.resolveSibling("contexts.lock");
+        try {
+            Files.createDirectories(file.resolveSibling(""));
+            try (FileChannel turn = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                turn.lock();
+                Contexts changed = edit.apply(read(file));
+                changed.write(file);
+                return changed;
+            }
+        } catch (IOException e) {
+            throw new UserError(ExitCode.USAGE, Trouble.with(lock, e), e);
+        }
     }
 
     /** A symbolic link stays one. */
     void write(Path file) {
         try {
-            Files.createDirectories(file.resolveSibling(""));
             JsonNodes.writeAtomically(Files.exists(file) ? file.toRealPath() : file, JsonNodes.pretty(this) + "\n",
                     false);
         } catch (IOException e) {

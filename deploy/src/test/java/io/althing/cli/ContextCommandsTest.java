@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -130,5 +131,34 @@ class ContextCommandsTest {
     void a_token_file_that_later_commands_will_not_find_is_named() throws IOException {
         set("town.json", "--token-file", token.toString());
         assertThat(told.toString()).contains(token + " is missing or a pipe");
+    }
+
+    private static int context(String... words) {
+        String[] args = Stream.concat(Stream.of("context"), Stream.of(words)).toArray(String[]::new);
+        return Althing.commandLine(List.of(), args).setOut(new PrintWriter(new StringWriter())).execute(args);
+    }
+
+    @Test
+    void who_names_the_file_of_another_context_acts_with_its_token_unless_contexts_disagree() throws IOException {
+        try (var us = new FakeRegion("us-east")) {
+            Path town = adasTown(us);
+            context("set", "village", Files.copy(town, dir.resolve("village.json")).toString());
+            assertThat(approver(us, options("--target=" + town))).isEqualTo("Bearer ada");
+
+            context("set", "first-day", town.toString());
+            context("use", "village");
+            assertThat(approver(us, options("--target=" + town))).isEqualTo("Bearer first");
+        }
+    }
+
+    @Test
+    void contexts_that_are_set_at_once_are_all_kept() throws IOException {
+        set("town.json");
+        List<CompletableFuture<Integer>> commands = Stream.of("a", "b", "c", "d", "e", "f")
+                .map(name -> CompletableFuture.supplyAsync(
+                        () -> context("set", name, dir.resolve("town.json").toString()), Thread::startVirtualThread))
+                .toList();
+        assertThat(commands).allMatch(command -> command.join() == 0);
+        assertThat(Contexts.read().contexts()).hasSize(7);
     }
 }
