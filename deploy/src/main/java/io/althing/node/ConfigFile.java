@@ -7,6 +7,7 @@ import io.althing.codec.RecordJson;
 import io.althing.files.EditedText;
 import io.althing.policy.YamlText;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -86,10 +87,21 @@ final class ConfigFile {
     static Path data(Path file, Path written) throws ConfigException {
         Path data = file.toAbsolutePath().resolveSibling(written);
         if (written.toString().startsWith("~/") && !DataOwner.isNode(data) && !DataOwner.isAgent(data)) {
-            throw new ConfigException(file + ": field 'data' is '" + written
-                    + "', but only a shell takes ~ for a home directory; write the whole path");
+            throw noHome(file, "data", written);
         }
         return data;
+    }
+
+    /** @throws ConfigException if the directory begins with ~/, unless a folder of that name is there already */
+    static void requireWhole(Path file, String field, Path written) throws ConfigException {
+        if (written.toString().startsWith("~/") && !Files.exists(file.toAbsolutePath().resolveSibling(written))) {
+            throw noHome(file, field, written);
+        }
+    }
+
+    private static ConfigException noHome(Path file, String field, Path written) {
+        return new ConfigException(file + ": field '" + field + "' is '" + written
+                + "', but only a shell takes ~ for a home directory; write the whole path");
     }
 
     /** A field without a value is as good as none. */

@@ -182,6 +182,9 @@ public record NodeConfig(String node, String region,
     public static NodeConfig read(Path file) throws ConfigException {
         NodeConfig config = ConfigFile.read(file, NodeConfig.class);
         Path here = file.toAbsolutePath();
+        if (config.audit.cold().isPresent()) {
+            ConfigFile.requireWhole(file, "audit.cold.directory", config.audit.cold().get().directory());
+        }
         return new NodeConfig(config.node, config.region, here.resolveSibling(config.genesis),
                 ConfigFile.data(file, config.data),
                 here.resolveSibling(config.tokens), config.raft, config.api.beside(here), config.audit.beside(here),

@@ -110,8 +110,8 @@ public final class NodeMain implements AutoCloseable {
         Divergence divergence = Divergence.in(config.data());
         divergence.requireNone();
         format.requireState(codecs);
-        if (!DataOwner.isNode(config.data())) {
-            // an agent that starts at the same moment finds no files of a node yet
+        if (!DataOwner.isAgent(config.data())) {
+            // a directory that both have used stays the node's, even while an agent of an older build holds it
             stack.push(DataLock.take(config.data()));
         }
         format.mark();

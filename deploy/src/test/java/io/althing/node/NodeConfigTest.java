@@ -125,4 +125,13 @@ class NodeConfigTest {
     private Path write(String text) throws IOException {
         return Files.writeString(dir.resolve("node.yaml"), text);
     }
+
+    @Test
+    void a_cold_store_under_a_tilde_is_refused_unless_a_folder_of_that_name_is_in_use() throws Exception {
+        Path file = write(GOOD.replace("log.key}", "log.key, cold: {directory: ~/cold, keep: 10}}"));
+        assertThatThrownBy(() -> NodeConfig.read(file)).isInstanceOf(ConfigException.class)
+                .hasMessageContaining("audit.cold.directory").hasMessageContaining("write the whole path");
+        Path used = Files.createDirectories(dir.resolve("~/cold"));
+        assertThat(NodeConfig.read(file).audit().cold().orElseThrow().directory()).isEqualTo(used);
+    }
 }

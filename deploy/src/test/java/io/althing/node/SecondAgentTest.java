@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -85,5 +86,22 @@ class SecondAgentTest {
         Files.createDirectory(data.resolve("raft"));
         Files.writeString(data.resolve("identity"), "of a node\n");
         DataOwner.requireForNode(data);
+    }
+
+    @Test
+    void a_node_with_other_ports_on_the_directory_of_one_that_runs_is_refused() throws Exception {
+        GenesisFiles.create("town", "example.com/town", List.of("eu-1.eu-west@127.0.0.1:1")).write(dir);
+        Path data = Files.createDirectories(dir.resolve("node/raft")).resolveSibling("");
+        Files.writeString(data.resolve("identity"), "of a node\n");
+        Files.writeString(data.resolve("format"), "format 1\n");
+        NodeConfig second = NodeConfig.read(Files.writeString(dir.resolve("node.yaml"), """
+                {node: eu-1, region: eu-west, genesis: genesis.json, data: node, tokens: none.json,
+                 raft: {listen: "127.0.0.1:0"}, api: {host: 127.0.0.1, port: 0}, audit: {log: keys/log.key}}
+                """));
+        DataLock first = DataLock.take(data);
+        try (first) {
+            assertThatThrownBy(() -> NodeMain.start(second, NodeSeams.none(), fatal -> {}))
+                    .isInstanceOf(ConfigException.class).hasMessageContaining("another process runs");
+        }
     }
 }
