@@ -14,6 +14,7 @@ import io.althing.local.GlobalPolicyProposal;
 import io.althing.policy.EffectivePolicy;
 import io.althing.policy.PolicyDoubts;
 import io.althing.policy.PolicyFile;
+import io.althing.policy.RolloutPreview;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.VersionId;
@@ -24,8 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -119,8 +120,10 @@ final class PolicyCommands {
         ClusterPolicies now = ClusterPolicies.read(client, warner(cluster));
         PolicyDiff.of(now, given).faults().forEach(warner(cluster));
         now.idleAmong(orEmpty(regions)).forEach(warner(cluster));
-        return PreviewView.of(new PolicyPreview(client, model, version).situation(
-                given.over(now.active()), orEmpty(regions), now.idle(), rps, clock.instant())).print(cluster);
+        RolloutPreview.Situation situation = new PolicyPreview(client, model, version).situation(
+                given.over(now.active()), orEmpty(regions), now.idle(), rps, clock.instant());
+        RolloutPreview.unmet(situation, now.absent()).forEach(warner(cluster));
+        return PreviewView.of(situation).print(cluster);
     }
 
     private static Consumer<String> warner(ClusterOptions cluster) {

@@ -4,8 +4,11 @@ import io.althing.registry.Boundary;
 import io.althing.registry.MetricNames;
 import io.althing.registry.MetricRule;
 import io.althing.registry.RegionPolicy;
+import io.althing.registry.Window;
+import io.althing.registry.Windows;
 import io.althing.registry.rules.PolicyRanges;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +20,8 @@ import java.util.stream.Stream;
 /** What a region's file may say, but most likely does not mean. */
 public final class PolicyDoubts {
     private static final BigDecimal HALF = new BigDecimal("0.5");
+    private static final Duration YEAR = Duration.ofDays(365);
+    private static final int MOST_WINDOWS = 2_000;
     private static final Pattern PERCENTILE = Pattern.compile("latency_p([1-9][0-9]|99[0-9]{1,2})");
 
     private PolicyDoubts() {}
@@ -29,12 +34,36 @@ public final class PolicyDoubts {
         Stream<String> metrics = policies.stream()
                 .flatMap(policy -> policy.analysis().metrics().stream().flatMap(rule -> Stream
                         .of(percent(rule), availability(rule), latency(rule), percentile(rule), noMargin(rule),
+                                beyondCap(rule),
                                 tooLate(policy.analysis(), rule))
                         .flatMap(Function.identity())));
         Stream<String> overrides = policies.stream().flatMap(policy -> policy.testers().stream())
                 .flatMap(PolicyDoubts::unsendable);
-        return Stream.of(required, metrics, overrides, twice(file, "models", RegionPolicy.Selector::models),
+        Stream<String> windows = policies.stream().map(policy -> policy.gates().windows())
+                .filter(PolicyDoubts::neverOpen)
+                .map(closed -> "gates.windows allow no step within a year, so every rollout waits for"
+                        + " `rollout promote --reason`; shorten a deny window, or move an allow window");
+        return Stream.of(required, metrics, overrides, windows, twice(file, "models", RegionPolicy.Selector::models),
                 twice(file, "tags", RegionPolicy.Selector::tags)).flatMap(Function.identity()).distinct().toList();
+    }
+
+    /** False also if it takes too many windows to tell. */
+    private static boolean neverOpen(List<Window> windows) {
+        Optional<Windows.Closed> closed = Windows.closed(windows, TimeZones.FIRST);
+        for (int i = 0; i < MOST_WINDOWS && closed.isPresent(); i++) {
+            if (closed.get().until().isAfter(TimeZones.FIRST.plus(YEAR))) {
+                return true;
+            }
+            closed = Windows.closed(windows, closed.get().until());
+        }
+        return false;
+    }
+
+    private static Stream<String> beyondCap(MetricRule rule) {
+        return rule.cap().stream().filter(cap -> rule.rollbackBeyond()
+                .filter(bound -> bound instanceof Boundary.Absolute && bound.value().compareTo(cap) >= 0).isPresent())
+                .map(cap -> rule.name() + " cannot get worse by more than its cap of " + cap.toPlainString()
+                        + ", so it never rolls back; write a smaller rollbackBeyond");
     }
 
     private static Stream<String> wrongWay(RegionPolicy.Requirement need) {

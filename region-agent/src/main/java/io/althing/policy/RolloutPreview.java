@@ -103,6 +103,20 @@ public final class RolloutPreview {
                 .sorted(Comparator.comparingInt(Part::wave).thenComparing(part -> part.policy().region())).toList();
     }
 
+    /**
+     * A sentence for each region outside the rollout that one within requires, and that lacks the version.
+     *
+     * @param absent regions for which nobody waits
+     */
+    public static List<String> unmet(Situation now, List<Region> absent) {
+        List<Region> scope = now.policies().stream().map(RegionPolicy::region).toList();
+        return now.policies().stream().flatMap(policy -> policy.gates().requires().stream()
+                .filter(first -> !scope.contains(first) && !now.having().contains(first) && !absent.contains(first))
+                .map(first -> policy.region() + " requires " + first + ", so this rollout is refused unless " + first
+                        + " takes part or has the version already"))
+                .toList();
+    }
+
     /** Times every part by what is known of the others; false if that changes nothing. */
     private boolean corrected() {
         Map<Region, Part> before = Map.copyOf(parts);

@@ -10,7 +10,7 @@ import java.util.List;
 
 /** A time zone as a list of offsets, so that a policy means the same wherever it is read. */
 final class TimeZones {
-    private static final Instant FIRST = Instant.parse("2026-01-01T00:00:00Z");
+    static final Instant FIRST = Instant.parse("2026-01-01T00:00:00Z");
     private static final Instant LAST = Instant.parse("2050-01-01T00:00:00Z");
 
     private TimeZones() {}

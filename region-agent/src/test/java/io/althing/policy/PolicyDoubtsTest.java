@@ -27,6 +27,7 @@ class PolicyDoubtsTest {
             {name: latency_p95, kind: quantile, quantile: 0.95, bad: decrease} | write bad: increase
             {name: latency_p99, kind: quantile, quantile: 0.95, bad: increase} | write quantile: 0.99
             {name: latency_p999, kind: quantile, quantile: 0.999, bad: increase, promoteWithin: {ratio: 0.2}} | write {ratio: 1.2}
+            {name: revenue, kind: mean, cap: 5, bad: decrease, rollbackBeyond: {absolute: 10}} | write a smaller rollbackBeyond
             {name: bought, kind: rate, bad: decrease, promoteWithin: {relative: 0}} | write {ratio: 0.8}
             {name: bought, kind: rate, bad: decrease, promoteWithin: {relative: 0.02}, labelWindow: 24h} | make maxDuration longer
             """)
@@ -62,5 +63,16 @@ class PolicyDoubtsTest {
         assertThat(doubts(spec.formatted("M\u00fcnchen"))).isEmpty();
         assertThat(doubts(spec.formatted("qa "))).singleElement().asString().contains("blanks");
         assertThat(doubts(spec.formatted("qa team"))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {kind: deny, schedule: "0 0 * * *", duration: 24h} | 1
+            {kind: allow, schedule: "0 9 * * 6", duration: 8h}, {kind: deny, schedule: "0 18 * * 5", duration: 62h} | 1
+            {kind: allow, schedule: "0 9 * * 1", duration: 8h}, {kind: deny, schedule: "0 18 * * 5", duration: 62h} | 0
+            {kind: deny, schedule: "* * * * 1-5", duration: 1m} | 0
+            """)
+    void only_windows_that_never_open_get_a_warning(String windows, int warnings) {
+        assertThat(doubts("{gates: {windows: [" + windows + "]}}")).hasSize(warnings);
     }
 }

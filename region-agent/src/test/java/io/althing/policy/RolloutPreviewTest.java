@@ -118,4 +118,16 @@ class RolloutPreviewTest {
         assertThat(times(global(GlobalPolicy.Barrier.WAVES), Set.of(EU), Set.of(US), policy(EU, ""), policy(US, "")))
                 .isEqualTo(Map.of("us-east", "0-0", "eu-west", "1-11"));
     }
+
+    @Test
+    void a_required_region_that_is_left_out_is_named_unless_it_has_the_version_or_is_absent() {
+        GlobalPolicy global = global(GlobalPolicy.Barrier.WAVES);
+        List<RegionPolicy> alone = List.of(policy(EU, ", gates: {requires: [{region: us-east}]}"));
+        var lacking = new RolloutPreview.Situation(global, alone, Set.of(EU, US), Set.of(), Map.of(), FRIDAY);
+        var having = new RolloutPreview.Situation(global, alone, Set.of(EU), Set.of(US), Map.of(), FRIDAY);
+        assertThat(RolloutPreview.unmet(lacking, List.of())).singleElement().asString()
+                .startsWith("eu-west requires us-east");
+        assertThat(RolloutPreview.unmet(lacking, List.of(US))).isEmpty();
+        assertThat(RolloutPreview.unmet(having, List.of())).isEmpty();
+    }
 }
