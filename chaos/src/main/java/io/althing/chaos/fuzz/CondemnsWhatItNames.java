@@ -5,16 +5,19 @@ import io.althing.registry.Event;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 
-/** A rollback fails no version to which an earlier rollback had just returned, unless it or something newer was to be rolled out, or a person stopped the model, since. */
+/** A rollback fails no version to which an earlier rollback returned within ten minutes, unless it or something newer was to be rolled out, or a person stopped the model, since. */
 final class CondemnsWhatItNames implements Promise {
+    private static final Duration JUST = Duration.ofMinutes(10);
+
     private final FuzzTargets targets = new FuzzTargets();
-    private final Map<String, Set<String>> refuges = new HashMap<>();
+    /** Per model, the versions that a rollback returned to, and when. */
+    private final Map<String, Map<String, Instant>> refuges = new HashMap<>();
 
     @Override
     public String name() {
@@ -25,13 +28,14 @@ final class CondemnsWhatItNames implements Promise {
     public void after(Moment moment, Consumer<String> wrong) {
         moment.each(Event.RegionAdvanced.class, e -> moment.state().get(Table.ROLLOUTS, e.rollout().value())
                 .ifPresent(r -> refuges.remove(r.model().value())));
-        moment.each(Event.RolloutRequested.class, e -> refuges.getOrDefault(e.model().value(), new HashSet<>())
+        moment.each(Event.RolloutRequested.class, e -> refuges.getOrDefault(e.model().value(), new HashMap<>())
                 .remove(e.version().value()));
         moment.each(Event.ServingStopped.class, e -> refuges.remove(e.model().value()));
         boolean unnamed = moment.command()
                 .filter(c -> c instanceof Command.RollbackModel back && back.version().isEmpty()).isPresent();
         moment.each(Event.VersionQuarantined.class, e -> {
-            if (unnamed && refuges.getOrDefault(e.model().value(), Set.of()).contains(e.version().value())) {
+            if (unnamed && refuges.getOrDefault(e.model().value(), Map.of())
+                    .getOrDefault(e.version().value(), Instant.MIN).isAfter(moment.at().minus(JUST))) {
                 wrong.accept(
                         "a second rollback failed " + e.model() + "/" + e.version() + ", to which the first returned");
             }
@@ -47,7 +51,8 @@ final class CondemnsWhatItNames implements Promise {
                 now.stable().filter(v -> !before.flatMap(ServingTarget::stable).equals(now.stable())
                         || before.flatMap(ServingTarget::canary).filter(c -> c.live() > 0).isPresent())
                         .ifPresent(
-                                v -> refuges.computeIfAbsent(now.model().value(), m -> new HashSet<>()).add(v.value()));
+                                v -> refuges.computeIfAbsent(now.model().value(), m -> new HashMap<>()).put(v.value(),
+                                        moment.at()));
             }
         });
     }
