@@ -72,10 +72,12 @@ final class Courier {
     private Answer ask(Webhook webhook, HttpRequest request) throws InterruptedException {
         var head = new CompletableFuture<HttpResponse.ResponseInfo>();
         var said = new ByteArrayOutputStream();
+        // a character has up to three bytes
+        int kept = 3 * SHOWN + webhook.address().toASCIIString().length();
         var exchange = http.sendAsync(request, info -> {
             head.complete(info);
             return HttpResponse.BodySubscribers.ofByteArrayConsumer(part -> part.ifPresent(
-                    bytes -> said.write(bytes, 0, Math.min(bytes.length, SHOWN - said.size()))));
+                    bytes -> said.write(bytes, 0, Math.min(bytes.length, kept - said.size()))));
         });
         try {
             exchange.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
@@ -90,14 +92,14 @@ final class Courier {
         } finally {
             exchange.cancel(true);
         }
-        return judged(webhook, head.join(), said.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " ").strip());
+        return judged(webhook, head.join(), shown(webhook.address(), said.toString(StandardCharsets.UTF_8)));
     }
 
     private Answer judged(Webhook webhook, HttpResponse.ResponseInfo info, String said) {
         int status = info.statusCode();
         String why = webhook.address().getHost() + " answers " + status
                 + info.headers().firstValue("Location").map(to -> moved(webhook, to)).orElse("")
-                + (said.isEmpty() ? "" : ": " + withoutPath(webhook.address(), said));
+                + (said.isEmpty() ? "" : ": " + said);
         Duration pause = info.headers().firstValue("Retry-After").map(this::pause).orElse(Duration.ZERO);
         return switch (status) {
             case 400, 410, 413, 422 -> new Answer.Never(why);
@@ -110,11 +112,23 @@ final class Courier {
         };
     }
 
-    /** Servers quote the path and the query in their errors, and both may be the secret. */
-    private static String withoutPath(URI address, String said) {
+    /** The answer's beginning. Servers quote the path and the query in their errors, and both may be the secret. */
+    private static String shown(URI address, String said) {
         String path = address.getRawPath();
-        String shown = path.length() > 1 ? said.replace(path, "/…") : said;
-        return address.getRawQuery() == null ? shown : shown.replace("?" + address.getRawQuery(), "?…");
+        String query = "?" + address.getRawQuery();
+        var shown = new StringBuilder();
+        for (int at = 0; at < Math.min(SHOWN, said.length());) {
+            if (path.length() > 1 && said.startsWith(path, at)) {
+                shown.append("/…");
+                at += path.length();
+            } else if (address.getRawQuery() != null && said.startsWith(query, at)) {
+                shown.append("?…");
+                at += query.length();
+            } else {
+                shown.append(said.charAt(at++));
+            }
+        }
+        return shown.toString().replaceAll("\\s+", " ").strip();
     }
 
     /** Where it is now, without login and path: they may be the secret. */

@@ -188,4 +188,11 @@ class CourierTest {
 
         assertThat(bodies).containsExactly("{\"routing_key\":\"former\"}", "{\"routing_key\":\"new\"}");
     }
+
+    @Test
+    void a_secret_path_stays_hidden_where_the_answer_is_cut() throws Exception {
+        String path = "/hooks/9x8y7z6w5v4u3t2s1r0qponmlk";
+        receiver.createContext(path, exchange -> answer(exchange, 404, Map.of(), "-".repeat(280) + path));
+        assertThat(courier.bring(webhook(path, "secret"), LETTER).toString()).contains("-/…").doesNotContain("9x8y");
+    }
 }
