@@ -3,6 +3,7 @@ package io.althing.security;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.proc.BadJOSEException;
+import com.nimbusds.jose.proc.BadJWSException;
 import io.althing.registry.Actor;
 import io.althing.registry.Sha256;
 import io.althing.security.IdentityProvider.Published;
@@ -148,6 +149,10 @@ public final class OpenId implements Authenticator {
             }
             return new Judgement.Known(holder.actor());
         } catch (BadJOSEException e) {
+            if (e instanceof BadJWSException) {
+                // some providers give a new key the id of the old one, or none
+                provider.missesKey();
+            }
             if (String.valueOf(e.getMessage()).contains("no matching key")) {
                 provider.missesKey();
                 if (!known.read().isAfter(firstMiss(digest, now))) {

@@ -408,4 +408,20 @@ class OpenIdTest {
                 .filteredOn(line -> line.contains(provider.userInfoUrl(ISSUER).toString())).singleElement().asString()
                 .contains("status 503");
     }
+
+    @Test
+    void a_new_key_with_the_id_of_the_old_one_is_read_within_seconds() throws Exception {
+        provider.start();
+        String former = get(provider.jwksUrl("another").toString()).replace("another", ISSUER);
+        other = Optional.of(new Other("/jwks", 200, former));
+        OpenId openId = openId();
+        String token = token("ada", "althing");
+        assertThat(refusal(openId, token)).contains("Invalid signature");
+        other = Optional.empty();
+        now.updateAndGet(at -> at.plusSeconds(6));
+        RaftTestCluster.await("the key is read", () -> {
+            openId.refresh();
+            return judge(openId, token) instanceof Judgement.Known;
+        });
+    }
 }
