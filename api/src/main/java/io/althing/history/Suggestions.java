@@ -80,6 +80,7 @@ final class Suggestions {
 
     private Optional<Suggestion> first(Vote vote, int share) {
         long users = users(vote.evidence());
+        long fewer = Math.max(1, users * SMALLEST / Math.max(1, share));
         String remedy = Optional.ofNullable(rows.policies().get(vote.region()))
                 .filter(policy -> policy.strategy() == RegionPolicy.Strategy.CANARY).isPresent()
                         ? "a smaller spec.strategy.canary.steps[0].setWeight"
@@ -90,8 +91,8 @@ final class Suggestions {
                         vote.region() + " found harm at its first step, " + Words.share(share) + " of its users: "
                                 + users + " users had got " + version + " by then",
                         "Begin with " + remedy + ": at " + Words.share(SMALLEST)
-                                + " about " + Math.max(1, users * SMALLEST / share)
-                                + " users would have got " + version + " in the same time"));
+                                + " about " + fewer + (fewer == 1 ? " user" : " users") + " would have got " + version
+                                + " in the same time"));
     }
 
     private Optional<Suggestion> later(Vote vote, List<Event.RegionAdvanced> steps) {

@@ -48,13 +48,19 @@ public final class Words {
         return TIME.format(at);
     }
 
-    /** A length of time, as coarse as people say it. */
+    /** A length of time, in one unit or two. */
     public static String duration(Duration length) {
         long seconds = length.toSeconds();
         if (seconds < 120) {
             return seconds + " s";
         }
-        return seconds < 7200 ? seconds / 60 + " min" : seconds / 3600 + " h";
+        return seconds < 7200
+                ? seconds / 60 + " min" + rest(length.toSecondsPart(), " s")
+                : seconds / 3600 + " h" + rest(length.toMinutesPart(), " min");
+    }
+
+    private static String rest(int count, String unit) {
+        return count == 0 ? "" : " " + count + unit;
     }
 
     private static String because(String why) {

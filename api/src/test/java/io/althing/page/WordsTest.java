@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.Event;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -29,5 +31,11 @@ class WordsTest {
         town.confirmAll();
         town.rollout(Town.V3);
         assertThat(Words.of(town.last())).contains("ap-south: not known whether users recovered");
+    }
+
+    @Test
+    void almost_three_hours_do_not_read_as_two() {
+        assertThat(Stream.of(119, 179, 7_200, 10_799).map(Duration::ofSeconds).map(Words::duration))
+                .containsExactly("119 s", "2 min 59 s", "2 h", "2 h 59 min");
     }
 }
