@@ -8,7 +8,6 @@ import io.althing.history.Happened;
 import io.althing.history.History;
 import io.althing.history.LogEntry;
 import io.althing.history.RolloutRows;
-import io.althing.history.Story;
 import io.althing.http.Anonymous;
 import io.althing.http.ApiContext;
 import io.althing.http.Problem;
@@ -136,46 +135,36 @@ public final class ConsoleResource implements Resource {
 
     private RolloutPage told(RolloutPage page) {
         Rollout rollout = page.journey().rollout();
-        return page.with(Figures.of(agents.everywhere(), rollout.id()),
-                Shares.of(story(rollout).flatMap(Happened::events).toList(),
-                        api.clock().instant()),
-                history.timeline(rollout).reversed().stream().limit(STORY).toList());
-    }
-
-    private Stream<LogEntry> story(Rollout rollout) {
-        AuditSearch.Page found = search.find(new AuditSearch.Query(
-                EntryFilter.ALL.with(EntryField.ROLLOUT, rollout.id().value()), AuditSearch.Order.OLDEST_FIRST,
-                Optional.empty(), MANY));
-        return Story.own(rollout, found.entries().stream()
-                .map(entry -> new LogEntry(entry.index(), codec.read(entry.bytes()))).toList()).stream();
+        List<LogEntry> story = history.story(rollout);
+        RolloutRows rows = api.store().read(new Consistency.Local(), state -> RolloutRows.of(state, rollout.id()))
+                .join().value().orElseThrow();
+        return page.with(Figures.of(agents.everywhere(), rollout.id()), Shares.of(rows, story, api.clock().instant()),
+                story.reversed().stream().limit(STORY).map(Happened::of).toList());
     }
 
     private List<Happened> happened(EntryFilter filter, int most) {
-        return Happened.in(search.find(new AuditSearch.Query(filter, AuditSearch.Order.NEWEST_FIRST, Optional.empty(),
-                most)), codec).toList();
+        return history.newest(filter, most).stream().map(Happened::of).toList();
     }
 
     /** What regions reported of the model lately, and which were removed; oldest first. */
     private List<Happened.Dated> serving(ModelName model) {
         return Stream.of(EntryFilter.ALL.with(EntryField.MODEL, model.value()).with(EntryField.ACTION, "report-actual"),
                 EntryFilter.ALL.with(EntryField.EVENT, AuditEntryCodec.eventType(Event.RegionRemoved.class)))
-                .flatMap(filter -> Happened.events(search.find(
-                        new AuditSearch.Query(filter, AuditSearch.Order.NEWEST_FIRST, Optional.empty(), MANY)), codec)
-                        .toList().reversed().stream())
+                .flatMap(filter -> history.newest(filter, MANY).reversed().stream()).flatMap(Happened::events)
                 .sorted(Comparator.comparing(Happened.Dated::at)).toList();
     }
 
     /** The page with the newest versions, which the log finds faster than the state: that has them by name. */
     private ModelPage versions(ModelPage page) {
         ModelName model = page.model().name();
-        AuditSearch.Page found = search.find(new AuditSearch.Query(EntryFilter.ALL
-                .with(EntryField.MODEL, model.value()).with(EntryField.ACTION, "register-version"),
-                AuditSearch.Order.NEWEST_FIRST, Optional.empty(), NEWEST));
-        List<VersionId> names = Happened.events(found, codec).flatMap(dated -> dated
-                .event() instanceof Event.VersionRegistered made ? Stream.of(made.version()) : Stream.empty()).toList();
-        return api.store().read(new Consistency.Local(), state -> page.with(names.stream()
+        List<VersionId> names = history
+                .newest(EntryFilter.ALL.with(EntryField.MODEL, model.value()).with(EntryField.ACTION,
+                        "register-version"), NEWEST + 1)
+                .stream().flatMap(entry -> entry.events(Event.VersionRegistered.class))
+                .map(Event.VersionRegistered::version).toList();
+        return api.store().read(new Consistency.Local(), state -> page.with(names.stream().limit(NEWEST)
                 .flatMap(name -> state.get(Table.VERSIONS, Table.key(model, name)).stream()).toList(),
-                found.next().isPresent())).join().value();
+                names.size() > NEWEST)).join().value();
     }
 
     private Draft<AuditPage> audit(RoutingContext context) {

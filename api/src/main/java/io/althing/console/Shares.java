@@ -1,16 +1,22 @@
 package io.althing.console;
 
-import io.althing.history.Happened;
+import io.althing.history.LogEntry;
+import io.althing.history.Periods;
+import io.althing.history.RolloutRows;
 import io.althing.page.Axes;
 import io.althing.page.Svg;
 import io.althing.registry.Event;
+import io.althing.registry.Region;
 import io.althing.registry.Rollout;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 
 /**
  * How much of a region's traffic a rollout's version had over time.
@@ -22,37 +28,30 @@ public record Shares(String region, String chart) {
 
     private record Change(Instant at, double percent) {}
 
-    /** A chart for each region that the version reached, from the rollout's story, oldest first. */
-    static List<Shares> of(List<Happened.Dated> story, Instant now) {
-        Map<String, List<Change>> regions = new TreeMap<>();
-        Instant end = now;
-        for (Happened.Dated dated : story) {
-            switch (dated.event()) {
-                case Event.RegionAdvanced moved -> regions.computeIfAbsent(moved.region().value(),
-                        region -> new ArrayList<>())
-                        .add(new Change(dated.at(), moved.promoted() ? FULL : moved.weightBasisPoints() / 100.0));
-                case Event.TargetChanged target when target.canary().filter(c -> c.mirrored()).isPresent() ->
-                    regions.computeIfPresent(target.region().value(), (region, changes) -> {
-                        changes.set(changes.size() - 1, new Change(dated.at(), 0));
-                        return changes;
-                    });
-                case Event.RegionRolledBack back ->
-                    regions.computeIfPresent(back.region().value(), (region, changes) -> {
-                        changes.add(new Change(dated.at(), 0));
-                        return changes;
-                    });
-                case Event.RolloutMoved moved when moved.state().ended()
-                        || moved.state() == Rollout.State.ROLLED_BACK -> end = dated.at();
-                default -> {
-                }
-            }
-        }
-        if (regions.isEmpty()) {
-            return List.of();
-        }
-        Instant last = end;
-        return regions.entrySet().stream().map(region -> new Shares(region.getKey(),
-                chart(region.getValue(), story.getFirst().at(), last))).toList();
+    /**
+     * A chart for each region that reported users of the version, up to the rollout's end and the confirmations of what was decided by then.
+     *
+     * @param story oldest first
+     */
+    static List<Shares> of(RolloutRows rows, List<LogEntry> story, Instant now) {
+        Rollout rollout = rows.rollout();
+        Optional<LogEntry> ending = story.reversed().stream().filter(entry -> entry.events(Event.RolloutMoved.class)
+                .anyMatch(moved -> moved.state().ended() || moved.state() == Rollout.State.ROLLED_BACK)).findFirst();
+        long lastTarget = ending.map(entry -> entry.entry().at().index()).orElse(Long.MAX_VALUE);
+        Instant from = story.isEmpty() ? now : story.getFirst().time();
+        Map<Region, List<Change>> regions = new TreeMap<>();
+        rows.hadBefore().forEach(region -> regions.put(region, new ArrayList<>(List.of(new Change(from, FULL)))));
+        story.forEach(entry -> entry.events(Event.ActualReported.class)
+                .filter(report -> report.model().equals(rollout.model()) && rollout.scope().contains(report.region())
+                        && report.actual().index() <= lastTarget)
+                .forEach(report -> regions.computeIfAbsent(report.region(), region -> new ArrayList<>())
+                        .add(new Change(entry.time(),
+                                Periods.shares(report.actual()).getOrDefault(rollout.version(), 0) / 100.0))));
+        regions.values().removeIf(changes -> changes.stream().allMatch(change -> change.percent() == 0));
+        Instant to = regions.values().stream().map(changes -> changes.getLast().at())
+                .reduce(ending.map(LogEntry::time).orElse(now), BinaryOperator.maxBy(Comparator.naturalOrder()));
+        return regions.entrySet().stream()
+                .map(region -> new Shares(region.getKey().value(), chart(region.getValue(), from, to))).toList();
     }
 
     private static String chart(List<Change> changes, Instant from, Instant to) {

@@ -26,6 +26,11 @@ record EntryReader(AuditSearch search, AuditEntryCodec codec) {
         return walk(with(filter, type), AuditSearch.Order.OLDEST_FIRST, Optional.empty(), AT_ONCE);
     }
 
+    /** So many of the entries that pass the filter, newest first. */
+    List<LogEntry> newest(EntryFilter filter, int most) {
+        return walk(filter, AuditSearch.Order.NEWEST_FIRST, Optional.empty(), most).limit(most).toList();
+    }
+
     /** The entries with such an event, newest first; only those that are asked for are read. */
     Stream<LogEntry> newest(EntryFilter filter, Class<? extends Event> type) {
         return walk(with(filter, type), AuditSearch.Order.NEWEST_FIRST, Optional.empty(), FEW);

@@ -44,12 +44,6 @@ public record Happened(long auditIndex, Instant time, Optional<Region> region, S
                 .or(() -> concerned.size() == 1 ? Optional.of(concerned.getFirst()) : Optional.empty());
     }
 
-    /** The events of a page, each with its time. */
-    public static Stream<Dated> events(AuditSearch.Page page, AuditEntryCodec codec) {
-        return page.entries().stream()
-                .flatMap(entry -> events(new LogEntry(entry.index(), codec.read(entry.bytes()))));
-    }
-
     /** The events of an entry, each with its time. */
     public static Stream<Dated> events(LogEntry entry) {
         return entry.events().stream().map(event -> new Dated(entry.time(), event));

@@ -52,8 +52,18 @@ public final class History {
 
     /** What happened in a rollout, oldest first. */
     public List<Happened> timeline(Rollout rollout) {
+        return story(rollout).stream().map(Happened::of).toList();
+    }
+
+    /** The entries that tell of a rollout, oldest first. */
+    public List<LogEntry> story(Rollout rollout) {
         List<LogEntry> named = named(rollout);
-        return Story.of(rollout, named, since(rollout, named)).stream().map(Happened::of).toList();
+        return Story.of(rollout, named, since(rollout, named));
+    }
+
+    /** So many of the entries that pass the filter, newest first, however far back they lie. */
+    public List<LogEntry> newest(EntryFilter filter, int most) {
+        return log.newest(filter, most);
     }
 
     /** All that is known of a rollout. */

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Puts together which versions of a model regions served, from the targets they got and what they reported. */
-final class Periods {
+public final class Periods {
     private static final int FULL = 10_000;
     private static final Comparator<Period> NEWEST_FIRST = Comparator.comparing(Period::from).reversed()
             .thenComparing(Period::region).thenComparing(Period::version);
@@ -124,7 +124,8 @@ final class Periods {
                 (region, target) -> new Target(target.entry(), target.why(), target.rollout(), since));
     }
 
-    static Map<VersionId, Integer> shares(ServingTarget.Actual actual) {
+    /** Each version that users get, with its share in basis points. */
+    public static Map<VersionId, Integer> shares(ServingTarget.Actual actual) {
         var shares = new TreeMap<VersionId, Integer>();
         int canary = actual.canary().isPresent() ? actual.weightBasisPoints() : 0;
         actual.stable().filter(version -> canary < FULL).ifPresent(version -> shares.put(version, FULL - canary));

@@ -103,18 +103,19 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
     static Postmortem of(RolloutRows rows, List<LogEntry> story, List<Period> served, List<LogEntry> failures,
             Instant now) {
         Rollout rollout = rows.rollout();
-        List<Period> periods = served.stream().filter(period -> period.rollout().equals(Optional.of(rollout.id())))
-                .toList();
+        List<Period> periods = served.stream().filter(period -> period.rollout().equals(Optional.of(rollout.id()))
+                && !rows.hadBefore().contains(period.region())).toList();
         Optional<Exposure> exposure = Exposure.of(periods, now);
         boolean ended = rollout.ended(rows.parts());
-        return new Postmortem(rollout, ended, summary(rollout, ended, story, exposure, returned(rollout, served, now)),
+        return new Postmortem(rollout, ended, summary(rows, ended, story, exposure, returned(rollout, served, now)),
                 decision(story).map(Postmortem::decider), exposure,
                 rows.parts().stream().map(part -> part(rows, part, story, periods, now)).toList(), rows.difference(),
                 Suggestions.of(rows, story, failures), story.stream().map(Happened::of).toList());
     }
 
-    private static List<String> summary(Rollout rollout, boolean ended, List<LogEntry> story,
+    private static List<String> summary(RolloutRows rows, boolean ended, List<LogEntry> story,
             Optional<Exposure> exposure, Optional<String> returned) {
+        Rollout rollout = rows.rollout();
         String what = rollout.requestedBy() + " requested the rollout of " + rollout.model() + " " + rollout.version()
                 + " to " + String.join(", ", rollout.scope().stream().map(Region::value).toList()) + " at "
                 + Words.time(rollout.requestedAt()) + " UTC" + because(rollout.reason());
@@ -127,7 +128,10 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
         String users = exposure.map(e -> "Users " + (e.to().isPresent() ? "had " : "have had ") + rollout.version()
                 + " for " + Words.duration(Duration.ofSeconds(e.seconds())) + ", at most "
                 + Words.share(e.highestWeightBasisPoints()) + " of a region's users")
-                .orElse("No user " + (ended ? "got " : "has got ") + rollout.version());
+                .orElse("No user " + (ended ? "got " : "has got ") + rollout.version())
+                + (rows.hadBefore().isEmpty()
+                        ? ""
+                        : ", apart from those" + in(rows.hadBefore()) + ", who had it before this rollout");
         List<RollbackVoteId> own = story.stream().flatMap(entry -> entry.events(Event.RollbackVoteOpened.class))
                 .map(Event.RollbackVoteOpened::rollbackVote).toList();
         return Stream.of(Stream.of(what, end, users), returned.stream(),

@@ -46,4 +46,10 @@ public record RolloutRows(Rollout rollout, List<RegionRollout> parts, Map<Region
                     Difference.of(state, rollout));
         });
     }
+
+    /** The regions that served the version before the rollout brought it. */
+    public List<Region> hadBefore() {
+        return parts.stream().filter(part -> part.previous().equals(Optional.of(rollout.version())))
+                .map(RegionRollout::region).toList();
+    }
 }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Which entries tell of a rollout. */
-public final class Story {
+final class Story {
     private Story() {}
 
     /**
@@ -92,12 +92,11 @@ public final class Story {
         return taken;
     }
 
-    /** The entries without what they say of other rollouts: one that begins may end the one before, and a region leaves many at once. */
-    public static List<LogEntry> own(Rollout rollout, List<LogEntry> entries) {
-        return own(rollout, entries, Set.of());
-    }
-
-    /** @param later votes of other rollouts whose results are told, too */
+    /**
+     * The entries without what they say of other rollouts: one that begins may end the one before, and a region leaves many at once.
+     *
+     * @param later votes of other rollouts whose results are told, too
+     */
     private static List<LogEntry> own(Rollout rollout, List<LogEntry> entries, Set<RollbackVoteId> later) {
         Set<RollbackVoteId> votes = Stream.concat(rollout.rollbackVote().stream(), entries.stream()
                 .flatMap(entry -> entry.events(Event.RollbackVoteOpened.class))

@@ -3,6 +3,8 @@ package io.althing.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.audit.entry.EntryFilter;
+import io.althing.audit.entry.EntryField;
+import io.althing.audit.entry.EntryFilter;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.Codecs;
 import io.althing.codec.RecordJson;
@@ -241,5 +243,42 @@ class LongHistoryTest {
             assertThat(entriesRead(() -> assertThat(history.periods(Town.DIGITS, at))
                     .isEqualTo(Periods.at(at, Town.DIGITS, log, rows)))).isLessThan(store.audit().size() / 4);
         }
+    }
+
+    @Test
+    void the_newest_entries_are_found_behind_empty_pages_of_a_node_without_an_index() {
+        logged();
+        var unindexed = new History(store, query -> query.start().isEmpty()
+                ? new AuditSearch.Page(List.of(), Optional.of(store.audit().size() - 1))
+                : index.find(query), clock);
+        assertThat(unindexed.newest(EntryFilter.ALL.with(EntryField.ACTION, "register-version"), 2))
+                .flatExtracting(entry -> Happened.of(entry).what())
+                .containsExactly("digits v3 registered", "digits v2 registered");
+    }
+
+    @Test
+    void users_who_had_the_version_before_a_rollout_do_not_count_as_its_users() {
+        town.promote(town.rollout(Town.V2, Town.AP), Town.AP);
+        RolloutId second = town.rollout(Town.V2);
+        town.promote(second, Town.AP);
+        town.advance(second, Town.US);
+        town.confirmAll();
+        town.does(Town.OPERATOR, new Command.AbortRollout(second, "complaints"));
+        town.confirmAll();
+        assertThat(postmortem(second).summary()).contains("Users had v2 for 0 s, at most 10 % of a region's users,"
+                + " apart from those in ap-south, who had it before this rollout");
+    }
+
+    @Test
+    void users_of_a_canary_that_becomes_the_way_back_count_as_its_rollouts() {
+        town.live(Town.V2);
+        town.live(Town.V3);
+        RolloutId again = town.rollout(Town.V2);
+        town.advance(again, Town.AP);
+        town.confirmAll();
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V3)));
+        town.confirmAll();
+        assertThat(postmortem(again).exposure()).isPresent();
+        assertThat(postmortem(again).summary()).noneMatch(sentence -> sentence.contains("apart from"));
     }
 }

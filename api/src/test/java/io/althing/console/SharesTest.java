@@ -1,0 +1,89 @@
+package io.althing.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.codec.Codecs;
+import io.althing.history.History;
+import io.althing.history.RolloutRows;
+import io.althing.registry.Command;
+import io.althing.registry.NodeId;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Town;
+import io.althing.registry.rules.Registry;
+import io.althing.search.AuditIndex;
+import io.althing.search.StateSubjects;
+import io.althing.store.MemoryKeyValue;
+import io.althing.store.MemoryStore;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+/** A rollout's charts show the share of the traffic that its version had. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class SharesTest {
+    private static final Pattern LAST_HEIGHT = Pattern.compile("376\\.0,(\\d+)\\.0 376\\.0,88");
+
+    private final Town town = Town.serving();
+
+    /** The share with which each chart ends. */
+    private List<String> ends(RolloutId id) {
+        var clock = InstantSource.fixed(Town.NOON);
+        try (var store = new MemoryStore(new NodeId("node-a"), new Registry((key, statement, signature) -> true),
+                Codecs.create(), clock)) {
+            town.asked().forEach(proposal -> store.propose(proposal, Duration.ofSeconds(5)).join());
+            var search = new AuditIndex(store.audit(), new StateSubjects(store), new MemoryKeyValue(),
+                    System::nanoTime);
+            return Shares.of(RolloutRows.of(town.state(), id).orElseThrow(),
+                    new History(store, search, clock).story(town.rollout(id)), Town.NOON).stream()
+                    .map(shares -> shares.region() + " " + percent(shares.chart())).toList();
+        }
+    }
+
+    private static int percent(String chart) {
+        int height = Integer.parseInt(LAST_HEIGHT.matcher(chart).results().findFirst().orElseThrow().group(1));
+        return (88 - height) * 100 / 80;
+    }
+
+    @Test
+    void a_region_keeps_its_share_until_it_confirms_the_rollback() {
+        RolloutId id = town.rollout(Town.V2);
+        town.advance(id, Town.AP);
+        town.confirmAll();
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        assertThat(ends(id)).containsExactly("ap-south 10");
+        town.confirmAll();
+        assertThat(ends(id)).containsExactly("ap-south 0");
+    }
+
+    @Test
+    void a_region_that_never_served_the_canary_has_no_chart() {
+        RolloutId id = town.rollout(Town.V2);
+        town.advance(id, Town.AP);
+        assertThat(ends(id)).isEmpty();
+    }
+
+    @Test
+    void an_abort_does_not_take_the_users_of_an_earlier_rollout() {
+        town.promote(town.rollout(Town.V2, Town.AP), Town.AP);
+        RolloutId id = town.rollout(Town.V2);
+        town.promote(id, Town.AP);
+        town.advance(id, Town.US);
+        town.confirmAll();
+        town.does(Town.OPERATOR, new Command.AbortRollout(id, "complaints"));
+        town.confirmAll();
+        assertThat(ends(id)).containsExactly("ap-south 100", "us-east 0");
+    }
+
+    @Test
+    void a_rollback_after_the_rollout_is_no_part_of_its_charts() {
+        RolloutId id = town.live(Town.V2);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        town.confirmAll();
+        assertThat(ends(id)).containsExactly("ap-south 100", "eu-west 100", "us-east 100");
+    }
+}
