@@ -91,7 +91,9 @@ final class ActionExecutor {
                 }
             }
             case AgentAction.Release release -> installations.release(release);
-            case AgentAction.ApplyTarget apply -> apply(apply.target(), view, now);
+            case AgentAction.ApplyTarget apply -> readings
+                    .allowed(apply.target(), LocalState.actual(placed, apply.target().model()), view)
+                    .ifPresent(target -> apply(target, view, now));
             case AgentAction.ReadRouter read -> read(read.model());
             case AgentAction.StartAnalysis start -> desk.analyses().start(start, now);
             case AgentAction.StopAnalysis stop -> desk.analyses().stop(stop);
@@ -122,7 +124,8 @@ final class ActionExecutor {
             ActualWeights actual = now0.actual();
             desk.analyses().lookBefore(back.model(), actual, now);
             var less = new RouteTarget(back.model(), Math.max(0, actual.index()), actual.stable(),
-                    actual.canary().filter(share -> back.rest() > 0).map(share -> share.at(back.rest())));
+                    actual.canary().filter(share -> back.rest() > 0 && !readings.gone(back.rollout()))
+                            .map(share -> share.at(back.rest())));
             if (installations.mayTakeOver(less, actual, now)) {
                 route(less, false, now);
             }
@@ -132,8 +135,7 @@ final class ActionExecutor {
     private Command.OpenRollbackVote failedAnalysis(AgentAction.LocalRollback back, RolloutAnalysis analysis) {
         AnalysisState state = analysis.state();
         return new Command.OpenRollbackVote(Ids.rollbackVote(back.rollout(), region, state.evidence().check()),
-                back.rollout(),
-                region, state.evidence(), back.why(), state.minor(), analysis.checkCounts(parts.json()),
+                back.rollout(), region, state.evidence(), back.why(), state.minor(), analysis.checkCounts(parts.json()),
                 JournalRef.of(parts.journal().id(), back.rollout(), parts.journal().nextSequence()), Signer.UNSIGNED);
     }
 
@@ -142,16 +144,16 @@ final class ActionExecutor {
         if (!installations.mayTakeOver(target, before, now)) {
             return;
         }
+        boolean rollsOut = TargetPlan.rollsOut(view, target);
         if (target.canary().isEmpty() && target.stable().equals(before.stable())) {
             // users do not wait for the last check of a canary that goes
-            route(target, TargetPlan.rollsOut(view, target), now);
+            route(target, rollsOut, now);
             desk.analyses().lookBefore(target.model(), before, now);
             return;
         }
         desk.analyses().lookBefore(target.model(), before, now);
         before.canary().filter(share -> TargetPlan.gains(share, target)).flatMap(share -> harm(share.rollout(), before))
-                .ifPresentOrElse(back -> goBack(back, now),
-                        () -> route(target, TargetPlan.rollsOut(view, target), now));
+                .ifPresentOrElse(back -> goBack(back, now), () -> route(target, rollsOut, now));
     }
 
     /** What the last check found cannot wait for the next plan: that sees no canary once the version is the stable one. */
@@ -291,6 +293,9 @@ final class ActionExecutor {
     }
 
     private void tell(AgentAction.Tell tell, RegionView view) {
+        if (tell.command() instanceof Command.ReportStepPassed passed && readings.gone(passed.rollout())) {
+            return;
+        }
         Command signed = parts.signer().signed(view.clusterId(),
                 tell.command() instanceof Command.OpenRollbackVote asked ? fitting(asked, view) : tell.command());
         String id = anew.getOrDefault(tell.requestId(), tell.requestId());

@@ -1,8 +1,11 @@
 package io.althing.agent;
 
 import io.althing.registry.ModelName;
+import io.althing.registry.RolloutId;
+import io.althing.registry.rules.RegionView;
 import io.althing.serving.ActualWeights;
 import io.althing.serving.CanaryShare;
+import io.althing.serving.RouteTarget;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +27,7 @@ final class RouterReadings {
         ActualWeights earlier = last.remove(placed.model());
         found.ifPresent(reading -> last.put(placed.model(), reading));
         Optional<ActualWeights> twice = found.filter(reading -> reading.equals(earlier));
-        gone.remove(placed.model());
+        found.flatMap(ActualWeights::canary).ifPresent(share -> gone.remove(placed.model()));
         twice.filter(reading -> reading.canary().isEmpty()).flatMap(reading -> placed.canary())
                 .ifPresent(share -> gone.put(placed.model(), share));
         return twice.filter(reading -> !reading.stable().equals(placed.stable()) || reading.canary()
@@ -32,6 +35,32 @@ final class RouterReadings {
                         .filter(own -> own.rollout().equals(share.rollout()) && own.version().equals(share.version()))
                         .isEmpty())
                 .isPresent());
+    }
+
+    /** Whether the rollout's canary is gone from the router. */
+    boolean gone(RolloutId rollout) {
+        return gone.values().stream().anyMatch(share -> share.rollout().equals(rollout));
+    }
+
+    /**
+     * What of the target may be sent without bringing back a canary that is gone: nothing of its rollout's steps, and no further share of a
+     * version that leaves. A rollback of the stable version is sent as it is.
+     */
+    Optional<RouteTarget> allowed(RouteTarget target, ActualWeights placed, RegionView view) {
+        CanaryShare share = gone.get(target.model());
+        if (share == null) {
+            return Optional.of(target);
+        }
+        boolean again = target.stable().equals(placed.stable())
+                && target.canary().filter(next -> next.rollout().equals(share.rollout())).isPresent();
+        boolean promoted = target.stable().equals(Optional.of(share.version()))
+                && placed.stable().equals(Optional.ofNullable(view.back().get(target.model())));
+        if ((again || promoted) && view.rollouts().stream()
+                .anyMatch(part -> part.rollout().id().equals(share.rollout()) && part.part().serves())) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                again ? new RouteTarget(target.model(), target.index(), target.stable(), Optional.empty()) : target);
     }
 
     /** Something else is placed for the model. */
