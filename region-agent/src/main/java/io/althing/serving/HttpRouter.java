@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
+import io.althing.registry.rules.PolicyRules;
 import io.althing.web.Http;
 import java.io.IOException;
 import java.net.URI;
@@ -99,26 +100,34 @@ public final class HttpRouter implements TrafficRouter {
                 json.writeEndObject();
             }
         });
-        ActualWeights answer = send(wanted.model(),
-                HttpRequest.newBuilder(url).header("Content-Type", "application/json")
-                        .POST(HttpRequest.BodyPublishers.ofByteArray(body)),
-                wanted.index());
+        ActualWeights answer = send(wanted, HttpRequest.newBuilder(url).header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofByteArray(body)));
         boolean whole = answer.stable().equals(wanted.stable()) && answer.canaryWeight() == wanted.canaryWeight()
                 && (wanted.canaryWeight() == 0 || answer.canary().equals(wanted.canary()));
         Optional<String> shortfall = whole
                 ? Optional.empty()
-                : Optional.of("the service at " + url + " applied something else than it was asked for");
+                : Optional
+                        .of("the service at " + url + " applied something else than it was asked for: " + words(answer)
+                                + " in place of " + words(wanted));
         return new ActualWeights(answer.model(), answer.index(), answer.stable(),
                 whole ? wanted.canary() : answer.canary(), wanted.refusal().or(() -> shortfall));
+    }
+
+    private static String words(ActualWeights weights) {
+        return weights.stable().map(VersionId::value).orElse("nothing") + weights.canary()
+                .map(share -> " and " + share.version() + (share.mirrored() ? " with copies of " : " at ")
+                        + PolicyRules.percent(share.weightBasisPoints()) + " (rollout " + share.rollout() + ", salt '"
+                        + share.salt() + "')")
+                .orElse("");
     }
 
     private ActualWeights get(ActualWeights last) {
         URI query = URI.create(url + (url.getRawQuery() == null ? "?" : "&") + "model="
                 + URLEncoder.encode(last.model().value(), StandardCharsets.UTF_8));
-        return send(last.model(), HttpRequest.newBuilder(query).GET(), last.index());
+        return send(last, HttpRequest.newBuilder(query).GET());
     }
 
-    private ActualWeights send(ModelName model, HttpRequest.Builder request, long index) {
+    private ActualWeights send(ActualWeights expected, HttpRequest.Builder request) {
         try {
             HttpResponse<byte[]> answer = Http.send(http, request.timeout(timeout).build(),
                     HttpResponse.BodyHandlers.ofByteArray());
@@ -126,7 +135,7 @@ public final class HttpRouter implements TrafficRouter {
                 throw new RouterUnavailableException("the traffic service at " + url + " answers "
                         + answer.statusCode() + ": " + UpstreamErrors.in(answer.body()));
             }
-            return parse(model, JSON.readTree(answer.body()), index);
+            return parse(expected, JSON.readTree(answer.body()));
         } catch (JsonProcessingException | IllegalArgumentException e) {
             throw new RouterUnavailableException("the traffic service at " + url + " gives no"
                     + " traffic weights that can be read: " + e.getMessage(), e);
@@ -139,7 +148,8 @@ public final class HttpRouter implements TrafficRouter {
         }
     }
 
-    private static ActualWeights parse(ModelName model, JsonNode json, long index) {
+    private static ActualWeights parse(ActualWeights expected, JsonNode json) {
+        ModelName model = expected.model();
         if (!(json instanceof ObjectNode)) {
             throw new IllegalArgumentException("it is not a JSON object");
         }
@@ -150,8 +160,16 @@ public final class HttpRouter implements TrafficRouter {
         Optional<VersionId> stable = Optional.of(text(json, "stable")).filter(version -> !version.isEmpty())
                 .map(VersionId::new);
         Optional<CanaryShare> canary = Optional.ofNullable(json.get("canary")).filter(JsonNode::isObject)
-                .flatMap(HttpRouter::share);
-        return new ActualWeights(model, index, stable, canary, Optional.empty());
+                .flatMap(HttpRouter::share).map(share -> salted(share, expected));
+        return new ActualWeights(model, expected.index(), stable, canary, Optional.empty());
+    }
+
+    /** A service that splits by weight alone has no salt to name. */
+    private static CanaryShare salted(CanaryShare share, ActualWeights expected) {
+        return expected.canary().filter(sent -> share.salt().isEmpty() && sent.rollout().equals(share.rollout()))
+                .map(sent -> new CanaryShare(share.rollout(), share.version(), share.weightBasisPoints(), sent.salt(),
+                        share.mirrored()))
+                .orElse(share);
     }
 
     /** Empty if nobody gets the candidate. */

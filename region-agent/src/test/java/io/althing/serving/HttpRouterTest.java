@@ -22,6 +22,7 @@ class HttpRouterTest extends TrafficRouterContract {
     private volatile boolean broken;
     private volatile boolean copies = true;
     private volatile boolean keepsCanary;
+    private volatile boolean salts = true;
     private Optional<HttpServer> service = Optional.empty();
 
     @Override
@@ -49,6 +50,9 @@ class HttpRouterTest extends TrafficRouterContract {
                 if (canary != null && !copies) {
                     canary.remove("mirroredBasisPoints");
                 }
+                if (canary != null && !salts) {
+                    canary.remove("salt");
+                }
                 if (canary != null) {
                     canary.put("weightBasisPoints", Math.min(mostWeight, canary.getInteger("weightBasisPoints")));
                 }
@@ -74,7 +78,8 @@ class HttpRouterTest extends TrafficRouterContract {
         ActualWeights answer = router().apply(canary(4, FIRST, 500));
 
         assertThat(answer.canaryWeight()).isEqualTo(300);
-        assertThat(answer.refusal().orElseThrow()).contains("applied something else");
+        assertThat(answer.refusal().orElseThrow()).contains("applied something else")
+                .containsSubsequence("at 3 %", "in place of", "at 5 %");
         assertThat(router().actual(DIGITS).canaryWeight()).isEqualTo(300);
     }
 
@@ -171,5 +176,15 @@ class HttpRouterTest extends TrafficRouterContract {
         actual.put(DIGITS.value(), new JsonObject().put("model", "churn").put("stable", "v9"));
 
         assertThatThrownBy(() -> router().actual(DIGITS)).hasMessageContaining("answers for model 'churn'");
+    }
+
+    @Test
+    void a_service_that_splits_by_weight_alone_may_leave_the_salt_out() {
+        salts = false;
+        router().apply(stable(3, V1));
+        RouteTarget target = canary(4, FIRST, 500);
+
+        assertThat(router().apply(target).refusal()).isEmpty();
+        assertThat(router().actual(DIGITS).canary()).isEqualTo(target.canary());
     }
 }
