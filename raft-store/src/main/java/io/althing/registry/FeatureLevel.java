@@ -51,8 +51,9 @@ public final class FeatureLevel {
     public static final int NAMED_WAY_BACK = 8;
 
     /**
-     * From this level on, a region is waited for until it serves the version, no rollout cuts short a monitoring that one of its regions requires,
+     * From this level on, a region is waited for until it serves the version, no rollout cuts short a monitoring that a region without its version requires,
      * a person's word for a region that waits is none for a region whose timed pause still runs, and a confirmation has at least as long as a heartbeat.
+     * A region watches its users after an ended rollout until the next one is approved.
      */
     public static final int SERVED_FIRST = 9;
 

@@ -9,6 +9,7 @@ import static io.althing.registry.Town.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.RegionPolicy.Step;
+import io.althing.registry.rules.RegionView;
 import io.althing.registry.rules.StepGates;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +66,7 @@ class ServedFirstStoryTest {
     }
 
     @Test
-    void a_rollout_does_not_end_the_monitoring_that_one_of_its_regions_requires() {
+    void a_rollout_does_not_end_the_monitoring_that_a_region_without_the_version_requires() {
         var gates = new RegionPolicy.Gates(1, 60_000, List.of(), Actor.Role.APPROVER, List.of(AP), Optional.empty(),
                 List.of());
         town = Town.serving(
@@ -73,7 +74,7 @@ class ServedFirstStoryTest {
                 g -> g);
         RolloutId first = town.rollout(V2, AP);
         town.promote(first, AP);
-        for (List<Region> regions : List.of(List.of(EU), List.of(AP, EU), List.<Region>of())) {
+        for (List<Region> regions : List.of(List.of(EU), List.of(US), List.of(AP, EU), List.<Region>of())) {
             assertThat(town
                     .refused(OPERATOR, new Command.RequestRollout(new RolloutId(town.ulid()), DIGITS, V2, regions, ""))
                     .detail()).contains("ap-south has monitored v2 first; wait");
@@ -118,6 +119,40 @@ class ServedFirstStoryTest {
         town.passes(9_500);
         town.confirm(AP);
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED);
+    }
+
+    @Test
+    void a_region_that_left_a_rollout_watches_its_users_until_the_next_is_approved() {
+        RolloutId id = town.rollout(V2, AP, US);
+        for (Region region : List.of(AP, US)) {
+            town.advance(id, region);
+        }
+        town.confirm(AP);
+        town.does(OPERATOR, town.rollback(Optional.of(V2), AP));
+        town.confirmAll();
+        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
+
+        var next = new RolloutId(town.ulid());
+        town.does(OPERATOR, new Command.RequestRollout(next, DIGITS, Town.V3, List.of(), ""));
+        assertThat(RegionView.of(town.state(), AP, 0).rollouts()).extracting(part -> part.part().recovery())
+                .containsExactly(RegionRollout.Recovery.WATCHING);
+
+        town.doesAt(Town.APPROVER, town.rollout(next).revision(),
+                new Command.ApproveRollout(next, Command.ApprovalMeaning.APPROVE, ""));
+        assertThat(town.part(id, AP).recovery()).isEqualTo(RegionRollout.Recovery.NOT_RECOVERED);
+    }
+
+    @Test
+    void no_window_is_opened_for_a_rollout_that_was_not_approved_in_time() {
+        var never = new Window(Window.Kind.DENY, "* * * * *", 3_600_000, "UTC", "", List.of());
+        town.agrees(Papers.regionPolicy(AP).with(new RegionPolicy.Gates(1, 1_000, List.of(), Actor.Role.APPROVER,
+                List.of(), Optional.empty(), List.of(never))));
+        var id = new RolloutId(town.ulid());
+        town.does(OPERATOR, new Command.RequestRollout(id, DIGITS, V2, List.of(), ""));
+        town.passes(1_000);
+        assertThat(town.asks(OPERATOR, Optional.of(town.rollout(id).revision()), new Command.PromoteRollout(id, "go")))
+                .isInstanceOfSatisfying(Outcome.Rejected.class,
+                        no -> assertThat(no.rejection().detail()).contains("has ended"));
     }
 
     private static RegionPolicy atOnce(RegionPolicy policy) {

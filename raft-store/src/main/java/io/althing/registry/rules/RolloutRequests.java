@@ -90,7 +90,10 @@ final class RolloutRequests {
                         + " at once; regions outside this rollout serve " + others + ". Include more regions"));
             }
         }
-        return Optional.empty();
+        return outside(asked, command, scope).stream().map(ServingTarget::region)
+                .flatMap(region -> stillMonitored(asked, command, region, ModelPolicies
+                        .of(asked.state(), asked.policyState().active(), region, command.model()).gates()).stream())
+                .findFirst();
     }
 
     /** The new rollout would end the very monitoring whose result the region wants before it gets the version. */
@@ -107,7 +110,8 @@ final class RolloutRequests {
                 .findFirst()
                 .map(p -> DecisionContext.invalid("regions", command.regions(), region + "'s policy requires that "
                         + p.region() + " has monitored " + command.version()
-                        + " first; wait until it has: althing rollout watch " + p.rollout()));
+                        + " first; wait until it has, since this rollout would end that: althing rollout watch "
+                        + p.rollout()));
     }
 
     private static Optional<Outcome> missing(DecisionContext asked, Command.RequestRollout command, List<Region> scope,

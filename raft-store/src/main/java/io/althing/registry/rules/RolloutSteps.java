@@ -168,6 +168,10 @@ final class RolloutSteps {
                 return DecisionContext.notNow("not-approved", "rollout " + rollout.id()
                         + " has no steps to take before it is approved: althing rollout approve " + rollout.id());
             }
+            if (rollout.state().ended() && asked.follows(FeatureLevel.SERVED_FIRST)) {
+                return DecisionContext.notNow("nothing-to-pass",
+                        "rollout " + rollout.id() + " has ended: it is " + rollout.state());
+            }
             var lifted = new ArrayList<Event>();
             var early = new ArrayList<Event>();
             boolean closed = false;

@@ -92,8 +92,11 @@ final class Succession {
                     .filter(p -> p.phase() == RegionRollout.Phase.MONITORING
                             || p.recovery() == RegionRollout.Recovery.WATCHING || promoting(state, rollout, p))
                     .map(RegionRollout::region).toList();
-            case AWAITING_APPROVAL, RUNNING, PAUSED, SUCCEEDED, SUCCEEDED_PARTLY, RECOVERED, ESCALATED, ABORTED ->
-                List.of();
+            case SUCCEEDED_PARTLY, ESCALATED, ABORTED -> Rollbacks.parts(state, rollout).stream()
+                    .filter(p -> FeatureLevel.agreed(state) >= FeatureLevel.SERVED_FIRST
+                            && p.recovery() == RegionRollout.Recovery.WATCHING && Regions.present(state, p.region()))
+                    .map(RegionRollout::region).toList();
+            case AWAITING_APPROVAL, RUNNING, PAUSED, SUCCEEDED, RECOVERED -> List.of();
         };
     }
 
