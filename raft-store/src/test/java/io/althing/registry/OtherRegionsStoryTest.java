@@ -38,6 +38,19 @@ class OtherRegionsStoryTest {
     }
 
     @Test
+    void the_last_region_refuses_the_version_before_any_traffic_and_the_others_keep_it() {
+        Town served = Town.serving();
+        RolloutId id = served.rollout(Town.V2);
+        served.promote(id, Town.AP);
+        served.promote(id, Town.US);
+        served.confirmAll();
+        served.does(Town.agent(Town.EU),
+                new Command.ReportFinding(id, Town.EU, Finding.INVALID, "accuracy 0.8", Town.signed(Town.EU)));
+        assertThat(served.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
+        assertThat(served.target(Town.AP).stable()).contains(Town.V2);
+    }
+
+    @Test
     void one_region_that_cannot_load_the_version_does_not_end_the_rollout_for_those_that_wait() {
         RolloutId id = town.rollout(Town.V2);
         town.advance(id, Town.AP);

@@ -278,6 +278,38 @@ class RollbackVoteStoryTest {
                         v.deadlineMillis(), silence, 0, Optional.empty(), scope));
     }
 
+    /** The first wave has the version for good, and the last region, which has confirmed its way back, asks for a vote that reaches it alone. */
+    private static Town failedInTheLastRegion(RollbackVoteId vote, GlobalPolicy.OnSilence silence) {
+        Town town = Town.serving(p -> p, g -> reaching(g, GlobalPolicy.AbortScope.REGION, silence));
+        RolloutId id = town.rollout(Town.V2);
+        town.promote(id, Town.AP);
+        town.promote(id, Town.US);
+        town.confirmAll();
+        town.passes(10_000);
+        town.advance(id, Town.EU);
+        town.confirmAll();
+        town.does(Town.agent(Town.EU), Papers.failedAnalysis(town, vote, id, Town.EU));
+        town.confirmAll();
+        return town;
+    }
+
+    @Test
+    void the_vote_that_keeps_the_version_in_the_other_regions_ends_the_rollout() {
+        var vote = new RollbackVoteId("01JVVVVVVVVVVVVVVVVVVVVVVV");
+        Town town = failedInTheLastRegion(vote, GlobalPolicy.OnSilence.ABSTAIN);
+        town.does(Town.agent(Town.AP), Papers.vote(vote, Town.AP, Vote.Choice.KEEP, Papers.evidence(9, 0)));
+        town.does(Town.agent(Town.US), Papers.vote(vote, Town.US, Vote.Choice.KEEP, Papers.evidence(9, 0)));
+        assertThat(town.rollout(town.rollbackVote(vote).rollout()).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
+    }
+
+    @Test
+    void the_deadline_ends_the_rollout_where_silence_counts_for_keeping_the_version() {
+        var vote = new RollbackVoteId("01JVVVVVVVVVVVVVVVVVVVVVVV");
+        Town town = failedInTheLastRegion(vote, GlobalPolicy.OnSilence.KEEP);
+        town.passes(30_000);
+        assertThat(town.rollout(town.rollbackVote(vote).rollout()).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
+    }
+
     @Test
     void regions_whose_silence_counts_for_a_rollback_roll_back_with_those_that_voted_for_it() {
         Town town = Town.serving(p -> p, g -> reaching(g, GlobalPolicy.AbortScope.REGION,
