@@ -7,15 +7,19 @@ import io.althing.registry.Proposal;
 import io.althing.store.Consistency;
 import io.althing.store.Receipt;
 import io.althing.store.RegistryStore;
+import io.althing.store.StoreFailure;
 import io.althing.store.StoreStatus;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -88,13 +92,29 @@ public final class ControllerTurn {
 
     /** @param at the index the plan was made at: what was refused then is asked anew, not answered as before, once things have moved on */
     private CompletableFuture<Void> carryOut(CompletableFuture<Void> turn, Plan plan, StoreStatus status, long at) {
-        tell(plan.reasons());
+        var refused = new ArrayList<Plan.Reason>();
         CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
         for (Plan.Due due : plan.due()) {
             var asked = new Plan.Due(due.requestId() + "/" + at, due.command());
-            done = done.thenCompose(before -> propose(turn, asked, status));
+            done = done.thenCompose(before -> propose(turn, asked, status).exceptionally(failure -> {
+                refused.add(notAdmitted(due, failure));
+                return null;
+            }));
         }
-        return done.thenCompose(before -> tick(turn, plan, status));
+        return done.thenCompose(before -> {
+            tell(Stream.concat(plan.reasons().stream(), refused.stream()).toList());
+            return tick(turn, plan.clock() || refused.size() < plan.due().size(), status);
+        });
+    }
+
+    /** A node that takes no step forward still lets deadlines pass and gives silent regions up. Any other failure ends the turn. */
+    private static Plan.Reason notAdmitted(Plan.Due due, Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof StoreFailure no && (no.reason() == StoreFailure.Reason.DISK_FULL
+                || no.reason() == StoreFailure.Reason.REPLICAS_DIFFER)) {
+            return new Plan.Reason(due.requestId(), no.reason().name(), String.valueOf(no.getMessage()));
+        }
+        throw new CompletionException(cause);
     }
 
     /** Says once what each thing waits for. */
@@ -109,8 +129,8 @@ public final class ControllerTurn {
         return reason.subject() + " " + reason.rule();
     }
 
-    private CompletableFuture<Void> tick(CompletableFuture<Void> turn, Plan plan, StoreStatus status) {
-        OptionalLong elapsed = ticker.due(plan.clock() || !plan.due().isEmpty());
+    private CompletableFuture<Void> tick(CompletableFuture<Void> turn, boolean timeCounts, StoreStatus status) {
+        OptionalLong elapsed = ticker.due(timeCounts);
         return elapsed.isEmpty()
                 ? CompletableFuture.completedFuture(null)
                 : propose(turn, new Plan.Due("tick/" + status.term() + "/" + ticker.count(),

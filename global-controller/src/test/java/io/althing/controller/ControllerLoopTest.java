@@ -6,7 +6,9 @@ import io.althing.codec.Codecs;
 import io.althing.planner.PlannerSettings;
 import io.althing.planner.RolloutPlanner;
 import io.althing.registry.Actor;
+import io.althing.registry.Clock;
 import io.althing.registry.Command;
+import io.althing.registry.CommandRules;
 import io.althing.registry.NodeId;
 import io.althing.registry.Proposal;
 import io.althing.registry.RegistryState;
@@ -19,15 +21,19 @@ import io.althing.store.Consistency;
 import io.althing.store.ForwardingStore;
 import io.althing.store.MemoryStore;
 import io.althing.store.Receipt;
+import io.althing.store.StoreFailure;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ControllerLoopTest {
@@ -70,6 +76,32 @@ class ControllerLoopTest {
             ask(memory, "resume", Optional.of(revision), new Command.ResumeRollout(ROLLOUT, ""));
             turns.take().get(20, TimeUnit.SECONDS);
             assertThat(memory.read(new Consistency.Local(), ControllerLoopTest::served).get().value()).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DISK_FULL", "REPLICAS_DIFFER"})
+    void time_passes_for_deadlines_while_the_leader_takes_no_step_forward(StoreFailure.Reason reason) {
+        var registry = new Registry((key, statement, signature) -> signature.value().equals("signed " + key));
+        try (var memory = new MemoryStore(new NodeId("node-a"), registry, Codecs.create(), InstantSource.system())) {
+            tell(memory);
+            var refusing = new ForwardingStore(memory) {
+                @Override
+                public CompletableFuture<Receipt> proposeInTerm(Proposal proposal, long term) {
+                    return CommandRules.goesForward(proposal.command())
+                            ? CompletableFuture.failedFuture(new StoreFailure(reason, "not now"))
+                            : super.proposeInTerm(proposal, term);
+                }
+            };
+            var nanos = new AtomicLong();
+            var turns = new ControllerTurn(refusing,
+                    new RolloutPlanner(new NodeId("node-a"), PlannerSettings.defaults()),
+                    ControllerSettings.defaults(InstantSource.system(), nanos::get));
+            turns.take().join();
+            nanos.set(Duration.ofMillis(300).toNanos());
+            turns.take().join();
+            assertThat(memory.read(new Consistency.Local(), state -> state.get(Table.CLOCK, Table.ONLY)).join().value())
+                    .map(Clock::agreedMillis).contains(300L);
         }
     }
 
