@@ -26,7 +26,8 @@ final class HttpAnswers {
         String detail = detail(response);
         return switch (status) {
             case 504 -> new RegistryAnswer.Unknown<>(detail);
-            case 429, 503, 507 -> new RegistryAnswer.NotNow<>(detail);
+            case 429, 503 -> new RegistryAnswer.NotNow<>(detail);
+            case 507 -> new RegistryAnswer.Rejected<>(RegistryAnswer.Rejected.DISK_FULL, detail);
             default -> status >= 500
                     ? new RegistryAnswer.Unknown<>(detail)
                     : new RegistryAnswer.Rejected<>(rule(response), detail);

@@ -19,8 +19,10 @@ public sealed interface RegistryAnswer<T> {
      * @param detail in words for people
      */
     record Rejected<T>(String rule, String detail) implements RegistryAnswer<T> {
+        /** The node takes only what makes things safer. That says nothing about its quorum. */
+        public static final String DISK_FULL = "disk-full";
         private static final Set<String> PASSING = Set.of("bad-signature", "bad-token", "authentication-required",
-                "not-permitted", "body-too-slow", "request-id-reused", "lease-lost");
+                "not-permitted", "body-too-slow", "request-id-reused", "lease-lost", DISK_FULL);
         /** Begins the rule of an answer that is not the registry's own, but that of a proxy before it. */
         public static final String FOREIGN = "status-";
 

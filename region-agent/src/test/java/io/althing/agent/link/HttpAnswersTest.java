@@ -22,6 +22,12 @@ class HttpAnswersTest {
     }
 
     @Test
+    void a_nearly_full_disk_is_a_refusal_that_passes_and_no_loss_of_the_quorum() {
+        assertThat(HttpAnswers.written(new NodeClient.Response(507, 0, new byte[0])))
+                .isInstanceOfSatisfying(RegistryAnswer.Rejected.class, no -> assertThat(no.passing()).isTrue());
+    }
+
+    @Test
     void a_page_of_a_proxy_is_no_accepted_write() {
         byte[] page = "<html>sign in</html>".getBytes(StandardCharsets.UTF_8);
         assertThat(HttpAnswers.written(new NodeClient.Response(200, 0, page)))
