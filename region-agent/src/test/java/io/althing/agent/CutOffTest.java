@@ -9,6 +9,7 @@ import static io.althing.agent.World.V2;
 import static io.althing.agent.World.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.agent.journal.JournalAct;
 import io.althing.registry.Command;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
@@ -48,6 +49,30 @@ class CutOffTest {
             assertThat(world.read(s -> s.get(Table.VERSIONS, Table.key(DIGITS, V3))).orElseThrow().quarantine())
                     .isPresent();
             assertThat(world.station(AP).status().journal().waiting()).isZero();
+        }
+    }
+
+    @Test
+    void a_version_that_could_not_be_compared_stays_away_though_a_person_promoted_it_meanwhile(
+            @TempDir Path directory) {
+        try (World world = new World(directory)) {
+            world.under("strategy: {canary: {steps: [{setWeight: 25}, {pause: {}}, {setWeight: 100}]}}").serving();
+            RolloutId rollout = world.rollout(V2, AP);
+            world.until("v2 may get all traffic", () -> world.part(rollout, AP).promotable());
+            World.Station station = world.station(AP);
+            station.link.now(FakeLink.Trouble.CUT);
+            station.journal.append(new JournalAct.WentBack(DIGITS, rollout, V2, JournalAct.Cause.BROKEN_COMPARISON,
+                    "the shares differ", Optional.empty()));
+            station.restart();
+            world.promote(rollout);
+            world.until("promoted", () -> world.part(rollout, AP).full() && world.serves(AP, V1));
+            station.link.now(FakeLink.Trouble.NONE);
+            world.passes(3_000);
+
+            assertThat(station.router.history()).extracting(ActualWeights::stable).doesNotContain(Optional.of(V2));
+            assertThat(world.state(rollout)).isEqualTo(Rollout.State.ROLLED_BACK);
+            assertThat(world.rollout(rollout).why()).contains("the shares differ");
+            assertThat(station.status().journal().waiting()).isZero();
         }
     }
 

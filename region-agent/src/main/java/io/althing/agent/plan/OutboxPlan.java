@@ -1,5 +1,6 @@
 package io.althing.agent.plan;
 
+import io.althing.agent.Signer;
 import io.althing.agent.journal.JournalAct;
 import io.althing.agent.journal.Outbox;
 import io.althing.registry.RollbackVote;
@@ -32,7 +33,10 @@ final class OutboxPlan {
                     .filter(p -> p.rollout().id().equals(letter.act().rollout())).findFirst();
             Optional<ServingTarget> failed = served(now, letter.act());
             Optional<String> known = failed.isPresent() ? Optional.empty() : known(part, letter.act());
-            if (known.isPresent()) {
+            Optional<ServingTarget> promoted = promotedUncompared(now, part, letter.act());
+            if (promoted.isPresent()) {
+                actions.addAll(decline(now, letter, promoted.get()));
+            } else if (known.isPresent()) {
                 actions.add(new AgentAction.Acknowledge(letter.sequence(), known.get()));
             } else if (letter.act().failedAnalysis().filter(a -> told.add(a.journal().journal())).isPresent()) {
                 actions.addAll(open(now, letter, part, failed));
@@ -47,6 +51,23 @@ final class OutboxPlan {
                 .filter(t -> act.failedAnalysis().isPresent() && t.model().equals(act.model())
                         && t.stable().equals(Optional.of(act.version())))
                 .findFirst();
+    }
+
+    /** The same for a version that could not be compared here, while its rollout can still take the region back. */
+    private static Optional<ServingTarget> promotedUncompared(AgentPlan.Situation now, Optional<RegionView.Part> part,
+            JournalAct.WentBack act) {
+        boolean open = act.cause() == JournalAct.Cause.BROKEN_COMPARISON
+                && part.filter(p -> p.rollout().state().analysed() && p.part().serves()).isPresent();
+        return now.view().targets().stream().filter(t -> open && t.model().equals(act.model())
+                && t.stable().equals(Optional.of(act.version())) && t.fault().isEmpty()).findFirst();
+    }
+
+    private static List<AgentAction> decline(AgentPlan.Situation now, Outbox.Letter letter, ServingTarget target) {
+        JournalAct.WentBack act = letter.act();
+        return now.tell(Ids.request("uncompared", act.rollout(), target.region(), target.index()),
+                "outbox/" + act.rollout(), new Command.ReportUnservable(act.model(), target.region(), target.index(),
+                        act.version(), now.local().concern(act.rollout()), Signer.UNSIGNED),
+                letter.sequence());
     }
 
     /** How the registry's state shows that nothing remains to be told. */
