@@ -26,7 +26,6 @@ import io.althing.registry.rules.PolicyRules;
 import io.althing.registry.rules.RegionView;
 import io.althing.serving.ActualWeights;
 import io.althing.serving.ArmOverride;
-import io.althing.serving.CanaryShare;
 import io.althing.serving.RouteTarget;
 import io.althing.serving.RouterCapabilities;
 import io.althing.serving.RouterUnavailableException;
@@ -93,7 +92,7 @@ final class ActionExecutor {
             case AgentAction.Release release -> installations.release(release);
             case AgentAction.ApplyTarget apply -> readings
                     .allowed(apply.target(), LocalState.actual(placed, apply.target().model()), view)
-                    .ifPresent(target -> apply(target, view, now));
+                    .ifPresent(target -> applyOrNote(target, view, now));
             case AgentAction.ReadRouter read -> read(read.model());
             case AgentAction.StartAnalysis start -> desk.analyses().start(start, now);
             case AgentAction.StopAnalysis stop -> desk.analyses().stop(stop);
@@ -137,6 +136,17 @@ final class ActionExecutor {
         return new Command.OpenRollbackVote(Ids.rollbackVote(back.rollout(), region, state.evidence().check()),
                 back.rollout(), region, state.evidence(), back.why(), state.minor(), analysis.checkCounts(parts.json()),
                 JournalRef.of(parts.journal().id(), back.rollout(), parts.journal().nextSequence()), Signer.UNSIGNED);
+    }
+
+    /** A confirmed target has no deadline, so a router that has left it and takes no orders counts as one that refuses the target. */
+    private void applyOrNote(RouteTarget target, RegionView view, AgentTime now) {
+        try {
+            apply(target, view, now);
+        } catch (RouterUnavailableException e) {
+            RouterReadings.astray(view, LocalState.actual(placed, target.model()))
+                    .ifPresent(what -> installations.routed(target, Optional.of(what), false, now));
+            throw e;
+        }
     }
 
     private void apply(RouteTarget target, RegionView view, AgentTime now) {
@@ -209,7 +219,7 @@ final class ActionExecutor {
         LocalState.Placed before = placed.get(model);
         lanes.add(AgentAction.ReadRouter.LANE);
         parts.background().execute(() -> {
-            Optional<ActualWeights> found = served(model);
+            Optional<ActualWeights> found = RouterReadings.read(parts.router(), model);
             desk.inbox().post(() -> {
                 lanes.remove(AgentAction.ReadRouter.LANE);
                 if (before != null && before.equals(placed.get(model))) {
@@ -217,15 +227,6 @@ final class ActionExecutor {
                 }
             });
         });
-    }
-
-    private Optional<ActualWeights> served(ModelName model) {
-        try {
-            return Optional.of(parts.router().actual(model));
-        } catch (RuntimeException e) {
-            LOG.debug("the router does not say what it serves of model {}", model, e);
-            return Optional.empty();
-        }
     }
 
     private void compare(LocalState.Placed before, Optional<ActualWeights> found, AgentTime now) {
@@ -243,11 +244,8 @@ final class ActionExecutor {
                 && !desk.contacts().contact().linearizable()) {
             return;
         }
-        Optional<VersionId> asked = target.canary().map(CanaryShare::version).or(target::stable);
-        asked.map(v -> new LocalState.Hosted(target.model(), v)).ifPresent(version -> result.refusal().ifPresentOrElse(
-                why -> installations.failed(version, why, parts.router().capabilities()
-                        .observation() == RouterCapabilities.Observation.BUILT_IN, now),
-                () -> installations.served(version)));
+        installations.routed(target, result.refusal(),
+                parts.router().capabilities().observation() == RouterCapabilities.Observation.BUILT_IN, now);
     }
 
     private void fetch(Sha256 digest, AgentTime now) {

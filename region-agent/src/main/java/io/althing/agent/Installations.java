@@ -258,9 +258,11 @@ final class Installations {
         }
     }
 
-    /** The version is served after all. */
-    void served(LocalState.Hosted version) {
-        troubles.remove(version);
+    /** The router took the target, or why it did not. That counts for the canary, or else for the stable version. */
+    void routed(RouteTarget target, Optional<String> refusal, boolean certain, AgentTime now) {
+        target.canary().map(CanaryShare::version).or(target::stable).map(v -> new LocalState.Hosted(target.model(), v))
+                .ifPresent(version -> refusal.ifPresentOrElse(why -> failed(version, why, certain, now),
+                        () -> troubles.remove(version)));
     }
 
     /** Versions of which it is sure, or has been so for long, that they cannot be served here, and why; only those that are wanted. */

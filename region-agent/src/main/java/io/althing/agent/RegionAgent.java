@@ -268,9 +268,14 @@ public final class RegionAgent implements AutoCloseable {
                         .collect(Collectors.toMap(model -> model, parts.observations()::requestsPerSecond)),
                 shown, policy.faults(),
                 Stream.of(troubles.all().stream(), doing.installations().unserved(), doing.readings().missing(),
-                        lease.trouble(policy.good()).stream())
+                        astray(local), lease.trouble(policy.good()).stream())
                         .flatMap(sentences -> sentences).toList(),
                 lease.shown(now), parts.signer().publicKey());
+    }
+
+    private Stream<String> astray(LocalState local) {
+        return contacts.view().stream().flatMap(view -> local.placed().values().stream()
+                .flatMap(placed -> RouterReadings.astray(view, placed.actual()).stream())).sorted();
     }
 
     private AgentStatus.JournalState journalState(LocalState local, AgentTime now) {

@@ -6,16 +6,31 @@ import io.althing.registry.rules.RegionView;
 import io.althing.serving.ActualWeights;
 import io.althing.serving.CanaryShare;
 import io.althing.serving.RouteTarget;
+import io.althing.serving.TrafficRouter;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Holds what a router of the user's own says that it serves against what the agent placed. Only two readings in a row count. Not thread-safe. */
 final class RouterReadings {
+    private static final Logger LOG = LoggerFactory.getLogger(RouterReadings.class);
+
     private final Map<ModelName, ActualWeights> last = new HashMap<>();
     /** Canaries that are gone from the router. That may be somebody's rollback, so they are not put back. */
     private final Map<ModelName, CanaryShare> gone = new HashMap<>();
+
+    /** What the router serves; empty if it does not say. Any thread. */
+    static Optional<ActualWeights> read(TrafficRouter router, ModelName model) {
+        try {
+            return Optional.of(router.actual(model));
+        } catch (RuntimeException e) {
+            LOG.debug("the router does not say what it serves of model {}", model, e);
+            return Optional.empty();
+        }
+    }
 
     /**
      * Takes a reading in.
@@ -61,6 +76,19 @@ final class RouterReadings {
         }
         return Optional.of(
                 again ? new RouteTarget(target.model(), target.index(), target.stable(), Optional.empty()) : target);
+    }
+
+    /** Says so if the router serves a version beyond the target that the region has confirmed: the registry believes that nobody gets it. */
+    static Optional<String> astray(RegionView view, ActualWeights served) {
+        return view.targets().stream()
+                .filter(target -> target.model().equals(served.model()) && target.confirmed()
+                        && target.index() >= served.index())
+                .flatMap(target -> Stream
+                        .concat(served.stable().stream(), served.canary().map(CanaryShare::version).stream())
+                        .filter(version -> !target.names(version))
+                        .map(version -> "the router serves " + served.model() + " " + version
+                                + ", although the region has confirmed " + target.words()))
+                .findFirst();
     }
 
     /** Something else is placed for the model. */

@@ -7,9 +7,12 @@ import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.RolloutId;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.Table;
 import io.althing.serving.ActualWeights;
 import io.althing.serving.RouteTarget;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -49,6 +52,34 @@ class OwnRouterTest {
             world.passes(12_000);
             assertThat(world.serves(AP, V1)).isTrue();
         }
+    }
+
+    @Test
+    void people_are_told_if_it_serves_an_aborted_version_again_and_takes_no_target() {
+        ActualWeights before = router.actual(DIGITS);
+        world.abort(rollout);
+        world.until("back", () -> world.serves(AP, V1) && target().confirmed());
+        router.restart(actual -> {});
+        router.apply(new RouteTarget(DIGITS, 0, before.stable(), before.canary()));
+        router.breaks(true);
+        world.passes(12_000);
+        assertThat(world.station(AP).status().troubles())
+                .contains("the router serves digits v2, although the region has confirmed v1");
+        for (int seconds = 0; seconds < 120; seconds += 10) {
+            world.sleeps(Duration.ofSeconds(10));
+            world.passes(200);
+        }
+        assertThat(target().fault().orElseThrow().why()).contains("the router serves digits v2");
+
+        router.breaks(false);
+        world.passes(1_000);
+        assertThat(world.serves(AP, V1)).isTrue();
+        assertThat(target().fault()).isEmpty();
+        assertThat(world.station(AP).status().troubles()).isEmpty();
+    }
+
+    private ServingTarget target() {
+        return world.read(state -> state.get(Table.TARGETS, Table.key(DIGITS, AP))).orElseThrow();
     }
 
     @Test
