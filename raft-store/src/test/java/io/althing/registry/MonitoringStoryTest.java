@@ -89,6 +89,16 @@ class MonitoringStoryTest {
     }
 
     @Test
+    void it_is_rolled_back_if_its_only_region_never_confirms_the_promotion() {
+        RolloutId id = town.rollout(Town.V2, Town.AP);
+        town.promote(id, Town.AP);
+        town.monitored(id, Town.AP);
+        town.passes(GlobalPolicy.REGION_LOST_AFTER);
+        assertThat(state(id)).isEqualTo(Rollout.State.ROLLING_BACK);
+        assertThat(town.target(Town.AP).stable()).contains(Town.V1);
+    }
+
+    @Test
     void nothing_ends_it_while_the_regions_vote_on_a_rollback() {
         RolloutId id = town.live(Town.V2);
         var vote = new RollbackVoteId(town.ulid());
