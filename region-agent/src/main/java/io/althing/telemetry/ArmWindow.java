@@ -22,7 +22,6 @@ public record ArmWindow(long arrivals, long requests, long errors, List<LatencyC
         List<Measured> values, Outcomes outcomes, Returned returned, long refusedLabels, Visits.Count visits) {
     /** Nothing seen. */
     public static final ArmWindow EMPTY = new ArmWindow(0, 0, List.of(), LabelCounts.NONE);
-    private static final int FEW = 10;
 
     /**
      * Requests that took about equally long.
@@ -95,9 +94,9 @@ public record ArmWindow(long arrivals, long requests, long errors, List<LatencyC
                 new Returned(0, returned.labelled(), returned.entered()), refusedLabels, visits);
     }
 
-    /** Whether the version failed most of the units whose window ended; all of them if they are few. */
-    boolean unanswered() {
-        return 2 * labels.entered() < outcomes.entered() && (labels.entered() == 0 || outcomes.entered() >= FEW);
+    /** How many of the units of {@link #outcomes} their version answered. */
+    long answered() {
+        return Math.min(labels.entered(), outcomes.entered());
     }
 
     ArmWindow withoutOutcomes() {
