@@ -218,12 +218,12 @@ final class StepUnits {
     }
 
     /**
-     * Whether a report may be of the step before, where somebody else splits the traffic. Regular users would then count by the old weight, and new ones by
-     * the present one. Only the time decides, for both arms alike.
+     * Whether a report may be of the step before, where somebody else splits the traffic. One check would then have users of two weights, and a fault of both
+     * versions would count against the one that had the larger share at that time. Only the time decides, for both arms alike.
      */
-    synchronized boolean mayBeOfStepBefore(String unit, long now) {
+    synchronized boolean mayBeOfStepBefore(long now) {
         return !placement.known() && began.isPresent() && now - began.getAsLong() < LATEST_REPORT
-                && earlier.contains(id(unit));
+                && earlier.size() > 0;
     }
 
     /** From now on every unit counts anew. */

@@ -179,6 +179,18 @@ class TelemetryTest {
     }
 
     @Test
+    void a_new_user_whom_an_own_router_may_have_placed_by_the_old_weight_counts_by_a_later_request() {
+        telemetry.newStep(DIGITS, ROLLOUT);
+        telemetry.arm(STABLE).answered(answeredFor("ada", "a", false));
+        assertThat(telemetry.drain(DIGITS, ROLLOUT).stable().requests()).isEqualTo(1);
+        telemetry.newStep(DIGITS, ROLLOUT);
+        telemetry.arm(STABLE).answered(answeredFor("bob", "b", false));
+        assertThat(telemetry.drain(DIGITS, ROLLOUT).stable().requests()).isZero();
+        telemetry.arm(CANARY).answered(answeredFor("bob", "c", false));
+        assertThat(telemetry.drain(DIGITS, ROLLOUT).canary().requests()).isEqualTo(1);
+    }
+
+    @Test
     void a_user_met_in_both_arms_counts_on_the_first_whatever_made_the_user_come_back() {
         telemetry.newStep(DIGITS, ROLLOUT);
         telemetry.arm(CANARY).answered(answeredFor("ada", "a", false));
