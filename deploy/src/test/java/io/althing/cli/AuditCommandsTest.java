@@ -48,7 +48,7 @@ import picocli.CommandLine;
 class AuditCommandsTest {
     private static final String ORIGIN = "althing.io/test";
     private static final NoteSigner LOG = new NoteSigner(ORIGIN, KeyType.ED25519, new byte[32]);
-    private static final List<NoteSigner> REGIONS = List.of(cosigner("ap-south", 1), cosigner("eu-west", 2),
+    static final List<NoteSigner> REGIONS = List.of(cosigner("ap-south", 1), cosigner("eu-west", 2),
             cosigner("us-east", 3));
 
     private final Path home;
@@ -67,7 +67,7 @@ class AuditCommandsTest {
         return new NoteSigner(ORIGIN + "/" + region, KeyType.COSIGNATURE_V1, bytes);
     }
 
-    private static TrustPolicy policy() {
+    static TrustPolicy policy() {
         Map<String, TrustPolicy.Witness> regions = new LinkedHashMap<>();
         REGIONS.forEach(signer -> regions.put(signer.key().name().substring(ORIGIN.length() + 1),
                 new TrustPolicy.Witness(signer.key(), Optional.of("https://" + signer.key().name()))));
@@ -75,7 +75,7 @@ class AuditCommandsTest {
                 Quorum.of(3, 0));
     }
 
-    private static AuditLog entries(int count, String model) {
+    static AuditLog entries(int count, String model) {
         AuditLog entries = new AuditLog();
         for (int i = 0; i < count; i++) {
             entries.append(Json.object(Map.of("schema", Json.number(1), "index", Json.number(i + 1), "time",
@@ -87,7 +87,7 @@ class AuditCommandsTest {
         return entries;
     }
 
-    private static void publish(AuditLog entries, Path directory, List<NoteSigner> cosigners) throws IOException {
+    static void publish(AuditLog entries, Path directory, List<NoteSigner> cosigners) throws IOException {
         Checkpoint checkpoint = new Checkpoint(ORIGIN, entries.head());
         SignedNote note = SignedNote.of(checkpoint, LOG);
         for (NoteSigner cosigner : cosigners) {
@@ -314,7 +314,7 @@ class AuditCommandsTest {
     }
 
     /** Serves a log's directory under {@code /audit/}, as any web server can. */
-    private record Site(HttpServer server) implements AutoCloseable {
+    record Site(HttpServer server) implements AutoCloseable {
         Site(Path directory) throws IOException {
             this(HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0));
             server.createContext("/audit/", exchange -> {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code althing audit diff}. */
 @Command(name = "diff", description = {
-        "Compare two logs by a few tiles: equal up to the shorter one, or from which entry on they differ. Each is a region's name, a directory or an address.",
+        "Compare two logs by a few tiles: equal up to the shorter one, or from which entry on they differ. Each is a region's name, a directory or an address; write ./NAME for a directory that is named like a region.",
         "Exit code 0 if they agree, 1 if they differ."})
 final class DiffCommand implements Callable<Integer> {
     @Mixin

@@ -21,7 +21,9 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -105,7 +107,8 @@ final class ExportCommand implements Callable<Integer> {
     private int bundle(EntryFilter wanted) {
         Path directory = out.orElseThrow(() -> UserError.usage("name a new directory for the bundle with --out DIR"));
         Log log = logs.log(cluster);
-        var bundle = new AuditBundle(log.tiles(), log.demanded(), wanted.alongTheLog(), blobs());
+        Set<String> lacking = new HashSet<>();
+        var bundle = new AuditBundle(log.tiles(), log.demanded(), wanted.alongTheLog(), noting(blobs(log), lacking));
         VerificationReport report = Failing.at(log.name(), () -> bundle.write(directory));
         if (!(report instanceof VerificationReport.Verified verified)) {
             throw new UserError(ExitCode.REFUSED, log.name()
@@ -117,11 +120,27 @@ final class ExportCommand implements Callable<Integer> {
                 return files.count();
             }
         });
+        if (!lacking.isEmpty()) {
+            cluster.err().println("warning: " + lacking.size() + " of the blobs that these entries name, such as policy"
+                    + " files, could not be read and are not in the bundle; export from a region, with a token");
+            cluster.err().flush();
+        }
         done(directory, receipts, verified.checkpoint());
         return ExitCode.OK;
     }
 
-    private BlobSource blobs() {
+    private static BlobSource noting(BlobSource source, Set<String> lacking) {
+        return digest -> {
+            Optional<byte[]> blob = source.blob(digest);
+            if (blob.isEmpty()) {
+                lacking.add(digest);
+            }
+            return blob;
+        };
+    }
+
+    /** From where the log is: a region that is behind lacks the newest blobs. */
+    private BlobSource blobs(Log log) {
         if (logs.directory().isPresent()) {
             Path kept = logs.directory().get().resolve("blobs");
             return digest -> Files.exists(kept.resolve(digest))
@@ -131,7 +150,7 @@ final class ExportCommand implements Callable<Integer> {
         if (logs.elsewhere()) {
             return BlobSource.NONE;
         }
-        ApiClient client = cluster.reader();
+        ApiClient client = cluster.reader().first(log.name());
         return digest -> {
             ApiResponse answer = client.send(ApiRequest.get("/v1/blobs/" + digest + "?consistency=local"));
             return answer.ok() ? Optional.of(answer.body()) : Optional.empty();

@@ -1,11 +1,17 @@
 package io.althing.cli.audit;
 
+import io.althing.audit.TileHashes;
+import io.althing.audit.TreeHead;
+import io.althing.audit.TreeReader;
+import io.althing.audit.json.MalformedException;
 import io.althing.audit.note.CheckpointReader;
 import io.althing.audit.verify.DirectoryTiles;
 import io.althing.cli.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
+import io.althing.client.UserError;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -19,7 +25,7 @@ final class FetchCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
-    @Parameters(paramLabel = "DIR", description = "a new or older copy")
+    @Parameters(paramLabel = "DIR", description = "a new or older copy; one that the log does not continue stays as it is, with exit code 1")
     private Path directory = Path.of("");
 
     @Override
@@ -27,6 +33,7 @@ final class FetchCommand implements Callable<Integer> {
         ApiClient client = cluster.reader();
         Log log = LogOptions.longest(client.places().stream()
                 .map(place -> LogOptions.region(client, place, Optional.empty())).toList());
+        Failing.at(directory.toString(), this::kept).ifPresent(kept -> requireContinued(kept, log));
         int files = Failing.at(log.name(),
                 () -> DirectoryTiles.copy(log.tiles(), CheckpointReader.unsigned(), directory));
         if (cluster.json()) {
@@ -38,5 +45,29 @@ final class FetchCommand implements Callable<Integer> {
         }
         cluster.out().flush();
         return ExitCode.OK;
+    }
+
+    /** Empty for a new copy, and for one that was broken off before its checkpoint was whole. */
+    private Optional<TreeHead> kept() throws IOException {
+        try {
+            return new DirectoryTiles(directory).checkpoint().map(FetchCommand::head);
+        } catch (MalformedException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static TreeHead head(byte[] checkpoint) {
+        return CheckpointReader.unsigned().read(checkpoint).head();
+    }
+
+    /** The copy may be the only evidence of a past that was rewritten. */
+    private void requireContinued(TreeHead kept, Log log) {
+        long size = Failing.at(log.name(), () -> head(log.checkpoint())).size();
+        if (size < kept.size() || !kept.equals(
+                Failing.at(log.name(), () -> new TreeReader(new TileHashes(log.tiles(), size)).head(kept.size())))) {
+            throw new UserError(ExitCode.REFUSED, "the " + size + " entries of " + log.name() + " do not continue the "
+                    + kept.size() + " in " + directory + ", so nothing was copied. Keep that copy, and compare:"
+                    + " althing audit diff " + directory.toAbsolutePath() + " " + log.name());
+        }
     }
 }

@@ -89,16 +89,25 @@ final class LogOptions {
                         .reduce((best, next) -> next.getValue() > best.getValue() ? next : best).orElseThrow().getKey();
     }
 
-    /** A log by a region's name, a directory or an address. */
+    /** A log by a region's name, a directory or an address. A region goes before a directory of its name. */
     Log named(String name, ClusterOptions cluster) {
         if (name.startsWith("http://") || name.startsWith("https://")) {
             return remote(name, address(name), active(cluster));
         }
-        if (name.contains("/") || Files.isDirectory(Path.of(name))) {
+        if (name.contains("/") || (Files.isDirectory(Path.of(name)) && !isRegion(name, cluster))) {
             return directory(Path.of(name), cluster);
         }
         ApiClient client = cluster.reader().only(name);
         return region(client, client.places().getFirst(), active(cluster));
+    }
+
+    /** Directories are compared without a cluster, too. */
+    private static boolean isRegion(String name, ClusterOptions cluster) {
+        try {
+            return cluster.endpoints().regions().stream().anyMatch(region -> region.region().equals(name));
+        } catch (UserError noCluster) {
+            return false;
+        }
     }
 
     private Log directory(Path place, ClusterOptions cluster) {

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 
 /** {@code althing audit watch}. */
 @Command(name = "watch", description = {
-        "Look at every region's log again and again, keep the newest believed checkpoint in a file of one's own, and raise the alarm when a region shows anything that is not a continuation of it: a rewritten past, a fork between regions, newest entries that no region has any more, a checkpoint without its signatures.",
+        "Look at every region's log again and again, keep the newest believed checkpoint in a file of one's own, and raise the alarm when a region shows anything that is not a continuation of it: a rewritten past, a fork between regions, newest entries that no region has any more while most regions answer, a checkpoint without its signatures.",
         "Ends with exit code 1 at the first alarm, with the evidence beside the file. A region that does not answer is no alarm. Keep the file where the cluster's operators cannot reach it."})
 final class WatchCommand implements Callable<Integer> {
     /** For how many seconds all regions may be behind the newest believed checkpoint, as after a restart of the cluster. */
@@ -63,11 +63,12 @@ final class WatchCommand implements Callable<Integer> {
         long waited = 0;
         var never = new CountDownLatch(1);
         do {
-            boolean answered = false;
+            List<Log> all = watched.get();
+            int answers = 0;
             var unproven = new ArrayList<Log>();
-            for (Log log : watched.get()) {
+            for (Log log : all) {
                 Optional<Check> check = check(monitor, log, false);
-                answered |= check.isPresent();
+                answers += check.isPresent() ? 1 : 0;
                 if (check.isPresent() && check.get() instanceof Check.Alarm alarm) {
                     return alarm(log, alarm);
                 }
@@ -75,14 +76,17 @@ final class WatchCommand implements Callable<Integer> {
                     unproven.add(log);
                 }
             }
-            for (Log log : once || waited >= PATIENCE ? unproven : List.<Log>of()) {
+            // a majority has signed what was believed, so fewer regions may all be behind it
+            boolean majority = 2 * answers > all.size();
+            boolean answered = answers > 0 && (majority || unproven.isEmpty());
+            for (Log log : majority && (once || waited >= PATIENCE) ? unproven : List.<Log>of()) {
                 Optional<Check> check = check(monitor, log, true);
                 answered &= check.isPresent();
                 if (check.isPresent() && check.get() instanceof Check.Alarm alarm) {
                     return alarm(log, alarm);
                 }
             }
-            waited = unproven.isEmpty() ? 0 : waited + every;
+            waited = unproven.isEmpty() ? 0 : waited + (majority ? every : 0);
             if (once) {
                 return answered ? ExitCode.OK : ExitCode.UNREACHABLE;
             }

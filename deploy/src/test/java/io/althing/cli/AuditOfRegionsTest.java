@@ -1,0 +1,138 @@
+package io.althing.cli;
+
+import static io.althing.cli.AuditCommandsTest.entries;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.audit.json.Json;
+import io.althing.audit.proof.AuditLog;
+import io.althing.cli.AuditCommandsTest.Site;
+import io.althing.client.Endpoints;
+import io.althing.client.ExitCode;
+import io.althing.registry.Sha256;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class AuditOfRegionsTest {
+    private static final byte[] BLOB = {1, 2, 3};
+
+    private final Path home;
+    private final List<Site> sites = new ArrayList<>();
+    private final List<Endpoints.RegionEndpoint> regions = new ArrayList<>();
+    private final StringWriter said = new StringWriter();
+
+    AuditOfRegionsTest(@TempDir Path home) throws IOException {
+        this.home = home;
+        Files.writeString(Files.createDirectories(home.resolve("trust")).resolve("1.tlog-policy"),
+                AuditCommandsTest.policy().text());
+    }
+
+    @AfterEach
+    void stop() {
+        sites.forEach(Site::close);
+    }
+
+    private String published(String name, AuditLog log) throws IOException {
+        AuditCommandsTest.publish(log, home.resolve(name), AuditCommandsTest.REGIONS.subList(0, 2));
+        return home.resolve(name).toString();
+    }
+
+    private Site region(String name, AuditLog log) throws IOException {
+        var site = new Site(Path.of(published(name, log)));
+        sites.add(site);
+        URI api = URI.create(site.address());
+        regions.add(new Endpoints.RegionEndpoint(name, api, api, Optional.empty(), 0, 0));
+        new Endpoints("test", regions, Optional.empty(), Optional.empty()).write(home.resolve("endpoints.json"));
+        return site;
+    }
+
+    private static void answer(Site site, String path, int status, byte[] body) {
+        site.server().createContext(path, exchange -> {
+            exchange.getResponseHeaders().set("Content-Type", "application/json");
+            exchange.sendResponseHeaders(status, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+    }
+
+    private int audit(String... args) {
+        said.getBuffer().setLength(0);
+        return Althing.commandLine(List.of(), "audit").setOut(new PrintWriter(said, true))
+                .setErr(new PrintWriter(said, true))
+                .execute(Stream.of(Stream.of("audit"), Stream.of(args), Stream.of("--target", at("endpoints.json")))
+                        .flatMap(words -> words).toArray(String[]::new));
+    }
+
+    private String at(String name) {
+        return home.resolve(name).toString();
+    }
+
+    @Test
+    void a_bundle_has_the_blobs_that_a_region_which_is_cut_off_lacks_or_says_that_it_has_not() throws IOException {
+        AuditLog log = entries(2, "digits");
+        log.append(Json.object(Map.of("blobs", Json.array(List.of(Json.string(Sha256.of(BLOB).value()))))));
+        answer(region("us-east", entries(2, "digits")), "/v1/blobs/", 404, new byte[]{'{', '}'});
+        answer(region("eu-west", log), "/v1/blobs/", 200, BLOB);
+
+        assertThat(audit("export", "--format", "bundle", "--out", at("whole"))).as(said.toString()).isZero();
+        assertThat(home.resolve("whole/blobs/" + Sha256.of(BLOB))).hasBinaryContent(BLOB);
+        assertThat(said.toString()).doesNotContain("warning");
+
+        assertThat(audit("export", "--format", "bundle", "--dir", at("eu-west"), "--out", at("bare"))).isZero();
+        assertThat(said.toString()).contains("warning: 1 of the blobs");
+    }
+
+    @Test
+    void a_region_is_asked_although_the_working_directory_has_a_directory_of_its_name() throws IOException {
+        assertThat(Path.of("src")).isDirectory();
+        answer(region("src", entries(3, "digits")), "/v1/audit/archive", 200, new byte[]{'{', '}'});
+        assertThat(audit("archive", "check")).as(said.toString()).isZero();
+        assertThat(said.toString()).contains("src: all 3 entries are served");
+        assertThat(audit("diff", "src", at("src"))).as(said.toString()).isZero();
+    }
+
+    @Test
+    void a_copy_is_overwritten_only_by_a_log_that_continues_it() throws IOException {
+        region("us-east", entries(3, "digits"));
+        for (String copy : List.of(published("other", entries(2, "others")),
+                published("newer", entries(4, "digits")))) {
+            String checkpoint = Files.readString(Path.of(copy, "checkpoint"));
+            assertThat(audit("fetch", copy)).as(copy).isEqualTo(ExitCode.REFUSED);
+            assertThat(Path.of(copy, "checkpoint")).content(StandardCharsets.UTF_8).isEqualTo(checkpoint);
+        }
+        String older = published("older", entries(2, "digits"));
+        assertThat(audit("fetch", older)).as(said.toString()).isZero();
+        assertThat(audit("fetch", older)).as("the same again").isZero();
+        Files.writeString(Path.of(older, "checkpoint"), "");
+        assertThat(audit("fetch", older)).as("after it was broken off").isZero();
+        assertThat(Path.of(older, "checkpoint")).hasSameBinaryContentAs(home.resolve("us-east/checkpoint"));
+    }
+
+    @Test
+    void a_monitor_that_is_cut_off_with_one_region_raises_no_alarm() throws IOException {
+        region("us-east", entries(2, "digits"));
+        Site second = region("eu-west", entries(2, "digits"));
+        region("ap-south", entries(2, "digits")).close();
+        Files.copy(Path.of(published("seen", entries(3, "digits")), "checkpoint"), home.resolve("kept"));
+        assertThat(audit("watch", "--once", "--state", at("kept"))).as("a majority lacks an entry")
+                .isEqualTo(ExitCode.REFUSED);
+        second.close();
+        assertThat(audit("watch", "--once", "--state", at("kept"))).isEqualTo(ExitCode.UNREACHABLE);
+        assertThat(said.toString()).doesNotContain("ALARM");
+    }
+}
