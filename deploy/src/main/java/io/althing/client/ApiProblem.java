@@ -14,6 +14,7 @@ import java.util.Set;
 public record ApiProblem(int status, String type, String title, String detail, String field, String rule) {
     /** A proxy got no answer from its node; from 520 on these are Cloudflare's. */
     static final Set<Integer> NO_ANSWER = Set.of(502, 504, 520, 521, 522, 523, 524, 525, 526, 530);
+    private static final String OUTCOME_UNKNOWN = "outcome-unknown";
 
     static ApiProblem of(int status, Optional<JsonNode> body) {
         JsonNode json = body.orElseGet(com.fasterxml.jackson.databind.node.MissingNode::getInstance);
@@ -25,7 +26,11 @@ public record ApiProblem(int status, String type, String title, String detail, S
 
     /** Whether the change may or may not have been made. */
     public boolean outcomeUnknown() {
-        return NO_ANSWER.contains(status) || "outcome-unknown".equals(type);
+        return NO_ANSWER.contains(status) || OUTCOME_UNKNOWN.equals(type);
+    }
+
+    ApiProblem withUnknownOutcome() {
+        return new ApiProblem(status, OUTCOME_UNKNOWN, title, detail, field, rule);
     }
 
     /** Whether the region could not act because it reaches no majority; nothing was changed. */

@@ -61,7 +61,9 @@ public record ApiResponse(String region, int status, HttpHeaders headers, byte[]
     /** The problem in an error answer. */
     public ApiProblem problem() {
         boolean json = headers.firstValue("Content-Type").filter(t -> t.contains("json")).isPresent();
-        return ApiProblem.of(status, json ? Optional.of(json()) : Optional.empty());
+        ApiProblem problem = ApiProblem.of(status, json ? Optional.of(json()) : Optional.empty());
+        // a proxy such as Envoy says 503 also if it lost its node after it had passed the request on
+        return toChange && !json && problem.unavailable() ? problem.withUnknownOutcome() : problem;
     }
 
     /** This answer if it is no error. */

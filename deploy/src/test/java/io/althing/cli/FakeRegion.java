@@ -20,6 +20,8 @@ final class FakeRegion implements AutoCloseable {
     static final int NO_ANSWER = 0;
     /** An event stream that stays open and says nothing. */
     static final int SILENT_STREAM = 1;
+    /** A body that comes without a content type, as a proxy's may. */
+    static final String UNTYPED = "of a proxy";
     private static final int KEPT = 1 << 16;
 
     private final HttpServer server;
@@ -76,8 +78,10 @@ final class FakeRegion implements AutoCloseable {
                 return;
             }
             byte[] bytes = reply.json().getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders().set("Content-Type",
-                    reply.json().startsWith("<html>") ? "text/html" : "application/json");
+            if (!reply.json().equals(UNTYPED)) {
+                exchange.getResponseHeaders().set("Content-Type",
+                        reply.json().startsWith("<html>") ? "text/html" : "application/json");
+            }
             exchange.getResponseHeaders().set("Althing-Staleness-Ms", Long.toString(stalenessMillis));
             exchange.sendResponseHeaders(reply.status(), bytes.length);
             exchange.getResponseBody().write(bytes);

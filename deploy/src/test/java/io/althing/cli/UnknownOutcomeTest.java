@@ -111,4 +111,20 @@ class UnknownOutcomeTest {
         assertThat(client.need(CALL).region()).isEqualTo("eu-west");
         assertThat(client.only("us-east").send(CALL).problem().outcomeUnknown()).isTrue();
     }
+
+    @Test
+    void a_proxys_own_503_does_not_mean_that_nothing_was_changed() {
+        us.answer(START, 503, FakeRegion.UNTYPED).answer("GET /v1/models", 503, FakeRegion.UNTYPED);
+        assertThatThrownBy(() -> client.only("us-east").send(CALL).orThrow()).asInstanceOf(type(UserError.class))
+                .extracting(UserError::exitCode).isEqualTo(ExitCode.OUTCOME_UNKNOWN);
+        assertThatThrownBy(() -> client.only("us-east").need(ApiRequest.get("/v1/models")))
+                .asInstanceOf(type(UserError.class)).extracting(UserError::exitCode).isEqualTo(ExitCode.UNREACHABLE);
+    }
+
+    @Test
+    void a_proxys_404_without_a_type_is_no_refusal() {
+        us.answer(START, 404, FakeRegion.UNTYPED);
+        eu.answer(START, 201, "{}");
+        assertThat(client.need(CALL).region()).isEqualTo("eu-west");
+    }
 }
