@@ -48,7 +48,11 @@ final class CertsRotateCommand implements Callable<Integer> {
             CertificateAuthority issuer = CertificateAuthority.open(authority, CertificateAuthority.Sources.system());
             List<NodeDirectory> all = nodes.stream().map(NodeDirectory::new).toList();
             for (NodeDirectory node : all) {
-                node.identity();
+                if (!node.identity().cluster().equals(issuer.clusterId())) {
+                    throw UserError.usage(node.path() + " is of " + node.identity()
+                            + ", a node of another cluster than "
+                            + issuer.clusterId() + "; nothing was changed: give --ca the authority of its own cluster");
+                }
             }
             switch (step.map(Step::name).orElse("")) {
                 case "begin" -> begin(issuer, all);

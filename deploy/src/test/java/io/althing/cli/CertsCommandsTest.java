@@ -135,4 +135,16 @@ class CertsCommandsTest {
         assertThat(dir.resolve("theirs/certs")).doesNotExist();
         assertThat(out.toString()).contains("althing://town/REGION/NODE");
     }
+
+    @Test
+    void the_authority_of_another_cluster_replaces_no_nodes_trust() throws IOException {
+        issued();
+        Path other = dir.resolve("other");
+        assertThat(certs("init", other.toString(), "--cluster-id", "village")).isEqualTo(ExitCode.OK);
+        String trusted = Files.readString(node.files().authorities());
+        assertThat(certs("rotate", "--ca", other.toString(), "--authority", "begin", node.path().toString()))
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(node.files().authorities()).hasContent(trusted);
+        assertThat(PemFiles.certificates(other.resolve("authorities.pem"))).hasSize(1);
+    }
 }
