@@ -67,11 +67,25 @@ final class RegionCommands {
         ObjectNode body = JsonNodes.object();
         file.map(RegionCommands::newKey).ifPresent(body.withArray("publicKeys")::add);
         body.withArray("publicKeys").add(stays);
-        return cluster.print(
-                client.need(ApiRequest.put(path + "/keys", body).withKey(UUID.randomUUID().toString())),
+        String done = both
+                ? region + " signs with its " + (undo ? "former" : "new") + " key alone"
+                : region + " has one key only, so no key was taken out";
+        return cluster.print(putKeys(client, ApiRequest.put(path + "/keys", body), file),
                 (json, out) -> out.println(file.map(made -> "the new key of " + region + " is in " + made
                         + "; move it to where the agent's 'key' is, then: althing region key " + region + " --finish")
-                        .orElse(region + " signs with its " + (undo ? "former" : "new") + " key alone")));
+                        .orElse(done)));
+    }
+
+    /** A new key that surely does not count is deleted: it would shut out the agent that gets it. */
+    private static ApiResponse putKeys(ApiClient client, ApiRequest call, Optional<Path> made) {
+        try {
+            return client.need(call.withKey(UUID.randomUUID().toString()));
+        } catch (UserError e) {
+            if (e.exitCode() != ExitCode.OUTCOME_UNKNOWN) {
+                made.ifPresent(key -> key.toFile().delete());
+            }
+            throw e;
+        }
     }
 
     @Command(name = "absent", description = "Mark a region absent, so that no rollout, vote or agreement waits for it. Two people must each give this command.")

@@ -3,6 +3,7 @@ package io.althing.client;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ public final class Trouble {
         return switch (failure) {
             case NoSuchFileException missing -> "does not exist; check the path";
             case AccessDeniedException denied -> "may not be used by this user; change its permissions";
+            case FileAlreadyExistsException there -> "cannot be made: " + there.getFile() + " is there already";
             case CharacterCodingException binary -> "is not UTF-8 text; save it in UTF-8";
             case IOException full when isFull(full) ->
                 "cannot be written: the disk is full; make room";

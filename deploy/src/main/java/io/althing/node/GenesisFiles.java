@@ -95,6 +95,7 @@ public record GenesisFiles(Genesis genesis, Map<Region, SigningKey> regionKeys, 
             throw new FileAlreadyExistsException(
                     file + " is there already; a cluster has one genesis: choose another directory");
         }
+        TrustVersions trust = trust(apis);
         Path keys = directory.resolve("keys");
         Files.createDirectories(keys);
         for (Map.Entry<Region, SigningKey> pair : regionKeys.entrySet()) {
@@ -104,7 +105,7 @@ public record GenesisFiles(Genesis genesis, Map<Region, SigningKey> regionKeys, 
         for (Map.Entry<Region, SigningKey> pair : cosignerKeys.entrySet()) {
             KeyFiles.write(keys.resolve(pair.getKey() + ".cosigner.key"), pair.getValue());
         }
-        TrustFiles.in(directory).write(trust(apis));
+        TrustFiles.in(directory).write(trust);
         JsonNodes.writeAtomically(file, JsonNodes.pretty(tree(genesis)) + "\n", false);
     }
 

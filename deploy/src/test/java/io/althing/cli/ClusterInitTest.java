@@ -123,4 +123,12 @@ class ClusterInitTest {
         assertThat(init(town, "us-1.us-east@0.0.0.0:7700", "eu-1.eu-west@10.0.1.1:7700")).isEqualTo(ExitCode.USAGE);
         assertThat(town).isEmptyDirectory();
     }
+
+    @Test
+    void an_origin_that_cannot_name_a_key_leaves_nothing_in_the_way_of_the_next_try(@TempDir Path empty) {
+        assertThat(Althing.commandLine(List.of(), "cluster").setErr(new PrintWriter(new StringWriter())).execute(
+                "cluster", "init", empty.toString(), "--cluster-id", "town", "--origin", "our log", "--seed",
+                "a.us@127.0.0.1:7700")).isEqualTo(ExitCode.USAGE);
+        assertThat(empty).isEmptyDirectory();
+    }
 }

@@ -97,4 +97,14 @@ class RegionKeyTest {
         assertThat(key("--finish")).as(said.toString()).isEqualTo(ExitCode.OK);
         assertThat(sent()).isEqualTo("{\"publicKeys\":[\"new\"]}");
     }
+
+    @Test
+    void a_key_that_was_refused_is_not_left_for_the_agent_nor_called_the_only_one() {
+        eu.answer("GET /v1/regions/eu-west", 200, "{\"publicKeys\":[\"former\"]}")
+                .answerOnce("PUT /v1/regions/eu-west/keys", 403, "{}");
+        assertThat(key(dir.resolve("new.key").toString())).isEqualTo(ExitCode.REFUSED);
+        assertThat(dir.resolve("new.key")).doesNotExist();
+        assertThat(key("--finish")).isEqualTo(ExitCode.OK);
+        assertThat(said.toString()).contains("no key was taken out").doesNotContain("new key alone");
+    }
 }
