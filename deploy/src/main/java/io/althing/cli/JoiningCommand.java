@@ -80,8 +80,19 @@ abstract class JoiningCommand extends GuidedCommand {
             if (other.peer().equals(member.peer()) && !replaces.equals(Optional.of(other.node()))) {
                 throw UserError.usage(member.peer() + " is the address of " + other.node() + "; choose another");
             }
+            if (!other.peer().equals(member.peer()) && sharePorts(other, member)) {
+                throw UserError.usage(member.peer() + " is too close to " + other.peer() + " of " + other.node()
+                        + ", since a machine uses four ports in a row; choose another");
+            }
         }
         return false;
+    }
+
+    private static boolean sharePorts(Genesis.Member one, Genesis.Member other) {
+        HostPort first = HostPort.parse(one.peer());
+        HostPort second = HostPort.parse(other.peer());
+        return first.host().equalsIgnoreCase(second.host())
+                && Math.abs(first.port() - second.port()) < MachinePort.values().length;
     }
 
     /** The directory of a member, of the same region if there is one. */

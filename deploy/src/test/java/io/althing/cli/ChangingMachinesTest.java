@@ -56,6 +56,8 @@ class ChangingMachinesTest {
     @Test
     void files_outlive_all_seeds_and_a_region_comes_and_goes() throws Exception {
         install();
+        assertThat(guided("cluster replace us-1 --with us-2@127.0.0.1:" + (base + 7) + " --timeout 0", Map.of()))
+                .contains("too close", "of eu-1");
         String replace = "cluster replace us-1 --with us-2@" + address(2);
         assertThat(guided(replace + " --timeout 0", Map.of())).contains("goes on from here");
         assertThat(guided(replace + " --timeout 90",
