@@ -142,10 +142,13 @@ record PreviewView(String approval, List<Row> regions, List<Metric> metrics, Str
                 ? Optional.of(now)
                 : Windows.closes(windows, now);
         return from.flatMap(begin -> Windows.closed(windows, begin).map(closed -> "takes no steps "
-                + (begin.equals(now) ? "now" : "from " + begin) + " until " + (closed.until().equals(Instant.MAX)
-                        ? "further notice"
-                        : closed.until())
+                + (begin.equals(now) ? "now" : "from " + begin) + " until "
+                + until(RolloutPreview.opened(windows, begin))
                 + (closed.description().isEmpty() ? "" : " (" + closed.description() + ")")));
+    }
+
+    private static String until(Instant opens) {
+        return opens.equals(Instant.MAX) ? "further notice" : opens.toString();
     }
 
     int print(ClusterOptions cluster) {

@@ -326,4 +326,15 @@ class PolicyToolsTest {
         assertThat(ask("policy", "preview", "digits", "v2", "--regions", "ap-south")).isEqualTo(ExitCode.OK);
         assertThat(out.toString()).contains("ap-south");
     }
+
+    @Test
+    void a_preview_does_not_promise_steps_where_one_closed_window_follows_another() throws IOException {
+        String closed = edited("us-east.yaml", "approvals: {count: 1}", """
+                approvals: {count: 1}
+                    windows:
+                      - {kind: deny, schedule: "0 0 * * *", duration: 12h}
+                      - {kind: deny, schedule: "0 12 * * *", duration: 12h}""");
+        assertThat(ask("policy", "preview", "digits", "v2", closed)).as(err.toString()).isEqualTo(ExitCode.OK);
+        assertThat(out.toString()).contains("us-east takes no steps now until further notice");
+    }
 }

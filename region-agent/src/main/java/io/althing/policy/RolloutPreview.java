@@ -187,8 +187,8 @@ public final class RolloutPreview {
         return from.equals(Instant.MAX) || time.isEmpty() ? Instant.MAX : from.plus(time.get());
     }
 
-    /** The first time from then on at which the windows allow a step. */
-    private static Instant opened(List<Window> windows, Instant from) {
+    /** The first time from then on at which the windows allow a step; {@link Instant#MAX} if none is in sight. */
+    public static Instant opened(List<Window> windows, Instant from) {
         Instant at = from;
         for (int i = 0; i < MOST_WINDOWS && !at.equals(Instant.MAX); i++) {
             Optional<Windows.Closed> closed = Windows.closed(windows, at);
