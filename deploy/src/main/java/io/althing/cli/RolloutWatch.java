@@ -28,6 +28,7 @@ final class RolloutWatch {
     private static final Set<String> BAD = Set.of("succeeded-partly", "aborted", "recovered", "escalated");
 
     private static final Duration BETWEEN_READS = Duration.ofSeconds(10);
+    private static final int EMPTY_STREAMS_AT_ONCE = 3;
 
     private final ClusterOptions cluster;
     private final String rollout;
@@ -36,6 +37,8 @@ final class RolloutWatch {
     private final Set<String> votes = new HashSet<>();
     private final Duration betweenReads;
     private Optional<String> lastSeen = Optional.empty();
+    /** How many were opened since the last event. */
+    private int emptyStreams;
     /** The region to ask first, once another one was found cut off. */
     private volatile String answering = "";
 
@@ -53,6 +56,7 @@ final class RolloutWatch {
     int run() {
         ApiClient all = cluster.reader();
         while (true) {
+            pauseIfStreamsBringNothing();
             ApiClient client = all.first(answering);
             try (EventStream events = events(client)) {
                 ApiResponse now = read(client);
@@ -83,6 +87,19 @@ final class RolloutWatch {
             } catch (IOException e) {
                 cluster.progress("the event stream broke (" + e.getMessage() + "); opening it again");
             }
+        }
+    }
+
+    /** A proxy may end each stream at once. */
+    private void pauseIfStreamsBringNothing() {
+        if (emptyStreams++ < EMPTY_STREAMS_AT_ONCE) {
+            return;
+        }
+        try {
+            Thread.sleep(betweenReads.dividedBy(2));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new UserError(ExitCode.UNREACHABLE, "interrupted", e);
         }
     }
 
@@ -190,6 +207,7 @@ final class RolloutWatch {
         for (Optional<EventStream.Occurred> next = events.next(); next.isPresent(); next = events.next()) {
             EventStream.Occurred event = next.get();
             lastSeen = Optional.of(event.id());
+            emptyStreams = 0;
             if (concerns(event.data())) {
                 votes.addAll(event.data().findValuesAsText("rollbackVote"));
                 show(event, cluster.out());

@@ -1,0 +1,45 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.client.Endpoints;
+import io.althing.local.Await;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class RolloutWatchTest {
+    private static final String ID = "01K0000000000000000000000A";
+    private static final String EVENTS = "GET /v1/events?tags=false";
+
+    @Test
+    void streams_that_end_at_once_are_not_opened_again_and_again_without_a_pause(@TempDir Path dir) throws Exception {
+        try (var us = new FakeRegion("us-east")) {
+            us.answer(EVENTS, 200, "").answer("GET /v1/rollouts/" + ID, 200, "{\"rollout\": {\"state\": \"running\"}}");
+            Path file = dir.resolve("endpoints.json");
+            new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty()).write(file);
+            var said = new PrintWriter(new StringWriter());
+            Thread watch = Thread.ofPlatform().start(() -> Althing.commandLine(List.of(), "rollout").setOut(said)
+                    .setErr(said).execute("rollout", "watch", ID, "--target", file.toString()));
+            LongSupplier streams = () -> us.asked.stream().filter(asked -> asked.line().equals(EVENTS)).count();
+            try {
+                Await.fixed().until("a pause", Duration.ofSeconds(30), () -> streams.getAsLong() > 10
+                        || Stream.of(watch.getStackTrace()).anyMatch(call -> call.getMethodName().equals("sleep")));
+                assertThat(streams.getAsLong()).isBetween(1L, 10L);
+            } finally {
+                watch.interrupt();
+                watch.join();
+            }
+        }
+    }
+}
