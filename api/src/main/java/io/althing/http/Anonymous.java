@@ -17,7 +17,7 @@ public enum Anonymous {
 
     /** @param path as the router reads it, without detours such as {@code /..} */
     boolean mayRead(String path) {
-        return ALWAYS.contains(path) || switch (this) {
+        return ALWAYS.contains(path.endsWith("/") ? path.substring(0, path.length() - 1) : path) || switch (this) {
             case NOTHING -> false;
             case AUDIT_LOG -> path.startsWith("/audit/");
             case EVERYTHING -> true;

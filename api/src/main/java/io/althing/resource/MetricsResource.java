@@ -70,20 +70,24 @@ final class MetricsResource implements Resource {
     }
 
     private Future<Answer> scrape(Call call) {
-        return call.here(api.store().read(new Consistency.Local(), MetricsResource::figures)).compose(read -> {
-            openRollbackVotes.set(read.value().openRollbackVotes());
-            List<MultiGauge.Row<?>> rows = new ArrayList<>();
-            read.value().weights().forEach(weight -> rows.add(weight.row()));
-            weights.register(rows, true);
-            held.register(read.value().regions()
-                    .stream().<MultiGauge.Row<?>>map(
-                            r -> MultiGauge.Row.of(Tags.of("name", r.region().value()), r.paused() ? 1 : 0))
-                    .toList(), true);
-            return call.aside(() -> {
-                rollouts.count();
-                return api.meters().scrape();
-            });
-        }).map(text -> Answer.bytes("text/plain; version=0.0.4; charset=utf-8", text.getBytes(StandardCharsets.UTF_8)));
+        return call.here(api.store().read(new Consistency.Local(), MetricsResource::figures))
+                .compose(read -> call.aside(() -> text(read.value())))
+                .map(text -> Answer.bytes("text/plain; version=0.0.4; charset=utf-8",
+                        text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** One at a time: a row is missing while it is replaced. */
+    private synchronized String text(Figures figures) {
+        openRollbackVotes.set(figures.openRollbackVotes());
+        List<MultiGauge.Row<?>> rows = new ArrayList<>();
+        figures.weights().forEach(weight -> rows.add(weight.row()));
+        weights.register(rows, true);
+        held.register(figures.regions()
+                .stream().<MultiGauge.Row<?>>map(
+                        r -> MultiGauge.Row.of(Tags.of("name", r.region().value()), r.paused() ? 1 : 0))
+                .toList(), true);
+        rollouts.count();
+        return api.meters().scrape();
     }
 
     private static Figures figures(RegistryState state) {

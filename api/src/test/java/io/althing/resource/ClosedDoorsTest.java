@@ -75,6 +75,7 @@ class ClosedDoorsTest {
     void a_stranger_reads_and_changes_nothing_but_learns_whether_the_node_is_well(@TempDir Path data) {
         try (TestRegion region = region(data, Anonymous.NOTHING)) {
             assertThat(answered(region)).allMatch(OPEN::contains).contains("/healthz");
+            assertThat(status(region.base().resolve("/healthz/"), "GET")).isEqualTo(200);
             assertThat(region.as(Town.APPROVER).get("/v1/models").status()).isEqualTo(200);
         }
     }

@@ -11,6 +11,11 @@ import io.althing.store.StoreFailure;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Collections;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -162,6 +167,16 @@ class NodeTest {
                 dora.post("/v1/cluster/snapshot", ""), dora.post("/v1/audit/archive", "{}"), dora.get("/v1/tokens"))
                 .map(Reply::status)).containsOnly(403);
         assertThat(region.membership().done()).isEqualTo(before);
+    }
+
+    @Test
+    void servers_that_scrape_at_the_same_time_each_find_every_series() throws Exception {
+        Callable<String> scrape = () -> region.anyone().get("/metrics").body();
+        try (ExecutorService servers = Executors.newFixedThreadPool(4)) {
+            for (Future<String> text : servers.invokeAll(Collections.nCopies(60, scrape))) {
+                assertThat(text.get()).contains("althing_region_on_hold{name=\"eu-west\"}");
+            }
+        }
     }
 
     @Test
