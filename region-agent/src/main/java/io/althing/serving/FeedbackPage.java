@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.registry.ModelName;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * {@code POST /feedback} and {@code POST /v1/feedback} with {@code {"model": …, "requestId": … or "unit": …, "label"?: …, "values"?: {"revenue": 12.5}}}; answers 202 with the label's fate,
@@ -31,11 +31,12 @@ final class FeedbackPage {
 
     void answer(HttpServerRequest request, byte[] body) {
         try {
-            List<JsonNode> values = JsonValues.read(body);
-            if (values.size() > 1 || values.getFirst().isArray() || values.getFirst().has(BATCH)) {
+            JsonValues values = JsonValues.of(body);
+            JsonNode only = values.only();
+            if (only.isMissingNode() || only.isArray() || only.has(BATCH)) {
                 Reply.json(request, 202, batch(values));
             } else {
-                String fate = word(sink.label(parse(values.getFirst())));
+                String fate = word(sink.label(parse(only)));
                 Reply.json(request, 202, OipWriter.object(out -> out.writeStringField("status", fate)));
             }
         } catch (IOException e) {
@@ -45,19 +46,11 @@ final class FeedbackPage {
         }
     }
 
-    private byte[] batch(List<JsonNode> values) {
-        List<FeedbackSink.Feedback> labels = new ArrayList<>();
-        for (JsonNode value : values) {
-            for (JsonNode label : labels(value)) {
-                try {
-                    labels.add(parse(label));
-                } catch (IllegalArgumentException e) {
-                    throw new IllegalArgumentException("labels[" + labels.size() + "]: " + e.getMessage(), e);
-                }
-            }
-        }
+    /** Reads it twice, so that no label counts if one is wrong. */
+    private byte[] batch(JsonValues values) throws IOException {
+        each(values, label -> {});
         Map<FeedbackSink.Fate, Integer> fates = new EnumMap<>(FeedbackSink.Fate.class);
-        labels.forEach(label -> fates.merge(sink.label(label), 1, Integer::sum));
+        each(values, label -> fates.merge(sink.label(label), 1, Integer::sum));
         return OipWriter.object(out -> {
             for (FeedbackSink.Fate fate : FeedbackSink.Fate.values()) {
                 out.writeNumberField(word(fate), fates.getOrDefault(fate, 0));
@@ -65,18 +58,28 @@ final class FeedbackPage {
         });
     }
 
-    private static Iterable<JsonNode> labels(JsonNode value) {
-        if (!value.has(BATCH)) {
-            return value.isArray() ? value : List.of(value);
-        }
-        if (!value.get(BATCH).isArray() || value.size() > 1) {
-            throw new IllegalArgumentException("a batch is {\"labels\": [...]} and nothing else");
-        }
-        return value.get(BATCH);
+    private static void each(JsonValues values, Consumer<FeedbackSink.Feedback> take) throws IOException {
+        var place = new AtomicInteger();
+        Consumer<JsonNode> entry = json -> take.accept(parse(json, place.getAndIncrement()));
+        values.each(BATCH, value -> {
+            if (!value.has(BATCH) && !value.isArray()) {
+                entry.accept(value);
+            } else if (value.has(BATCH) && (!value.get(BATCH).isArray() || value.size() > 1)) {
+                throw new IllegalArgumentException("a batch is {\"labels\": [...]} and nothing else");
+            }
+        }, entry);
     }
 
     private static String word(FeedbackSink.Fate fate) {
         return fate.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static FeedbackSink.Feedback parse(JsonNode json, int place) {
+        try {
+            return parse(json);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("labels[" + place + "]: " + e.getMessage(), e);
+        }
     }
 
     private static FeedbackSink.Feedback parse(JsonNode json) {

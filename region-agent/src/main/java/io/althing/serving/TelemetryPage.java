@@ -9,12 +9,12 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.function.LongSupplier;
 import java.util.concurrent.TimeUnit;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /**
  * {@code POST /v1/telemetry}: what a serving stack that is not this gateway saw of its requests, for the judge of the canary it splits
@@ -56,31 +56,38 @@ final class TelemetryPage {
     private record Seen(ArmKey key, Answered request) {}
 
     void answer(HttpServerRequest request, byte[] body) {
-        List<Seen> batch;
         try {
-            batch = JsonValues.read(body).stream().flatMap(json -> parse(json).stream()).toList();
+            count(request, JsonValues.of(body));
         } catch (IOException e) {
             Reply.unreadable(request, OipReader.malformed(e).getMessage());
-            return;
         } catch (IllegalArgumentException e) {
             Reply.error(request, 400, String.valueOf(e.getMessage()));
-            return;
         }
-        if (!hasRoom(batch)) {
+    }
+
+    /** Reads the body twice, so that nothing counts if it is refused. */
+    private void count(HttpServerRequest request, JsonValues body) throws IOException {
+        Set<ArmKey> named = new HashSet<>();
+        new Reading(seen -> {
+            if (named.size() <= MOST_ARMS) {
+                named.add(seen.key());
+            }
+        }).all(body);
+        if (!hasRoom(named)) {
             Reply.error(request, 429, "more than " + MOST_ARMS
                     + " sides of versions were named within an hour; name versions and rollouts, not requests");
             return;
         }
-        batch.forEach(seen -> {
+        int taken = new Reading(seen -> {
             arms.put(seen.key(), nanoClock.getAsLong());
             observer.arm(seen.key()).answered(seen.request());
-        });
-        Reply.json(request, 202, OipWriter.object(json -> json.writeNumberField("taken", batch.size())));
+        }).all(body);
+        Reply.json(request, 202, OipWriter.object(json -> json.writeNumberField("taken", taken)));
     }
 
     /** Forgets what nobody named for an hour if there would be too much. */
-    private boolean hasRoom(List<Seen> batch) {
-        long more = batch.stream().map(Seen::key).distinct().filter(key -> !arms.containsKey(key)).count();
+    private boolean hasRoom(Set<ArmKey> named) {
+        long more = named.stream().filter(key -> !arms.containsKey(key)).count();
         if (arms.size() + more > MOST_ARMS) {
             long now = nanoClock.getAsLong();
             arms.forEach((key, at) -> {
@@ -89,24 +96,45 @@ final class TelemetryPage {
                 }
             });
         }
-        return arms.size() + more <= MOST_ARMS;
+        return named.size() <= MOST_ARMS && arms.size() + more <= MOST_ARMS;
     }
 
-    private static List<Seen> parse(JsonNode json) {
-        if (!json.isObject() || !json.path("model").isTextual() || !json.path("observations").isArray()) {
-            throw new IllegalArgumentException("telemetry is a JSON object with model and observations, a list");
+    /** One way through a body. */
+    private static final class Reading {
+        private final Consumer<Seen> take;
+        private Optional<ModelName> model = Optional.empty();
+        private int place;
+        private int taken;
+
+        Reading(Consumer<Seen> take) {
+            this.take = take;
         }
-        known(json, FIELDS, "telemetry has model and observations");
-        var model = new ModelName(json.get("model").asText());
-        List<Seen> batch = new ArrayList<>();
-        for (JsonNode observation : json.get("observations")) {
+
+        /** @return how many observations there are */
+        int all(JsonValues body) throws IOException {
+            body.each("observations", this::begin, json -> take.accept(next(json)));
+            return taken;
+        }
+
+        private void begin(JsonNode json) {
+            if (!json.isObject() || !json.path("model").isTextual() || !json.path("observations").isArray()) {
+                throw new IllegalArgumentException("telemetry is a JSON object with model and observations, a list");
+            }
+            known(json, FIELDS, "telemetry has model and observations");
+            model = Optional.of(new ModelName(json.get("model").asText()));
+            place = 0;
+        }
+
+        private Seen next(JsonNode json) {
             try {
-                batch.add(observation(model, observation));
+                Seen seen = observation(model.orElseThrow(), json);
+                place++;
+                taken++;
+                return seen;
             } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException("observations[" + batch.size() + "]: " + e.getMessage(), e);
+                throw new IllegalArgumentException("observations[" + place + "]: " + e.getMessage(), e);
             }
         }
-        return batch;
     }
 
     private static Seen observation(ModelName model, JsonNode json) {
