@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +34,8 @@ final class ModelProcess implements PromptModel {
     private final TimeLimits limits;
     private final CompletableFuture<String> end = new CompletableFuture<>();
     private final LinkedBlockingDeque<FrameChannel> free = new LinkedBlockingDeque<>();
+    /** The connections behind the channels, whether they are free or not. */
+    private final List<SocketChannel> ofThreads = new ArrayList<>();
     /** Connections for event loops that did not ask yet. */
     private final Queue<SocketChannel> spare = new ConcurrentLinkedQueue<>();
     private final Map<EventLoop, Optional<ModelLine>> lines = new ConcurrentHashMap<>();
@@ -67,7 +71,8 @@ final class ModelProcess implements PromptModel {
             var unused = process.end.thenRun(() -> close(door));
             try (var limit = limits.begin(LOADING, () -> process.kill("it did not load its model within " + LOADING))) {
                 for (int i = 0; i < askers; i++) {
-                    process.free.add(new FrameChannel(door.accept(), LONGEST_ANSWER));
+                    process.ofThreads.add(door.accept());
+                    process.free.add(new FrameChannel(process.ofThreads.getLast(), LONGEST_ANSWER));
                     process.spare.add(door.accept());
                 }
                 process.load(wanted);
@@ -80,6 +85,9 @@ final class ModelProcess implements PromptModel {
                 process.end.completeOnTimeout("it said what cannot be read (" + e + ")", 1, TimeUnit.SECONDS);
                 throw ModelLoadException.forNow(wanted.model(), wanted.version(),
                         "its process does not run: " + process.end.join(), e);
+            } finally {
+                // not sooner: a process that refuses its model ends before its reason is read
+                var unusedSockets = process.end.thenRun(process::disconnect);
             }
         } catch (IOException e) {
             throw ModelLoadException.forNow(wanted.model(), wanted.version(), "no process can be started for it: " + e,
@@ -87,9 +95,17 @@ final class ModelProcess implements PromptModel {
         }
     }
 
-    private static void close(ServerSocketChannel door) {
+    /** A line closes its own connection when the other side has ended. */
+    private void disconnect() {
+        ofThreads.forEach(ModelProcess::close);
+        for (SocketChannel socket = spare.poll(); socket != null; socket = spare.poll()) {
+            close(socket);
+        }
+    }
+
+    private static void close(Channel socket) {
         try {
-            door.close();
+            socket.close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

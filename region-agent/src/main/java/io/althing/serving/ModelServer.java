@@ -86,13 +86,17 @@ final class ModelServer {
 
     /** Answers to questions that came together leave together, but none waits for a question that takes long. */
     private void answerAll(FrameChannel agent) {
+        var questions = new Questions(agent, System::nanoTime);
         try {
             while (true) {
-                Frame question = agent.read();
+                Frame question = questions.next();
+                boolean more;
                 try (var limit = limits.begin(Duration.ZERO, () -> flush(agent))) {
-                    agent.write(answer(question));
+                    Frame answer = answer(question);
+                    more = questions.takeIn();
+                    agent.write(answer);
                 }
-                if (!agent.hasMore()) {
+                if (!more) {
                     agent.flush();
                 }
             }
@@ -114,6 +118,9 @@ final class ModelServer {
     }
 
     private Frame answer(Frame question) {
+        if (question.word() == 0) {
+            return Frame.text(word(Fault.LATE), "the model was busy with other requests");
+        }
         long began = System.nanoTime();
         try {
             List<Tensor> answer = loaded.infer(TensorBytes.question(question.bytes()),
