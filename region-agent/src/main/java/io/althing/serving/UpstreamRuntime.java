@@ -22,6 +22,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +35,7 @@ import org.slf4j.LoggerFactory;
 public final class UpstreamRuntime implements ModelRuntime {
     private static final Logger LOG = LoggerFactory.getLogger(UpstreamRuntime.class);
     private static final String VERSION = "$version";
+    private static final int TOO_LONG = 413;
     /** A server that is there accepts sooner, also if one packet is lost. */
     private static final Duration CONNECTING = Duration.ofSeconds(2);
 
@@ -87,7 +90,7 @@ public final class UpstreamRuntime implements ModelRuntime {
         }
         HttpResponse<byte[]> answer;
         try {
-            answer = send(HttpRequest.newBuilder(at).GET(), timeout, AnswerRoom.alone());
+            answer = get(at);
         } catch (IOException e) {
             throw ModelLoadException.forNow(model, version,
                     "its server " + at.resolve("/") + " does not answer (" + e.getMessage() + "); check that it runs",
@@ -152,8 +155,7 @@ public final class UpstreamRuntime implements ModelRuntime {
 
     /** The status of the server's word on whether a version is ready. */
     int ready(URI model) throws IOException {
-        return send(HttpRequest.newBuilder(URI.create(model + "/ready")).GET(), timeout, AnswerRoom.alone())
-                .statusCode();
+        return get(URI.create(model + "/ready")).statusCode();
     }
 
     /** @throws InferenceException with the caller's fault if a header or the query cannot be passed on */
@@ -170,7 +172,17 @@ public final class UpstreamRuntime implements ModelRuntime {
             throw new InferenceException(InferenceException.Fault.REQUEST,
                     "the request cannot be passed on to the model's server: " + e.getMessage(), e);
         }
-        return send(request, patience.compareTo(timeout) < 0 ? patience : timeout, room);
+        var status = new AtomicInteger();
+        try {
+            return send(request, patience.compareTo(timeout) < 0 ? patience : timeout, room, status::set);
+        } catch (IOException e) {
+            // a server that closes without reading the request takes the rest of its answer with it
+            if (status.get() == TOO_LONG) {
+                throw new InferenceException(InferenceException.Fault.REQUEST,
+                        "the body is longer than the model's server takes (413); send less at once", e);
+            }
+            throw e;
+        }
     }
 
     /** The client would copy all of a long array, and keep the copy until the answer comes. */
@@ -185,12 +197,22 @@ public final class UpstreamRuntime implements ModelRuntime {
         return base.replace("$model", model).replace(VERSION, version);
     }
 
-    /** Waits no longer than allowed for the whole answer; the client's own timeout ends with the headers. */
-    private HttpResponse<byte[]> send(HttpRequest.Builder question, Duration longest, AnswerRoom room)
-            throws IOException {
+    private HttpResponse<byte[]> get(URI address) throws IOException {
+        return send(HttpRequest.newBuilder(address).GET(), timeout, AnswerRoom.alone(), status -> {});
+    }
+
+    /**
+     * Waits no longer than allowed for the whole answer; the client's own timeout ends with the headers.
+     *
+     * @param status told as soon as the answer begins
+     */
+    private HttpResponse<byte[]> send(HttpRequest.Builder question, Duration longest, AnswerRoom room,
+            IntConsumer status) throws IOException {
         HttpRequest request = question.timeout(longest).build();
-        var answer = http.sendAsync(request,
-                head -> new LimitedBody(room, head.headers().firstValueAsLong("content-length").orElse(0)));
+        var answer = http.sendAsync(request, head -> {
+            status.accept(head.statusCode());
+            return new LimitedBody(room, head.headers().firstValueAsLong("content-length").orElse(0));
+        });
         try {
             return answer.get(longest.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {

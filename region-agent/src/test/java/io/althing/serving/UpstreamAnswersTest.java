@@ -62,6 +62,9 @@ class UpstreamAnswersTest {
         request.body().onSuccess(body -> {
             if (request.path().endsWith("/ready")) {
                 request.response().setStatusCode(ready).end();
+            } else if (request.getParam("cut") != null) {
+                request.response().setStatusCode(status).putHeader("content-length", "22").write("too")
+                        .onComplete(sent -> request.connection().close());
             } else if (request.path().endsWith("/infer")) {
                 tags = request.getParam("tags", "");
                 request.response().setStatusCode(body.toString().contains(needed) ? status : 500)
@@ -98,6 +101,14 @@ class UpstreamAnswersTest {
 
         assertThat(ask("", "ann", ROW)).startsWith("HTTP/1.1 200");
         assertThat(seen.getLast().prediction()).contains("2");
+    }
+
+    @Test
+    void a_body_that_is_too_long_for_the_server_is_no_failure_though_its_answer_breaks_off() throws Exception {
+        status = 413;
+
+        assertThat(ask("?cut=1", "ann", ROW)).startsWith("HTTP/1.1 400").contains("send less at once");
+        assertThat(seen.getLast().failed()).isFalse();
     }
 
     @Test
