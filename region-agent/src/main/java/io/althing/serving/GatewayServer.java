@@ -1,6 +1,7 @@
 package io.althing.serving;
 
 import io.althing.web.OwnCertificate;
+import io.althing.web.Rarely;
 import io.althing.web.TlsEngines;
 import io.althing.web.Unexpected;
 import io.vertx.core.Future;
@@ -60,6 +61,7 @@ final class GatewayServer extends VerticleBase {
     private final Listener listener;
     private final ModelPages pages;
     private final FeedbackPage feedback;
+    private final Rarely denials = new Rarely(System::nanoTime);
     private Optional<HttpServer> server = Optional.empty();
 
     GatewayServer(Shared shared, Listener listener) {
@@ -114,8 +116,7 @@ final class GatewayServer extends VerticleBase {
         });
         request.exceptionHandler(gone -> LOG.debug("a caller went away before its request was whole", gone));
         if (!listener.admits(request.getHeader(HttpHeaders.AUTHORIZATION))) {
-            request.response().putHeader("www-authenticate", "Bearer");
-            Reply.error(request, 401, "this port needs the operations token: Authorization: Bearer TOKEN");
+            deny(request);
             return;
         }
         if (listener.forOperations()) {
@@ -136,6 +137,16 @@ final class GatewayServer extends VerticleBase {
         } else {
             other(request, path);
         }
+    }
+
+    private void deny(HttpServerRequest request) {
+        String who = request.remoteAddress().hostAddress();
+        if (denials.says(who)) {
+            LOG.warn("denied {} {} from {}: it lacks the operations token; more from there is not logged for a minute",
+                    request.method(), request.path(), who);
+        }
+        request.response().putHeader("www-authenticate", "Bearer");
+        Reply.error(request, 401, "this port needs the operations token: Authorization: Bearer TOKEN");
     }
 
     /** The request's own context; simulated requests share that of their event loop. */

@@ -47,7 +47,7 @@ record RequestFacts(String requestId, String key, String unit, AtomicReference<S
     }
 
     /** Headers arrive as Latin-1, a character a byte. Proxies write UTF-8, and labels name their users in it. */
-    private static @Nullable String text(@Nullable String header) {
+    static @Nullable String text(@Nullable String header) {
         if (header == null || header.chars().allMatch(c -> c < 0x80)) {
             return header;
         }
@@ -62,7 +62,7 @@ record RequestFacts(String requestId, String key, String unit, AtomicReference<S
         return switch (namers) {
             case GatewaySettings.Namers.Nobody nobody -> false;
             case GatewaySettings.Namers.Everybody everybody -> true;
-            case GatewaySettings.Namers.Proxy proxy -> proxy.token().accepts(request.getHeader(Headers.PROXY));
+            case GatewaySettings.Namers.Proxy proxy -> proxy.token().accepts(text(request.getHeader(Headers.PROXY)));
         };
     }
 

@@ -14,6 +14,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import java.nio.charset.StandardCharsets;
 import java.net.InetAddress;
 import java.net.Socket;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.althing.web.SharedSecret;
+import org.slf4j.LoggerFactory;
 import io.althing.canary.Arm;
 import io.althing.web.SharedSecret;
 import java.net.BindException;
@@ -125,6 +130,31 @@ class GatewayTest {
             assertThat(GatewayBed.header(answer, "www-authenticate")).isEqualTo("Bearer");
         }
         assertThat(bed.operation("GET", "/metrics", "").body()).isEqualTo("# metrics\n");
+    }
+
+    @Test
+    void the_log_tells_once_of_a_caller_without_the_operations_token() throws Exception {
+        var lines = new ListAppender<ILoggingEvent>();
+        var log = (Logger) LoggerFactory.getLogger(GatewayServer.class);
+        lines.start();
+        log.addAppender(lines);
+        try {
+            bed.operationAs("Bearer former", "POST", "/v1/feedback", "{}");
+            bed.operationAs("Bearer former", "POST", "/v1/feedback", "{}");
+        } finally {
+            log.detachAppender(lines);
+        }
+        assertThat(lines.list).map(ILoggingEvent::getFormattedMessage).singleElement().asString()
+                .startsWith("denied POST /v1/feedback from 127.0.0.1").doesNotContain("former");
+    }
+
+    @Test
+    void the_operations_token_may_have_accents() {
+        var port = Listener.ofOperations(
+                new GatewaySettings.Operations(Gateways.OPERATIONS.address(), SharedSecret.of("cl\u00e9")));
+
+        assertThat(List.of("Bearer cl\u00c3\u00a9", "Bearer cl\u00e9")).as("as UTF-8 and as Latin-1")
+                .allMatch(port::admits);
     }
 
     @Test
