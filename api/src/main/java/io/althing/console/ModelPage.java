@@ -13,6 +13,7 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
+import io.althing.registry.rules.Regions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ import java.util.TreeSet;
  * @param rates how often its rollouts and rollbacks succeeded lately
  */
 public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, boolean more,
-        List<ServingTarget> serving, String history, List<SuccessRate> rates) {
+        List<Place> serving, String history, List<SuccessRate> rates) {
     private static final int HALF = 5_000;
     private static final List<String> COLORS = List.of("#0072b2", "#a85b00", "#00745a", "#a3457d", "#4a5fb0", "#b03a00",
             "#5f6b76");
@@ -46,7 +47,9 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
     static Optional<ModelPage> of(RegistryState state, ModelName name, Frame frame) {
         return state.get(Table.MODELS, name.value())
                 .map(model -> new ModelPage(frame.about(name), model, List.of(), false,
-                        state.all(Table.TARGETS, name + "/"), "", List.of()));
+                        state.all(Table.TARGETS, name + "/").stream()
+                                .map(target -> new Place(target, Regions.lingering(state, target))).toList(),
+                        "", List.of()));
     }
 
     /** The names of all metrics that versions were registered with. */
@@ -56,12 +59,36 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
         return List.copyOf(names);
     }
 
-    /** Where the version serves now, in words. */
+    /** Where the version serves now, or may still serve, in words. */
     public List<String> where(VersionId version) {
-        return serving.stream().filter(target -> target.names(version))
-                .map(target -> target.region() + target.canary().filter(c -> c.version().equals(version))
-                        .map(c -> " (" + c.share() + ")").orElse(""))
-                .toList();
+        return serving.stream().flatMap(place -> place.words(version).stream()).toList();
+    }
+
+    /**
+     * What a region is to serve.
+     *
+     * @param lingering what it may still serve instead
+     */
+    public record Place(ServingTarget target, List<VersionId> lingering) {
+        /** Copies the list. */
+        public Place {
+            lingering = List.copyOf(lingering);
+        }
+
+        private Optional<String> words(VersionId version) {
+            if (!target.names(version)) {
+                return Optional.of(target.region() + " (may still serve it)")
+                        .filter(words -> lingering.contains(version));
+            }
+            var notes = new ArrayList<String>();
+            target.canary().filter(c -> c.version().equals(version)).ifPresent(c -> notes.add(c.share()));
+            if (target.fault().filter(fault -> fault.version().equals(version)).isPresent()) {
+                notes.add("cannot serve it");
+            } else if (!target.confirmed()) {
+                notes.add("not confirmed yet");
+            }
+            return Optional.of(target.region() + (notes.isEmpty() ? "" : " (" + String.join(", ", notes) + ")"));
+        }
     }
 
     /** What a rollout of the version is asked for with. */

@@ -68,4 +68,18 @@ class ModelPageTest {
         assertThat(page().with(List.of(new Happened.Dated(Instant.EPOCH, report)), Instant.ofEpochSecond(100))
                 .history()).contains(">v2<").doesNotContain(">v1<");
     }
+
+    @Test
+    void a_version_is_not_shown_as_gone_from_a_region_that_has_not_confirmed_its_rollback() {
+        town.live(Town.V2);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        town.confirm(Town.AP);
+        town.does(Town.agent(Town.US), new Command.ReportUnservable(Town.DIGITS, Town.US, town.target(Town.US).index(),
+                Town.V1, "its files are gone", Town.signed(Town.US)));
+
+        assertThat(page().where(Town.V2)).containsExactly("eu-west (may still serve it)",
+                "us-east (may still serve it)");
+        assertThat(page().where(Town.V1)).containsExactly("ap-south", "eu-west (not confirmed yet)",
+                "us-east (cannot serve it)");
+    }
 }
