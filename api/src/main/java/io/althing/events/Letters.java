@@ -133,7 +133,8 @@ final class Letters {
     /** A line names its version unless the line before is about the same: one entry may concern several models and rollouts. */
     private Optional<JsonNode> chat(Webhook webhook, long auditIndex, byte[] entry) {
         List<CloudEvents.Single> kinds = cloudEvents.each(auditIndex, entry);
-        List<Event> events = codec.events(entry);
+        AuditEntryCodec.Entry read = codec.read(entry);
+        List<Event> events = read.events().stream().map(event -> withKept(event, read)).toList();
         List<Integer> told = IntStream.range(0, events.size())
                 .filter(i -> webhook.wants(kinds.get(i).kind()) && Words.of(events.get(i)).isPresent()).boxed()
                 .toList();
@@ -154,6 +155,17 @@ final class Letters {
         }
         String text = String.join("\n", lines).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
         return Optional.of(JSON.createObjectNode().put("text", EVERYBODY.matcher(text).replaceAll("@\u200B")));
+    }
+
+    /** A rollback in all regions, which is one with a quarantine, does not name those that have no way back. */
+    private Event withKept(Event event, AuditEntryCodec.Entry entry) {
+        if (event instanceof Event.ModelRolledBack back && back.kept().isEmpty() && entry.events().stream()
+                .anyMatch(each -> each instanceof Event.VersionQuarantined e && e.version().equals(back.version()))) {
+            return new Event.ModelRolledBack(back.model(), back.version(), back.regions(), back.reason(),
+                    Optional.of(present.keeping(back.model(), back.version(), entry.at().index()))
+                            .filter(regions -> !regions.isEmpty()));
+        }
+        return event;
     }
 
     /**
@@ -248,7 +260,7 @@ final class Letters {
     /** A rollout that goes back has an incident of its own, but leaves the version to regions that have it from an earlier one. */
     private boolean calls(TakenBack back, AuditEntryCodec.Entry entry) {
         return withRollout(back, entry)
-                ? present.wanted().test(back.model(), back.version())
+                ? present.wanted(back.model(), back.version())
                 : has(entry, Event.TargetChanged.class) || present.served().test(back.model(), back.version());
     }
 

@@ -1,6 +1,7 @@
 package io.althing.events;
 
 import io.althing.registry.ModelName;
+import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
@@ -20,11 +21,11 @@ import java.util.function.Predicate;
  * @param unwatched whether a rollout was rolled back for good without a region that watches its users
  * @param followed whether every region has confirmed the target that the entry at an index of the log gave it for a model
  * @param served whether any region is to serve a version, or has not confirmed that it stopped
- * @param wanted whether any region is to serve a version
+ * @param targets what each region is to serve of a model
  * @param lingers whether a region has yet to confirm that it no longer serves a rollout's version
  */
 record Present(Predicate<RolloutId> unwatched, BiPredicate<ModelName, Long> followed,
-        BiPredicate<ModelName, VersionId> served, BiPredicate<ModelName, VersionId> wanted,
+        BiPredicate<ModelName, VersionId> served, Function<ModelName, List<ServingTarget>> targets,
         Predicate<RolloutId> lingers) {
     static Present of(RegistryStore store) {
         return new Present(
@@ -34,11 +35,22 @@ record Present(Predicate<RolloutId> unwatched, BiPredicate<ModelName, Long> foll
                         .allMatch(target -> target.index() != index || target.confirmed()),
                 (model, version) -> targets(store, model).stream()
                         .anyMatch(target -> target.names(version) || target.lingering().contains(version)),
-                (model, version) -> targets(store, model).stream().anyMatch(target -> target.names(version)),
+                model -> targets(store, model),
                 id -> read(store, state -> state.get(Table.ROLLOUTS, id.value()))
                         .filter(rollout -> targets(store, rollout.model()).stream()
                                 .anyMatch(target -> target.lingering().contains(rollout.version())))
                         .isPresent());
+    }
+
+    /** Whether any region is to serve the version. */
+    boolean wanted(ModelName model, VersionId version) {
+        return targets.apply(model).stream().anyMatch(target -> target.names(version));
+    }
+
+    /** The regions that are to serve the version by a target from before that index of the log. */
+    List<Region> keeping(ModelName model, VersionId version, long index) {
+        return targets.apply(model).stream().filter(target -> target.names(version) && target.index() < index)
+                .map(ServingTarget::region).sorted().toList();
     }
 
     private static List<ServingTarget> targets(RegistryStore store, ModelName model) {

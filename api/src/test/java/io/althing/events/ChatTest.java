@@ -13,6 +13,7 @@ import io.althing.registry.Outcome;
 import io.althing.registry.Proposal;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.Sha256;
 import io.althing.registry.Town;
 import io.althing.registry.rules.EntryLinks;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-/** What Slack is told of an entry that concerns several versions. */
+/** What Slack is told of an entry. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ChatTest {
     private static final RolloutId DIGITS = new RolloutId("01ARZ3NDEKTSV4RRFFQ69G5FAV");
@@ -35,16 +36,20 @@ class ChatTest {
             List.of(), Optional.empty(), false);
 
     private static List<String> lines(Event... events) {
+        return lines(List.of(), 1, List.of(events));
+    }
+
+    private static List<String> lines(List<ServingTarget> targets, long index, List<Event> events) {
         var codec = new AuditEntryCodec(new RecordJson());
         var proposal = new Proposal("request", Town.OPERATOR, new NodeId("eu-west-1"), Optional.empty(),
                 new Command.HoldRegion(Town.AP, ""));
         byte[] entry = codec
-                .entry(proposal, new Applied(1, Town.NOON, Town.NOON), new Outcome.Accepted(List.of(events)),
+                .entry(proposal, new Applied(index, Town.NOON, Town.NOON), new Outcome.Accepted(events),
                         () -> new AuditEntryCodec.Change(ANY, ANY, new EntryLinks(List.of(), List.of())))
                 .orElseThrow();
         var letters = new Letters(() -> "town", at -> Optional.empty(), codec,
                 id -> Optional.of(new RolloutSubjects.Subject(id.equals(FRAUD.value()) ? "fraud" : "digits", "v3")),
-                new Present(id -> false, (model, index) -> false, (model, version) -> false, (model, version) -> false,
+                new Present(id -> false, (model, at) -> false, (model, version) -> false, model -> targets,
                         id -> false));
         return new JsonObject(Buffer.buffer(letters.of(CHAT, 0, entry).getFirst().body())).getString("text").lines()
                 .toList();
@@ -70,5 +75,15 @@ class ChatTest {
     void a_reason_calls_no_whole_channel() {
         assertThat(lines(new Event.RolloutMoved(DIGITS, Rollout.State.PAUSED, "as @channel and @allan asked")))
                 .singleElement().asString().doesNotContain("@channel").contains("channel and @allan asked");
+    }
+
+    @Test
+    void people_read_which_region_has_to_keep_a_version_that_was_rolled_back_everywhere() {
+        Town town = Town.serving();
+        town.live(Town.V2);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V1), Town.EU));
+        List<Event> events = town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        assertThat(lines(Town.REGIONS.stream().map(town::target).toList(), town.asked().size(), events))
+                .contains("digits v2 rolled back by a person in ap-south, us-east, but still served in eu-west: harm");
     }
 }

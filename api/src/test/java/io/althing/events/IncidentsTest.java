@@ -52,7 +52,7 @@ class IncidentsTest {
                 new Present(rollout -> town.rollout(rollout).ended(town.state()), (model, index) -> false,
                         (model, version) -> Town.REGIONS.stream().map(town::target)
                                 .anyMatch(target -> target.names(version) || target.lingering().contains(version)),
-                        (model, version) -> Town.REGIONS.stream().anyMatch(in -> town.target(in).names(version)),
+                        model -> Town.REGIONS.stream().map(town::target).toList(),
                         rollout -> false));
     }
 

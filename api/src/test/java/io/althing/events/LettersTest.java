@@ -63,7 +63,7 @@ class LettersTest {
                 rollout -> Optional
                         .of(new RolloutSubjects.Subject("digits", rollout.equals(NEXT.value()) ? "v4" : "v3")),
                 new Present(rollout -> !watched, (model, index) -> !served, (model, version) -> served,
-                        (model, version) -> false, rollout -> lingers));
+                        model -> List.of(), rollout -> lingers));
     }
 
     private static Webhook webhook(Format format, String... events) {
@@ -329,7 +329,7 @@ class LettersTest {
         assertThat(new JsonObject(told(hook, "b", created).getFirst()).getString("source")).isEqualTo("staging");
         var production = new Letters(() -> "production", at -> Optional.empty(), codec, rollout -> Optional.empty(),
                 new Present(rollout -> false, (model, index) -> false, (model, version) -> false,
-                        (model, version) -> false, rollout -> false));
+                        model -> List.of(), rollout -> false));
         assertThat(letters.of(hook, 1, log.getLast()).getFirst().id()).isEqualTo("staging.1.0");
         assertThat(production.of(hook, 1, log.getLast()).getFirst().id()).isEqualTo("production.1.0");
     }
