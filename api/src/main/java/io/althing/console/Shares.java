@@ -21,6 +21,7 @@ import java.util.function.BinaryOperator;
 /**
  * How much of a region's traffic a rollout's version had over time.
  *
+ * @param region its name, and for a bandit that the chart has its ceiling
  * @param chart as SVG
  */
 public record Shares(String region, String chart) {
@@ -41,17 +42,24 @@ public record Shares(String region, String chart) {
         Instant from = story.isEmpty() ? now : story.getFirst().time();
         Map<Region, List<Change>> regions = new TreeMap<>();
         rows.hadBefore().forEach(region -> regions.put(region, new ArrayList<>(List.of(new Change(from, FULL)))));
-        story.forEach(entry -> entry.events(Event.ActualReported.class)
-                .filter(report -> report.model().equals(rollout.model()) && rollout.scope().contains(report.region())
-                        && report.actual().index() <= lastTarget)
-                .forEach(report -> regions.computeIfAbsent(report.region(), region -> new ArrayList<>())
-                        .add(new Change(entry.time(),
-                                Periods.shares(report.actual()).getOrDefault(rollout.version(), 0) / 100.0))));
+        Map<Region, Event.TargetChanged> targets = new TreeMap<>();
+        for (LogEntry entry : story) {
+            entry.events(Event.ActualReported.class)
+                    .filter(report -> report.model().equals(rollout.model())
+                            && rollout.scope().contains(report.region()) && report.actual().index() <= lastTarget)
+                    .forEach(report -> regions.computeIfAbsent(report.region(), region -> new ArrayList<>())
+                            .add(new Change(entry.time(), Periods.most(rollout.version(), report.actual(),
+                                    Optional.ofNullable(targets.get(report.region()))) / 100.0)));
+            entry.events(Event.TargetChanged.class).forEach(target -> targets.put(target.region(), target));
+        }
         regions.values().removeIf(changes -> changes.stream().allMatch(change -> change.percent() == 0));
         Instant to = regions.values().stream().map(changes -> changes.getLast().at())
                 .reduce(ending.map(LogEntry::time).orElse(now), BinaryOperator.maxBy(Comparator.naturalOrder()));
         return regions.entrySet().stream()
-                .map(region -> new Shares(region.getKey().value(), chart(region.getValue(), from, to))).toList();
+                .map(region -> new Shares(
+                        region.getKey() + (rows.bandit(region.getKey()).isPresent() ? " (the bandit's ceiling)" : ""),
+                        chart(region.getValue(), from, to)))
+                .toList();
     }
 
     private static String chart(List<Change> changes, Instant from, Instant to) {

@@ -10,8 +10,9 @@ import java.util.Optional;
 /**
  * A time in which users of a region got a version without a break. A rollout that brings a withdrawn version again begins a new one.
  *
- * @param weightBasisPoints the share of the region's users who got it last, or at the instant that was asked for
- * @param highestWeightBasisPoints the highest share until then
+ * @param weightBasisPoints the share of the region's users who got it last, or at the instant that was asked for; under a bandit, the share
+ *        that it began with
+ * @param highestWeightBasisPoints the highest share until then; under a bandit, its ceiling
  * @param from when the region began to serve it
  * @param to when the region served it no more; empty if it still did
  * @param why why the region began to serve it
@@ -28,8 +29,8 @@ public record Period(Region region, VersionId version, int weightBasisPoints, in
         approvedBy = List.copyOf(approvedBy);
     }
 
-    Period weighing(int weight) {
-        return new Period(region, version, weight, Math.max(weight, highestWeightBasisPoints), from, to, why, rollout,
+    Period weighing(int weight, int most) {
+        return new Period(region, version, weight, Math.max(most, highestWeightBasisPoints), from, to, why, rollout,
                 requestedBy, approvedBy, auditIndex);
     }
 

@@ -33,7 +33,7 @@ public final class Periods {
     private final List<Period> over = new ArrayList<>();
 
     /** Why a region is to serve something, and since when that or less of it may be so. */
-    private record Target(LogEntry entry, String why, Optional<RolloutId> rollout, Instant since) {}
+    private record Target(LogEntry entry, Event.TargetChanged changed, Optional<RolloutId> rollout, Instant since) {}
 
     private Periods(ModelName model, Map<RolloutId, Rollout> rollouts) {
         this.model = model;
@@ -98,7 +98,7 @@ public final class Periods {
         Optional<RolloutId> rollout = entry.events(Event.RegionAdvanced.class)
                 .filter(advanced -> advanced.region().equals(changed.region())).map(Event.RegionAdvanced::rollout)
                 .findFirst();
-        return new Target(entry, changed.why(), rollout, entry.time());
+        return new Target(entry, changed, rollout, entry.time());
     }
 
     /** The region's clock says when it took effect there; the log's says between which times that must have been. */
@@ -118,10 +118,12 @@ public final class Periods {
                 .filter(version -> !now.containsKey(version)
                         || (gone.contains(version) && bringing(report.region(), version).isPresent()))
                 .forEach(version -> over.add(before.remove(version).until(since)));
+        Optional<Event.TargetChanged> told = Optional.ofNullable(targets.get(report.region())).map(Target::changed);
         now.forEach((version, weight) -> before.put(version, Optional.ofNullable(before.get(version))
-                .orElseGet(() -> begun(report.region(), version, since)).weighing(weight)));
+                .orElseGet(() -> begun(report.region(), version, since))
+                .weighing(weight, most(version, report.actual(), told))));
         targets.computeIfPresent(report.region(),
-                (region, target) -> new Target(target.entry(), target.why(), target.rollout(), since));
+                (region, target) -> new Target(target.entry(), target.changed(), target.rollout(), since));
     }
 
     /** Each version that users get, with its share in basis points. */
@@ -133,6 +135,19 @@ public final class Periods {
         return shares;
     }
 
+    /**
+     * The highest share, in basis points, that the version can have had from this report to the next. A bandit reports only the share that it begins
+     * with, and its target is its ceiling.
+     *
+     * @param target the one that the report confirms, if it is known
+     */
+    public static int most(VersionId version, ServingTarget.Actual actual, Optional<Event.TargetChanged> target) {
+        int allowed = target.flatMap(Event.TargetChanged::canary)
+                .filter(share -> share.version().equals(version) && actual.canary().equals(Optional.of(version)))
+                .map(ServingTarget.CanaryShare::live).orElse(0);
+        return Math.max(allowed, shares(actual).getOrDefault(version, 0));
+    }
+
     private Optional<Rollout> bringing(Region region, VersionId version) {
         return Optional.ofNullable(targets.get(region)).flatMap(Target::rollout).map(rollouts::get)
                 .filter(brought -> brought.version().equals(version));
@@ -142,7 +157,7 @@ public final class Periods {
         Optional<Target> target = Optional.ofNullable(targets.get(region));
         Optional<Rollout> rollout = bringing(region, version);
         return new Period(region, version, 0, 0, since, Optional.empty(),
-                rollout.map(Rollout::reason).orElseGet(() -> target.map(Target::why).orElse("")),
+                rollout.map(Rollout::reason).orElseGet(() -> target.map(t -> t.changed().why()).orElse("")),
                 rollout.map(Rollout::id),
                 rollout.map(Rollout::requestedBy).orElseGet(() -> target.map(t -> t.entry().who()).orElse("")),
                 rollout.map(Rollout::approvals).orElseGet(List::of).stream().map(Rollout.Approval::by).toList(),

@@ -107,15 +107,18 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
                 && !rows.hadBefore().contains(period.region())).toList();
         Optional<Exposure> exposure = Exposure.of(periods, now);
         boolean ended = rollout.ended(rows.parts());
-        return new Postmortem(rollout, ended, summary(rows, ended, story, exposure, returned(rollout, served, now)),
-                decision(story).map(Postmortem::decider), exposure,
-                rows.parts().stream().map(part -> part(rows, part, story, periods, now)).toList(), rows.difference(),
+        List<Part> parts = rows.parts().stream().map(part -> part(rows, part, story, periods, now)).toList();
+        List<RollbackVoteId> own = story.stream().flatMap(entry -> entry.events(Event.RollbackVoteOpened.class))
+                .map(Event.RollbackVoteOpened::rollbackVote).toList();
+        List<String> summary = Stream.of(course(rollout, ended, story), users(rows, ended, story, exposure, parts),
+                parts.stream().flatMap(part -> bandit(rows, part).stream()), returned(rollout, served, now).stream(),
+                story.stream().flatMap(entry -> takenBack(rollout, entry, own, served))).flatMap(each -> each).toList();
+        return new Postmortem(rollout, ended, summary, decision(story).map(Postmortem::decider), exposure, parts,
+                rows.difference(),
                 Suggestions.of(rows, story, failures), story.stream().map(Happened::of).toList());
     }
 
-    private static List<String> summary(RolloutRows rows, boolean ended, List<LogEntry> story,
-            Optional<Exposure> exposure, Optional<String> returned) {
-        Rollout rollout = rows.rollout();
+    private static Stream<String> course(Rollout rollout, boolean ended, List<LogEntry> story) {
         String what = rollout.requestedBy() + " requested the rollout of " + rollout.model() + " " + rollout.version()
                 + " to " + String.join(", ", rollout.scope().stream().map(Region::value).toList()) + " at "
                 + Words.time(rollout.requestedAt()) + " UTC" + because(rollout.reason());
@@ -125,26 +128,54 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
                         + " as " + rollout.state() + because(rollout.why())
                 : "The rollout has not ended: it is " + rollout.state() + because(rollout.why())
                         + ". This is what is known so far";
+        return Stream.of(what, end);
+    }
+
+    private static Stream<String> users(RolloutRows rows, boolean ended, List<LogEntry> story,
+            Optional<Exposure> exposure, List<Part> parts) {
+        Rollout rollout = rows.rollout();
+        List<Region> unconfirmed = parts.stream().filter(part -> unconfirmed(rows, story, part)).map(Part::region)
+                .toList();
         String users = exposure.map(e -> "Users " + (e.to().isPresent() ? "had " : "have had ") + rollout.version()
                 + " for " + Words.duration(Duration.ofSeconds(e.seconds())) + ", at most "
                 + Words.share(e.highestWeightBasisPoints()) + " of a region's users")
-                .orElse("No user " + (ended ? "got " : "has got ") + rollout.version())
+                .orElse((unconfirmed.isEmpty()
+                        ? "No user " + (ended ? "got " : "has got ")
+                        : "No region confirmed that users got ") + rollout.version())
                 + (rows.hadBefore().isEmpty()
                         ? ""
                         : ", apart from those" + in(rows.hadBefore()) + ", who had it before this rollout");
-        List<RollbackVoteId> own = story.stream().flatMap(entry -> entry.events(Event.RollbackVoteOpened.class))
-                .map(Event.RollbackVoteOpened::rollbackVote).toList();
-        return Stream.of(Stream.of(what, end, users), returned.stream(),
-                story.stream().flatMap(entry -> takenBack(rollout, entry, own))).flatMap(each -> each).toList();
+        return unconfirmed.isEmpty()
+                ? Stream.of(users)
+                : Stream.of(users, "The evidence" + in(unconfirmed) + " counts users of " + rollout.version()
+                        + "; no step was confirmed there, so their time and share are not known");
+    }
+
+    /** Whether the region was to give users the version and counted some, but never reported that it serves it. */
+    private static boolean unconfirmed(RolloutRows rows, List<LogEntry> story, Part part) {
+        return part.exposure().isEmpty() && !rows.hadBefore().contains(part.region())
+                && part.metrics().stream().anyMatch(metric -> metric.canary().trials() > 0)
+                && story.stream().flatMap(entry -> entry.events(Event.TargetChanged.class))
+                        .filter(target -> target.region().equals(part.region()))
+                        .flatMap(target -> target.canary().stream())
+                        .anyMatch(share -> share.rollout().equals(rows.rollout().id()) && share.live() > 0);
+    }
+
+    private static Optional<String> bandit(RolloutRows rows, Part part) {
+        return rows.bandit(part.region()).filter(step -> part.exposure().isPresent())
+                .map(step -> "In " + part.region() + " a bandit chose the share, between " + Words.share(step.least())
+                        + " and " + Words.share(step.basisPoints()) + "; the log has only the one that it began with");
     }
 
     /** What the entry did to the version, unless the rollout's own end says that. */
-    private static Stream<String> takenBack(Rollout rollout, LogEntry entry, List<RollbackVoteId> ownVotes) {
+    private static Stream<String> takenBack(Rollout rollout, LogEntry entry, List<RollbackVoteId> ownVotes,
+            List<Period> served) {
         String at = " at " + Words.time(entry.time()) + " UTC";
         List<Event.TargetChanged> targets = entry.events(Event.TargetChanged.class).toList();
         Stream<String> rolled = entry.events(Event.ModelRolledBack.class)
                 .map(e -> entry.who() + " rolled " + e.version() + " back" + at + in(e.regions())
-                        + e.kept().map(kept -> ", but it was still served" + in(kept)).orElse("")
+                        + e.kept().or(() -> kept(entry, e, served)).map(kept -> ", but it was still served" + in(kept))
+                                .orElse("")
                         + because(e.reason()));
         Stream<String> stopped = entry.events(Event.ServingStopped.class)
                 .map(e -> entry.who() + " stopped " + e.model() + at + in(e.regions()) + because(e.reason()));
@@ -157,6 +188,17 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
                 .map(e -> e.version() + " was quarantined" + at + because(e.why()));
         List<String> decided = Stream.of(rolled, stopped, voted).flatMap(each -> each).toList();
         return decided.isEmpty() ? failed : decided.stream();
+    }
+
+    /** A rollback in all regions, which is one with a quarantine, does not name those that have no way back. */
+    private static Optional<List<Region>> kept(LogEntry entry, Event.ModelRolledBack back, List<Period> served) {
+        boolean everywhere = entry.events(Event.VersionQuarantined.class)
+                .anyMatch(failed -> failed.version().equals(back.version()));
+        return Optional.of(served.stream()
+                .filter(period -> period.version().equals(back.version()) && period.auditIndex() < entry.auditIndex()
+                        && period.to().map(entry.time()::isBefore).orElse(true))
+                .map(Period::region).filter(region -> !back.regions().contains(region)).distinct().sorted().toList())
+                .filter(regions -> everywhere && !regions.isEmpty());
     }
 
     /** That regions which had the version from the rollout went back to it later, and for how long any of them served it again. */

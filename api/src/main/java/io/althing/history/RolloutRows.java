@@ -47,6 +47,13 @@ public record RolloutRows(Rollout rollout, List<RegionRollout> parts, Map<Region
         });
     }
 
+    /** The region's step in which a bandit chooses the share, if it has one. */
+    public Optional<RegionPolicy.Step.Explore> bandit(Region region) {
+        return Optional.ofNullable(policies.get(region)).stream().flatMap(policy -> policy.steps().stream())
+                .filter(RegionPolicy.Step.Explore.class::isInstance).map(RegionPolicy.Step.Explore.class::cast)
+                .findFirst();
+    }
+
     /** The regions that served the version before the rollout brought it. */
     public List<Region> hadBefore() {
         return parts.stream().filter(part -> part.previous().equals(Optional.of(rollout.version())))

@@ -63,11 +63,12 @@ final class Suggestions {
                 .flatMap(region -> entry.events(Event.VoteCast.class).map(Event.VoteCast::vote)
                         .filter(vote -> vote.region().equals(region)))
                 .findFirst();
-        return verdict.filter(vote -> !byCopies(vote.region())).flatMap(vote -> {
-            List<Event.RegionAdvanced> steps = events(story, Event.RegionAdvanced.class)
-                    .filter(step -> step.region().equals(vote.region())).toList();
-            return steps.size() == 1 ? first(vote, steps.getFirst().weightBasisPoints()) : later(vote, steps);
-        });
+        return verdict.filter(vote -> !byCopies(vote.region()) && rows.bandit(vote.region()).isEmpty())
+                .flatMap(vote -> {
+                    List<Event.RegionAdvanced> steps = events(story, Event.RegionAdvanced.class)
+                            .filter(step -> step.region().equals(vote.region())).toList();
+                    return steps.size() == 1 ? first(vote, steps.getFirst().weightBasisPoints()) : later(vote, steps);
+                });
     }
 
     /** Whether the region's last step or the one before sent copies of requests, whose share is none of users. */

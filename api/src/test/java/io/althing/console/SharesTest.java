@@ -7,7 +7,10 @@ import io.althing.history.History;
 import io.althing.history.RolloutRows;
 import io.althing.registry.Command;
 import io.althing.registry.NodeId;
+import io.althing.registry.Papers;
+import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.Town;
 import io.althing.registry.rules.Registry;
 import io.althing.search.AuditIndex;
@@ -85,5 +88,18 @@ class SharesTest {
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
         town.confirmAll();
         assertThat(ends(id)).containsExactly("ap-south 100", "eu-west 100", "us-east 100");
+    }
+
+    @Test
+    void a_bandit_is_not_drawn_as_if_it_had_stayed_at_its_first_share() {
+        town.agrees(
+                Papers.regionPolicy(Town.AP).withSteps(List.of(new RegionPolicy.Step.Explore(500, 9_000, "accuracy"),
+                        new RegionPolicy.Step.Pause(Optional.of(2_000L)), new RegionPolicy.Step.SetWeight(10_000))));
+        RolloutId id = town.rollout(Town.V2);
+        town.advance(id, Town.AP);
+        town.does(Town.agent(Town.AP), new Command.ReportActual(Town.DIGITS, Town.AP, new ServingTarget.Actual(
+                town.target(Town.AP).index(), Optional.of(Town.V1), Optional.of(Town.V2), 5_000, Town.NOON), "",
+                Town.signed(Town.AP)));
+        assertThat(ends(id)).containsExactly("ap-south (the bandit's ceiling) 90");
     }
 }

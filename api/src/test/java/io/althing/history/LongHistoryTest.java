@@ -11,9 +11,11 @@ import io.althing.codec.RecordJson;
 import io.althing.registry.Command;
 import io.althing.registry.NodeId;
 import io.althing.registry.Papers;
+import io.althing.registry.RegionPolicy;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
 import io.althing.registry.VersionId;
@@ -280,5 +282,42 @@ class LongHistoryTest {
         town.confirmAll();
         assertThat(postmortem(again).exposure()).isPresent();
         assertThat(postmortem(again).summary()).noneMatch(sentence -> sentence.contains("apart from"));
+    }
+
+    @Test
+    void a_postmortem_names_the_region_that_has_to_keep_a_version_that_was_rolled_back_everywhere() {
+        RolloutId rollout = town.live(Town.V2);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V1), Town.EU));
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        town.confirmAll();
+        assertThat(postmortem(rollout).summary().getLast())
+                .endsWith("in ap-south, us-east, but it was still served in eu-west: harm");
+    }
+
+    @Test
+    void a_postmortem_does_not_deny_the_users_that_a_region_counted_before_it_could_confirm_its_step() {
+        RolloutId rollout = town.rollout(Town.V2);
+        town.advance(rollout, Town.AP);
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), rollout, Town.AP));
+        assertThat(postmortem(rollout).summary()).noneMatch(said -> said.startsWith("No user"))
+                .anyMatch(said -> said.startsWith("The evidence in ap-south counts users of v2"));
+    }
+
+    @Test
+    void the_share_that_a_bandit_began_with_is_not_told_as_its_highest() {
+        town.agrees(
+                Papers.regionPolicy(Town.AP).withSteps(List.of(new RegionPolicy.Step.Explore(500, 9_500, "accuracy"),
+                        new RegionPolicy.Step.Pause(Optional.of(2_000L)), new RegionPolicy.Step.SetWeight(10_000))));
+        RolloutId rollout = town.rollout(Town.V2);
+        town.advance(rollout, Town.AP);
+        town.does(Town.agent(Town.AP), new Command.ReportActual(Town.DIGITS, Town.AP, new ServingTarget.Actual(
+                town.target(Town.AP).index(), Optional.of(Town.V1), Optional.of(Town.V2), 5_000, Town.NOON), "",
+                Town.signed(Town.AP)));
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), rollout, Town.AP));
+
+        Postmortem told = postmortem(rollout);
+        assertThat(told.summary()).anyMatch(said -> said.endsWith("at most 95 % of a region's users"))
+                .anyMatch(said -> said.startsWith("In ap-south a bandit chose the share, between 5 % and 95 %"));
+        assertThat(told.suggestions()).noneMatch(suggestion -> suggestion.fact().contains("95 %"));
     }
 }
