@@ -258,7 +258,7 @@ public sealed interface Command {
      * @param step the number of steps if it passed the time of monitoring after them
      * @param basis the figures, for people
      */
-    @CommandRule(by = By.REGION, effect = Effect.GROWS)
+    @CommandRule(by = By.REGION, effect = Effect.FORWARD)
     record ReportStepPassed(RolloutId rollout, Region region, int step, RegionEvidence evidence, boolean promotable,
             @Most(1000) String basis, Signature signature) implements Command, OfRegion {
         /** One without figures. */

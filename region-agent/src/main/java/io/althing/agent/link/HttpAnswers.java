@@ -26,7 +26,9 @@ final class HttpAnswers {
         String detail = detail(response);
         return switch (status) {
             case 504 -> new RegistryAnswer.Unknown<>(detail);
-            case 429, 503 -> new RegistryAnswer.NotNow<>(detail);
+            case 429, 503 -> rule(response).equals(RegistryAnswer.Rejected.REPLICAS_DIFFER)
+                    ? new RegistryAnswer.Rejected<>(RegistryAnswer.Rejected.REPLICAS_DIFFER, detail)
+                    : new RegistryAnswer.NotNow<>(detail);
             case 507 -> new RegistryAnswer.Rejected<>(RegistryAnswer.Rejected.DISK_FULL, detail);
             default -> status >= 500
                     ? new RegistryAnswer.Unknown<>(detail)

@@ -21,8 +21,10 @@ public sealed interface RegistryAnswer<T> {
     record Rejected<T>(String rule, String detail) implements RegistryAnswer<T> {
         /** The node takes only what makes things safer. That says nothing about its quorum. */
         public static final String DISK_FULL = "disk-full";
+        /** The node takes no step forward; it has its quorum, too. */
+        public static final String REPLICAS_DIFFER = "replicas-differ";
         private static final Set<String> PASSING = Set.of("bad-signature", "bad-token", "authentication-required",
-                "not-permitted", "body-too-slow", "request-id-reused", "lease-lost", DISK_FULL);
+                "not-permitted", "body-too-slow", "request-id-reused", "lease-lost", DISK_FULL, REPLICAS_DIFFER);
         /** Begins the rule of an answer that is not the registry's own, but that of a proxy before it. */
         public static final String FOREIGN = "status-";
 

@@ -34,4 +34,11 @@ class HttpAnswersTest {
                 .isInstanceOf(RegistryAnswer.Unknown.class);
         assertThat(HttpAnswers.written(new NodeClient.Response(200, 7, new byte[0])).held()).contains(7L);
     }
+
+    @Test
+    void replicas_that_differ_are_no_loss_of_the_quorum() {
+        byte[] problem = "{\"type\":\"https://althing.io/problems/replicas-differ\"}".getBytes(StandardCharsets.UTF_8);
+        assertThat(HttpAnswers.written(new NodeClient.Response(503, 0, problem)))
+                .isInstanceOfSatisfying(RegistryAnswer.Rejected.class, no -> assertThat(no.passing()).isTrue());
+    }
 }

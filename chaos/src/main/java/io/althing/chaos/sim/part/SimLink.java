@@ -117,8 +117,11 @@ final class SimLink implements RegistryLink {
         }
         return switch (known.reason()) {
             case OUTCOME_UNKNOWN -> new RegistryAnswer.Unknown<>(String.valueOf(known.getMessage()));
-            case NO_QUORUM, OVERLOADED, NOT_LEADER, TOO_FAR_BEHIND, REPLICAS_DIFFER, TOO_EARLY, DISK_FULL, REFUSED,
-                    STOPPED ->
+            case DISK_FULL ->
+                new RegistryAnswer.Rejected<>(RegistryAnswer.Rejected.DISK_FULL, String.valueOf(known.getMessage()));
+            case REPLICAS_DIFFER -> new RegistryAnswer.Rejected<>(RegistryAnswer.Rejected.REPLICAS_DIFFER,
+                    String.valueOf(known.getMessage()));
+            case NO_QUORUM, OVERLOADED, NOT_LEADER, TOO_FAR_BEHIND, TOO_EARLY, REFUSED, STOPPED ->
                 new RegistryAnswer.NotNow<>(String.valueOf(known.getMessage()));
         };
     }
