@@ -53,7 +53,7 @@ final class GatewayServer extends VerticleBase {
             this.room = gateway.room();
             this.routes = routes;
             this.gateway = gateway;
-            this.telemetry = new TelemetryPage(parts.observer(), parts.chance().nanoClock());
+            this.telemetry = new TelemetryPage(parts.observer(), parts.feedback(), parts.chance().nanoClock());
         }
     }
 
@@ -68,7 +68,7 @@ final class GatewayServer extends VerticleBase {
         this.shared = shared;
         this.listener = listener;
         this.pages = new ModelPages(shared.hosting, shared.routes, shared.gateway);
-        this.feedback = new FeedbackPage(shared.parts.feedback());
+        this.feedback = new FeedbackPage(shared.telemetry.feedback());
     }
 
     @Override

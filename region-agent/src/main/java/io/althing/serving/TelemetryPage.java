@@ -45,12 +45,20 @@ final class TelemetryPage {
 
     private final TrafficObserver observer;
     private final LongSupplier nanoClock;
+    private final FeedbackAhead feedback;
     /** When each side was named last. */
     private final Map<ArmKey, Long> arms = new ConcurrentHashMap<>();
 
-    TelemetryPage(TrafficObserver observer, LongSupplier nanoClock) {
+    TelemetryPage(TrafficObserver observer, FeedbackSink sink, LongSupplier nanoClock) {
         this.observer = observer;
         this.nanoClock = nanoClock;
+        this.feedback = new FeedbackAhead(sink,
+                model -> arms.keySet().stream().anyMatch(key -> key.model().equals(model)), nanoClock);
+    }
+
+    /** Takes feedback, also before its observation. */
+    FeedbackSink feedback() {
+        return feedback;
     }
 
     private record Seen(ArmKey key, Answered request) {}
@@ -81,6 +89,7 @@ final class TelemetryPage {
         int taken = new Reading(seen -> {
             arms.put(seen.key(), nanoClock.getAsLong());
             observer.arm(seen.key()).answered(seen.request());
+            feedback.counted(seen.key().model(), seen.request());
         }).all(body);
         Reply.json(request, 202, OipWriter.object(json -> json.writeNumberField("taken", taken)));
     }

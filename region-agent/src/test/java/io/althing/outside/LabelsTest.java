@@ -2,6 +2,7 @@ package io.althing.outside;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.serving.FileFenceStore;
@@ -114,6 +115,21 @@ class LabelsTest {
         assertThat(post("/v1/telemetry", BodyPublishers.ofString(line.formatted("c") + "{}")).statusCode())
                 .isEqualTo(400);
         assertThat(telemetry.drainOutsideRollouts(DIGITS).requests()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"requestId\": \"b\"", "\"unit\": \"user of b\""})
+    void a_label_that_overtakes_its_observation_counts(String named) throws Exception {
+        String observation = """
+                {"model": "digits", "observations": [
+                  {"requestId": "%1$s", "unit": "user of %1$s", "version": "v1", "arm": "stable", "millis": 1, "prediction": 7}]}
+                """;
+        post("/v1/telemetry", BodyPublishers.ofString(observation.formatted("a")));
+        post("/v1/feedback", BodyPublishers.ofString("{\"model\": \"digits\", \"label\": 7, " + named + "}"));
+        post("/v1/telemetry", BodyPublishers.ofString(observation.formatted("b")));
+        now.set(2_000_000_000);
+
+        assertThat(telemetry.drainOutsideRollouts(DIGITS).labels()).isEqualTo(new LabelCounts(2, 1, 1));
     }
 
     private static long count(List<String> each, String word) {

@@ -1,0 +1,98 @@
+package io.althing.serving;
+
+import io.althing.registry.ModelName;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Keeps feedback that has overtaken the observation of its request, as it does where a router sends observations in batches. Safe for use by several
+ * threads; the oldest goes when there is no room.
+ */
+final class FeedbackAhead implements FeedbackSink {
+    /** Observations are due within so much. */
+    private static final long KEPT = Duration.ofMinutes(1).toNanos();
+    private static final long ROOM = 16 << 20;
+    private static final int BYTES_OF_ENTRY = 400;
+    private static final int BYTES_OF_VALUE = 80;
+
+    private final FeedbackSink sink;
+    private final Predicate<ModelName> observed;
+    private final LongSupplier nanoClock;
+    private final Map<Name, Waiting> byName = new HashMap<>();
+    private final Deque<Waiting> byAge = new ArrayDeque<>();
+    private long bytes;
+
+    private record Name(ModelName model, Key key) {}
+
+    private static final class Waiting {
+        private final Name name;
+        private final long since;
+        private final List<Feedback> feedback = new ArrayList<>(1);
+        private long bytes;
+
+        Waiting(Name name, long since) {
+            this.name = name;
+            this.since = since;
+        }
+    }
+
+    /** @param observed whether a model's requests come as observations */
+    FeedbackAhead(FeedbackSink sink, Predicate<ModelName> observed, LongSupplier nanoClock) {
+        this.sink = sink;
+        this.observed = observed;
+        this.nanoClock = nanoClock;
+    }
+
+    @Override
+    public Fate label(Feedback feedback) {
+        return observed.test(feedback.model()) ? labelOrKeep(feedback) : sink.label(feedback);
+    }
+
+    private synchronized Fate labelOrKeep(Feedback feedback) {
+        Fate fate = sink.label(feedback);
+        if (fate == Fate.UNKNOWN) {
+            Waiting waiting = byName.computeIfAbsent(new Name(feedback.model(), feedback.key()), name -> {
+                byAge.addLast(new Waiting(name, nanoClock.getAsLong()));
+                return byAge.getLast();
+            });
+            long size = size(feedback);
+            waiting.feedback.add(feedback);
+            waiting.bytes += size;
+            bytes += size;
+            forgetOld();
+        }
+        return fate;
+    }
+
+    private static long size(Feedback feedback) {
+        return BYTES_OF_ENTRY + 2L * (feedback.key().toString().length() + feedback.label().orElse("").length())
+                + feedback.values().keySet().stream().mapToLong(name -> BYTES_OF_VALUE + 2L * name.length()).sum();
+    }
+
+    private void forgetOld() {
+        long now = nanoClock.getAsLong();
+        while (!byAge.isEmpty() && (bytes > ROOM || now - byAge.getFirst().since > KEPT)) {
+            Waiting oldest = byAge.removeFirst();
+            byName.remove(oldest.name, oldest);
+            bytes -= oldest.bytes;
+        }
+    }
+
+    /** An observation was counted: what waits for it follows. */
+    synchronized void counted(ModelName model, Answered request) {
+        forgetOld();
+        if (!byName.isEmpty()) {
+            Stream.of(new Key.ByRequest(request.name().orElse(request.requestId())), new Key.ByUnit(request.unit()))
+                    .flatMap(key -> Stream.ofNullable(byName.remove(new Name(model, key))))
+                    .forEach(waiting -> waiting.feedback.forEach(sink::label));
+        }
+    }
+}
