@@ -59,7 +59,8 @@ final class Hindrances {
         noteLatencies(Arm.STABLE, windows.stable());
         noteLatencies(Arm.CANARY, windows.canary());
         missing = lacking.or(this::withoutLatencies).or(this::hiddenFailures).or(room::lacking)
-                .or(() -> visits.map(Visits::canaryInStep).flatMap(this::replaced)).or(() -> replaced(canaryInStep));
+                .or(() -> visits.map(Visits::canaryInStep).flatMap(this::replaced)).or(() -> replaced(canaryInStep))
+                .or(() -> visits.map(Visits::crossed).flatMap(this::crossed));
         noteLabels(windows);
         used |= Stream.of(windows.stable(), windows.canary()).anyMatch(arm -> arm.arrivals() + arm.requests() > 0);
         counted = lacking.isEmpty();
@@ -91,6 +92,15 @@ final class Hindrances {
                                 + replaced + " of its "
                                 + users.arrivals() + " users got the stable version's answer;"
                                 + " mend it, or give these metrics dryRun")
+                        : Optional.empty();
+    }
+
+    private Optional<String> crossed(Visits.Crossed count) {
+        return count.both() >= FEW && count.both() * USERS_PER_REPLACED > count.users()
+                && Gating.needs(matter.policy(), MetricNames.Source.BUSINESS)
+                        ? Optional.of("business metrics cannot be compared: the router gave both versions to "
+                                + count.both() + " of " + count.users()
+                                + " users; let it keep each unit on one version, then start the rollout anew")
                         : Optional.empty();
     }
 

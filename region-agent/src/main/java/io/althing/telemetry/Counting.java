@@ -99,6 +99,10 @@ final class Counting implements TrafficObserver.ArmObserver {
                 counters.answeredAfterAll();
             }
         }
+        if (named && request.part().share().isEmpty()) {
+            telemetry.units(key.model(), key.rollout().get()).visits.crossings.came(request.unit(),
+                    key.arm().orElseThrow(), telemetry.now());
+        }
         if (!belated && key.rollout().isPresent() && !request.part().refused()) {
             visitors.came(request, replaced(request));
         }

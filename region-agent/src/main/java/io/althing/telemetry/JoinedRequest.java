@@ -79,9 +79,12 @@ final class JoinedRequest {
         return withdrawn || part == FeedbackJoin.Part.RETURNED;
     }
 
-    /** Whether a label of that request of its unit speaks of the same version; after a mirrored step users are placed and judged anew. */
+    /** Whether a label of that request of its unit speaks of the same version; after a mirrored step users are placed and judged anew, and an own router may draw for each request. */
     boolean borrowsFrom(JoinedRequest later) {
-        return part != FeedbackJoin.Part.MIRRORED || later.split == split;
+        return part == FeedbackJoin.Part.MIRRORED
+                ? later.split == split
+                : later.split != split || !later.prediction.rollout().equals(prediction.rollout())
+                        || later.prediction.arm() == prediction.arm();
     }
 
     /** Whether it is of a running rollout. */

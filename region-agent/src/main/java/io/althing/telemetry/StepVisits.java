@@ -11,6 +11,7 @@ final class StepVisits {
     /** So many users would have had trouble in a run that shows a change. */
     private static final int EXPECTED = 3;
 
+    final Crossings crossings = new Crossings();
     /** Earlier checks count half once they have many users, or the canary's trouble has passed. */
     private Visits recent = Visits.NONE;
     /** Users of the canary since the last check in which one had trouble. */
@@ -25,7 +26,8 @@ final class StepVisits {
 
     /** Takes in those who came since the last check. The first check after a restart also has those who came shortly before it. */
     synchronized Visits check(Visits.Count stable, Visits.Count canary) {
-        var check = new Visits(stable.plus(beforeRestart.stable()), canary.plus(beforeRestart.canary()), canaryInStep);
+        var check = new Visits(stable.plus(beforeRestart.stable()), canary.plus(beforeRestart.canary()), canaryInStep,
+                crossings.count());
         beforeRestart = Visits.NONE;
         run = troubled(check.canary()) > 0 ? 0 : run + check.canary().arrivals();
         long arrivals = recent.canary().arrivals();
@@ -48,6 +50,7 @@ final class StepVisits {
     /** Replaced answers hold up their own step only. */
     synchronized void newStep() {
         canaryInStep = Visits.Count.NONE;
+        crossings.newStep();
         recent = unreplaced(recent);
         beforeRestart = unreplaced(beforeRestart);
     }

@@ -102,6 +102,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
     */
     public void serves(ActualWeights actual) {
         ActualWeights before = served.put(actual.model(), actual);
+        actual.canary().ifPresent(share -> units(actual.model(), share.rollout()).visits.crossings.split(share, now()));
         if (before != null && before.stable().isPresent() && !before.stable().equals(actual.stable())) {
             join(actual.model()).newStable();
         }

@@ -4,14 +4,18 @@ package io.althing.telemetry;
  * Who came to each version between two checks, by the first request in that time: regular users count in every check. No evidence.
  *
  * @param canaryInStep the canary's users since the step began, each once, by the request that counts
+ * @param crossed in this step
  */
-public record Visits(Count stable, Count canary, Count canaryInStep) {
+public record Visits(Count stable, Count canary, Count canaryInStep, Crossed crossed) {
     static final Visits NONE = new Visits(Count.NONE, Count.NONE);
 
     /** Where nothing is known of the step. */
     public Visits(Count stable, Count canary) {
-        this(stable, canary, Count.NONE);
+        this(stable, canary, Count.NONE, new Crossed(0, 0));
     }
+
+    /** Of so many users of one version, how many got the other one, too, from a router of the user's own. */
+    public record Crossed(long users, long both) {}
 
     /**
      * Who came.

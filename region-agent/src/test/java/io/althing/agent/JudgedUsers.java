@@ -121,6 +121,24 @@ final class JudgedUsers {
         return id;
     }
 
+    /** The first step behind a router of the user's own. */
+    void stepOfOwnRouter(int weight) {
+        share = share.at(weight);
+        telemetry.serves(new ActualWeights(MODEL, 1, Optional.of(STABLE), Optional.of(share), Optional.empty()));
+        telemetry.newStep(MODEL, ROLLOUT);
+        analysis.enter(0, weight, time());
+    }
+
+    /** What that router reports; the request's id. */
+    String observed(String user, boolean canary) {
+        String id = "request-" + requests++;
+        VersionId version = canary ? CANARY : STABLE;
+        telemetry.arm(new ArmKey(MODEL, version, Optional.of(ROLLOUT), Optional.of(canary ? Arm.CANARY : Arm.STABLE)))
+                .answered(new Answered(id, user, TrafficSplit.Cause.BUCKET, false, 10_000_000, Optional.of(version),
+                        Optional.of("1"), Optional.empty(), Measures.NONE));
+        return id;
+    }
+
     FeedbackSink.Fate value(String request, double value) {
         return telemetry.label(new FeedbackSink.Feedback(MODEL, new FeedbackSink.Key.ByRequest(request),
                 Optional.empty(), Map.of("value", value)));

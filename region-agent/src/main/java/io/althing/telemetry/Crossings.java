@@ -1,0 +1,76 @@
+package io.althing.telemetry;
+
+import io.althing.canary.Arm;
+import io.althing.canary.LongSet;
+import io.althing.serving.CanaryShare;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Notices users who get both versions under one weight, as from a router that draws for each request. What they buy makes any two versions look alike.
+ * Safe for use by several threads; it follows the first {@value #MOST} users of each version.
+ */
+final class Crossings {
+    private static final int MOST = 1 << 15;
+    private static final long LATEST_REPORT = Duration.ofMinutes(1).toNanos();
+
+    private Side stable = new Side();
+    private Side canary = new Side();
+    private Optional<CanaryShare> share = Optional.empty();
+    private OptionalLong changed = OptionalLong.empty();
+
+    /** The users whose first request went to one version. */
+    private static final class Side {
+        private final LongSet seen = new LongSet();
+        private final LongSet crossed = new LongSet();
+        private long users;
+        private long both;
+
+        double share() {
+            return both / (double) Math.max(1, users);
+        }
+    }
+
+    /** Another weight moves users rightly, and reports of the former one may come for a while. */
+    synchronized void split(CanaryShare next, long now) {
+        if (share.isPresent() && share.get().live() != next.live()) {
+            changed = OptionalLong.of(now);
+            for (Side side : new Side[]{stable, canary}) {
+                side.seen.clear();
+                side.crossed.clear();
+            }
+        }
+        share = Optional.of(next);
+    }
+
+    synchronized void came(String unit, Arm arm, long now) {
+        if (share.filter(CanaryShare::mirrored).isPresent()
+                || (changed.isPresent() && now - changed.getAsLong() < LATEST_REPORT)) {
+            return;
+        }
+        long id = LongSet.hash(unit) | 1;
+        Side own = arm == Arm.CANARY ? canary : stable;
+        Side other = arm == Arm.CANARY ? stable : canary;
+        if (other.seen.contains(id)) {
+            if (!other.crossed.contains(id)) {
+                other.crossed.add(id);
+                other.both++;
+            }
+        } else if (!own.seen.contains(id) && own.seen.size() < MOST) {
+            own.seen.add(id);
+            own.users++;
+        }
+    }
+
+    synchronized void newStep() {
+        stable = new Side();
+        canary = new Side();
+    }
+
+    /** Of the version whose users cross more often. */
+    synchronized Visits.Crossed count() {
+        Side more = canary.share() > stable.share() ? canary : stable;
+        return new Visits.Crossed(more.users, more.both);
+    }
+}

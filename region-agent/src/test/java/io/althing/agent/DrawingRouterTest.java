@@ -1,0 +1,64 @@
+package io.althing.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.agent.plan.AnalysisState;
+import io.althing.agent.plan.AnalysisState.Finding;
+import java.util.Random;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A router of the user's own that draws a version for each request. Users send five requests, and the last one gets the feedback. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class DrawingRouterTest {
+    private static final String STEPS = "{canary: {steps: [{setWeight: 25}, {setWeight: 100}]}}";
+
+    private static AnalysisState verdict(String metric, boolean draws, double goodOnCanary) {
+        var users = new JudgedUsers(STEPS, "{name: " + metric + ", kind: rate, bad: decrease, labelWindow: 1m,"
+                + " rollbackBeyond: {absolute: 0.01}, promoteWithin: {absolute: 0.05}}");
+        users.stepOfOwnRouter(2_500);
+        var random = new Random(1);
+        for (int user = 1;; user++) {
+            boolean canary = false;
+            String last = "";
+            for (int request = 0; request < 5; request++) {
+                canary = draws ? random.nextInt(4) == 0 : users.onCanary("user-" + user);
+                last = users.observed("user-" + user, canary);
+            }
+            boolean good = random.nextDouble() < (canary ? goodOnCanary : 0.9);
+            if (metric.equals("accuracy")) {
+                users.label(last, good);
+            } else if (good) {
+                users.value(last, 1);
+            }
+            if (user % 500 == 0) {
+                AnalysisState state = users.check();
+                if (state.finding() != Finding.CONTINUE || user == 10_000) {
+                    return state;
+                }
+            }
+        }
+    }
+
+    @Test
+    void purchases_of_users_who_got_both_versions_pass_no_step() {
+        AnalysisState state = verdict("value", true, 0.5);
+        assertThat(state.finding()).isEqualTo(Finding.PARTIAL);
+        assertThat(state.words()).contains("the router gave both versions");
+    }
+
+    @Test
+    void labels_of_the_other_version_do_not_hide_a_loss_of_accuracy() {
+        assertThat(verdict("accuracy", true, 0.5).finding()).isIn(Finding.ROLLBACK, Finding.INVALID);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"value", "accuracy"})
+    void a_router_that_keeps_its_users_gets_both_verdicts(String metric) {
+        assertThat(verdict(metric, false, 0.9).finding()).isEqualTo(Finding.PROMOTE);
+        assertThat(verdict(metric, false, 0.5).finding()).isEqualTo(Finding.ROLLBACK);
+    }
+}
