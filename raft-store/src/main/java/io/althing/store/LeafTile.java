@@ -5,7 +5,6 @@ import io.althing.audit.Hash;
 import io.althing.audit.MerkleTree;
 import io.althing.audit.Tile;
 import io.althing.audit.TreeNode;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +18,6 @@ import java.util.function.BiConsumer;
 final class LeafTile {
     /** Subtrees from this level on are stored one by one. */
     static final int HEIGHT = Tile.HEIGHT;
-
-    private static final byte[] END = KeyValue.endOfPrefix(new byte[]{'a'});
 
     private final byte[] hashes = new byte[Tile.FULL * Hash.BYTES];
     /** Which tile this is, and how many of its leaves are in it. */
@@ -84,8 +81,6 @@ final class LeafTile {
     }
 
     private static List<Hash> leaves(KeyValueView store, long from, int count) {
-        return store.range(KeyLayout.entry(from), END, count).stream()
-                .takeWhile(entry -> ByteBuffer.wrap(entry.key(), 1, Long.BYTES).getLong() < from + count)
-                .map(entry -> MerkleTree.leafHash(entry.value())).toList();
+        return StoredAudit.held(store, from, count).stream().map(MerkleTree::leafHash).toList();
     }
 }

@@ -12,8 +12,6 @@ import java.util.function.Supplier;
 
 /** The audit log as it lies in a replica's key-value state and, for the oldest bundles, in a cold store. Any thread. */
 public final class StoredAudit implements AuditReader {
-    private static final byte[] END = KeyValue.endOfPrefix(new byte[]{'a'});
-
     private final Supplier<Applier> applier;
     private final Optional<ColdTiles> cold;
 
@@ -58,8 +56,13 @@ public final class StoredAudit implements AuditReader {
     }
 
     private List<byte[]> warm(long from, int limit) {
-        return applier.get().store().range(KeyLayout.entry(from), END, limit).stream().map(KeyValue.Entry::value)
-                .toList();
+        return held(applier.get().store(), from, limit);
+    }
+
+    /** Those of so many entries that the state has. Without an end to the range, RocksDB steps over every entry that was moved out. */
+    static List<byte[]> held(KeyValueView store, long from, int count) {
+        return store.range(KeyLayout.entry(from), KeyLayout.entry(from + count), count).stream()
+                .map(KeyValue.Entry::value).toList();
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.althing.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.althing.audit.MerkleTree;
+import java.util.Arrays;
 import io.althing.audit.DirectoryColdStore;
 import io.althing.audit.EntryBundle;
 import io.althing.audit.Tile;
@@ -39,6 +41,7 @@ class AuditArchiveTest {
     private final Path directory;
     private final DirectoryColdStore cold;
     private final MemoryKeyValue values = new MemoryKeyValue();
+    private final List<byte[]> ends = new ArrayList<>();
     private Runnable written = () -> {};
     private final Applier applier = new Applier(telling(values), new Registry((key, statement, signature) -> true),
             CODECS);
@@ -65,6 +68,8 @@ class AuditArchiveTest {
                     Object answer = method.invoke(store, arguments);
                     if (method.getName().equals("write")) {
                         written.run();
+                    } else if (method.getName().equals("range")) {
+                        ends.add((byte[]) arguments[1]);
                     }
                     return answer;
                 });
@@ -143,5 +148,15 @@ class AuditArchiveTest {
                 .hasMessageContaining("not there");
         var tiles = new TreeTiles(Optional::empty, audit, i -> audit.entries(i, 1).getFirst());
         assertThatThrownBy(() -> tiles.bundle(new EntryBundle(0, Tile.FULL))).isInstanceOf(ColdStoreFault.class);
+    }
+
+    @Test
+    void a_moved_entry_and_its_hash_are_read_without_a_walk_through_those_moved_after_it() throws IOException {
+        archive.move(0, 100);
+        ends.clear();
+
+        assertThat(audit.entries(3, 1)).hasSize(1);
+        assertThat(audit.hash(0, 3)).isEqualTo(MerkleTree.leafHash(audit.entries(3, 1).getFirst()));
+        assertThat(ends).allMatch(end -> Arrays.compareUnsigned(end, KeyLayout.entry(4)) <= 0);
     }
 }
