@@ -1,5 +1,7 @@
 package io.althing.http;
 
+import io.althing.registry.AccessToken;
+import io.althing.registry.Actor;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
@@ -10,22 +12,25 @@ import java.util.Optional;
 /**
  * The token of a request, if the registry issued it. A node admits it by what it has applied, which may be old, so the token is looked up again in
  * the state that the request works on.
+ *
+ * @param admitted whom it stood for when the request came
  */
-public record IssuedToken(Optional<Sha256> digest) {
+public record IssuedToken(Optional<Sha256> digest, Actor admitted) {
     private static final String KEY = "althing.issued-token";
 
     static void keep(RoutingContext context, Judgement.Known caller) {
-        context.put(KEY, new IssuedToken(caller.issued()));
+        context.put(KEY, new IssuedToken(caller.issued(), caller.actor()));
     }
 
     /** Of a request whose caller was judged. */
     public static IssuedToken of(RoutingContext context) {
-        return context.get(KEY, new IssuedToken(Optional.empty()));
+        return context.get(KEY, new IssuedToken(Optional.empty(), Actor.anonymous()));
     }
 
-    /** Whether the state lacks the token. */
+    /** Whether the state lacks the token, or has it issued anew with another holder or other rights. */
     public boolean revokedIn(RegistryState state) {
-        return digest.filter(token -> state.get(Table.TOKENS, token.value()).isEmpty()).isPresent();
+        return digest.filter(token -> state.get(Table.TOKENS, token.value()).map(AccessToken::actor)
+                .filter(admitted::equals).isEmpty()).isPresent();
     }
 
     /** What a request with a revoked token fails with. */

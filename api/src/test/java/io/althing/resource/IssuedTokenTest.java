@@ -122,6 +122,23 @@ class IssuedTokenTest {
     }
 
     @Test
+    void a_token_that_is_issued_anew_without_its_role_has_lost_it_at_a_node_that_is_behind(@TempDir Path data) {
+        var seen = new ArrayList<FaultyStore>();
+        try (TestRegion region = withAdmin(data, seen)) {
+            seen.getFirst().fallBehind();
+            region.as(Town.ADMIN).delete(TOKEN);
+            region.as(Town.ADMIN).put(TOKEN, ADMIN);
+            assertThat(ada(region).get("/v1/tokens").status()).as("with the same role").isEqualTo(200);
+
+            region.as(Town.ADMIN).delete(TOKEN);
+            region.as(Town.ADMIN).put(TOKEN, "{\"holder\": \"ada\"}");
+            assertThat(List.of(ada(region).put("/v1/tokens/" + Sha256.of("another"), ADMIN),
+                    ada(region).get("/v1/tokens"), ada(region).get(StateResource.PATH)))
+                    .extracting(Reply::status).containsOnly(401);
+        }
+    }
+
+    @Test
     void a_node_that_is_cut_off_goes_on_serving_local_reads_to_issued_tokens(@TempDir Path data) {
         var seen = new ArrayList<FaultyStore>();
         try (TestRegion region = withAdmin(data, seen)) {
