@@ -73,11 +73,20 @@ final class ClusterResource implements Resource {
         call.requireAdmin();
         Genesis.Member member = call.body(Genesis.Member.class);
         return requireRegion(call, member.region()).compose(region -> member(call, member.node()))
-                .compose(recorded -> recorded.equals(Optional.of(member)) && replicates(member.node())
-                        ? Future.succeededFuture(status())
+                .compose(recorded -> recorded.isPresent() && replicates(member.node())
+                        ? addedBefore(recorded.get(), member)
                         : change(call, member, MembershipChange.LEARNER_ADDED, () -> replicates(member.node())
                                 ? CompletableFuture.completedFuture(null)
                                 : membership.addLearner(member.node(), member.region(), member.peer())));
+    }
+
+    private Future<Answer> addedBefore(Genesis.Member recorded, Genesis.Member wanted) {
+        return recorded.equals(wanted)
+                ? Future.succeededFuture(status())
+                : Future.failedFuture(Problem.of("already-exists", 409, recorded.node() + " is a member already, in "
+                        + recorded.region() + " at " + recorded.peer()
+                        + "; a node with another region or address needs a name that the cluster has never had")
+                        .with("noun", "member").with("id", recorded.node().value()).asException());
     }
 
     /** A node of a region that the registry does not know would replicate, and nothing could be recorded of it. */

@@ -130,6 +130,19 @@ class NodeTest {
     }
 
     @Test
+    void a_learner_with_the_name_of_a_member_moves_it_to_no_other_region_or_address() {
+        Ask admin = region.as(Town.ADMIN);
+        String learner = "{\"node\": \"node-eu-west\", \"region\": \"%s\", \"peer\": \"127.0.0.1:%d\"}";
+        long entries = region.store().audit().size();
+
+        assertThat(admin.post("/v1/cluster/learners", learner.formatted("us-east", 11)).status()).isEqualTo(409);
+        assertThat(admin.post("/v1/cluster/learners", learner.formatted("eu-west", 9)).body())
+                .contains("already-exists", "in eu-west at 127.0.0.1:11");
+        assertThat(admin.post("/v1/cluster/learners", learner.formatted("eu-west", 11)).status()).isEqualTo(200);
+        assertThat(region.store().audit().size()).isEqualTo(entries);
+    }
+
+    @Test
     void a_refused_change_of_members_says_why() {
         region.membership().refuse(new Membership.Refused("not-caught-up", "node-x is behind; wait"));
         Reply refused = region.as(Town.ADMIN).post("/v1/cluster/transfer", "{\"node\": \"node-x\"}");
