@@ -6,6 +6,7 @@ import io.althing.store.Receipt;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -76,6 +77,10 @@ final class Conditions {
                 throw Problems.invalidField("If-None-Match",
                         "a change takes only If-None-Match: *, which makes something that is not there yet")
                         .asException();
+            }
+            if (Rereading.tags(request, "If-Match").filter(tags -> !tags.strong().equals(List.of("0"))).isPresent()) {
+                throw Problem.of("stale-revision", 412, "If-Match asks for what is there, and If-None-Match: * for what"
+                        + " is not; leave one out. Nothing was changed").asException();
             }
             return Optional.of(NOT_THERE);
         }

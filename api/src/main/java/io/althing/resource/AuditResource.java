@@ -42,7 +42,8 @@ final class AuditResource implements Resource {
     }
 
     private static AuditSearch.Query query(Call call) {
-        Optional<Long> from = call.query("pageToken", text -> number(text, Long.MAX_VALUE))
+        Optional<Long> from = call.query("pageToken").filter(token -> !token.isEmpty())
+                .flatMap(token -> call.query("pageToken", text -> number(text, Long.MAX_VALUE)))
                 .or(() -> call.query("from", text -> number(text, Long.MAX_VALUE)));
         int limit = call.query("limit", text -> (int) number(text, MOST)).orElse(USUAL);
         return new AuditSearch.Query(filter(call), call.query("order", AuditResource::order)

@@ -42,7 +42,7 @@ final class Pages {
                 }
                 return number;
             }).orElse(USUAL);
-            return new Wanted(call.query("pageToken", Wanted::key), size);
+            return new Wanted(call.query("pageToken", Wanted::key).filter(key -> !key.isEmpty()), size);
         }
 
         private static String key(String token) {
@@ -109,6 +109,9 @@ final class Pages {
     static <T> Future<Answer> of(Call call, Table<T> table, String prefix,
             BiPredicate<RegistryState, T> filter, BiFunction<Wire, T, Json> show) {
         Wanted wanted = Wanted.of(call);
+        if (wanted.after().filter(key -> !key.startsWith(prefix)).isPresent()) {
+            throw Wanted.notTheOneBefore();
+        }
         return call.read(state -> wanted.read(state, table, prefix, row -> filter.test(state, row)))
                 .map(read -> call.answer(read, items(read.value(), call.wire(), show)));
     }

@@ -100,4 +100,30 @@ class TagTest {
         assertThat(behind.status()).isEqualTo(503);
         assertThat(behind.problem()).isEqualTo("too-far-behind");
     }
+
+    @Test
+    void no_page_token_lists_the_tags_of_another_model() {
+        for (String model : new String[]{"earlier", "later"}) {
+            region.propose(Town.OPERATOR, new Command.CreateModel(new ModelName(model), "", "olga"));
+            region.propose(Town.OPERATOR, new Command.SetTag(new ModelName(model), "a", "1"));
+            region.propose(Town.OPERATOR, new Command.SetTag(new ModelName(model), "b", "2"));
+        }
+        String foreign = olga().get("/v1/models/earlier/tags?pageSize=1").json().getString("nextPageToken");
+
+        assertThat(olga().get("/v1/models/later/tags?pageToken=").body())
+                .isEqualTo(olga().get("/v1/models/later/tags").body());
+        assertThat(olga().get("/v1/models/later/tags?pageToken=" + foreign).status()).isEqualTo(422);
+        assertThat(olga().get("/v1/audit/entries?pageToken=&limit=1").body()).contains("\"auditIndex\":0");
+    }
+
+    @Test
+    void a_tag_that_must_both_be_there_and_not_be_there_is_not_written() {
+        Ask create = olga().with("If-None-Match", "*");
+        String path = "/v1/models/digits/tags/both";
+
+        assertThat(create.with("If-Match", "\"7\"").put(path, "{\"value\": \"1\"}").status()).isEqualTo(412);
+        assertThat(create.with("If-Match", "\"0\"").put(path, "{\"value\": \"1\"}").status()).isEqualTo(200);
+        assertThat(create.with("If-Match", "\"0\", \"1\"").put(path, "{\"value\": \"2\"}").status()).isEqualTo(412);
+        assertThat(create.with("If-Match", "*").put(path, "{\"value\": \"2\"}").status()).isEqualTo(412);
+    }
 }
