@@ -101,9 +101,7 @@ final class Bodies {
             if (all.length() + chunk.length() > limit) {
                 done.tryFail(Problems.tooLarge(limit).asException());
             } else if (!room.test(chunk.length())) {
-                done.tryFail(Problem.of("overloaded", 429,
-                        "the bodies of requests that wait for answers fill the memory set aside for them; try again later")
-                        .asException());
+                done.tryFail(noRoom());
             } else {
                 all.appendBuffer(chunk);
             }
@@ -118,7 +116,13 @@ final class Bodies {
         }
         String coding = Optional.ofNullable(request.getHeader("Content-Encoding")).orElse("identity").strip();
         boolean plain = coding.equalsIgnoreCase("identity");
-        return done.future().map(body -> plain || body.length() == 0 ? body : unpacked(body, coding, limit));
+        return done.future().map(body -> plain || body.length() == 0 ? body : unpacked(body, coding, limit, room));
+    }
+
+    private static ProblemException noRoom() {
+        return Problem.of("overloaded", 429,
+                "the bodies of requests that wait for answers fill the memory set aside for them; try again later")
+                .asException();
     }
 
     /** Lets a caller that waits for permission send its body: whoever is refused before this sends none. */
@@ -128,11 +132,14 @@ final class Bodies {
         }
     }
 
-    private static Buffer unpacked(Buffer packed, String coding, int limit) {
+    static Buffer unpacked(Buffer packed, String coding, int limit, IntPredicate room) {
         try (InputStream in = stream(new ByteArrayInputStream(packed.getBytes()), coding.toLowerCase(Locale.ROOT))) {
             byte[] plain = in.readNBytes(limit + 1);
             if (plain.length > limit) {
                 throw Problems.tooLarge(limit).asException();
+            }
+            if (!room.test(plain.length)) {
+                throw noRoom();
             }
             return Buffer.buffer(plain);
         } catch (IOException e) {
