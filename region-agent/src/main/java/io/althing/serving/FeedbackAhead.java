@@ -3,10 +3,8 @@ package io.althing.serving;
 import io.althing.registry.ModelName;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -26,23 +24,13 @@ final class FeedbackAhead implements FeedbackSink {
     private final FeedbackSink sink;
     private final Predicate<ModelName> observed;
     private final LongSupplier nanoClock;
-    private final Map<Name, Waiting> byName = new HashMap<>();
+    private final Map<Name, Deque<Waiting>> byName = new HashMap<>();
     private final Deque<Waiting> byAge = new ArrayDeque<>();
     private long bytes;
 
     private record Name(ModelName model, Key key) {}
 
-    private static final class Waiting {
-        private final Name name;
-        private final long since;
-        private final List<Feedback> feedback = new ArrayList<>(1);
-        private long bytes;
-
-        Waiting(Name name, long since) {
-            this.name = name;
-            this.since = since;
-        }
-    }
+    private record Waiting(Name name, long since, Feedback feedback) {}
 
     /** @param observed whether a model's requests come as observations */
     FeedbackAhead(FeedbackSink sink, Predicate<ModelName> observed, LongSupplier nanoClock) {
@@ -59,14 +47,10 @@ final class FeedbackAhead implements FeedbackSink {
     private synchronized Fate labelOrKeep(Feedback feedback) {
         Fate fate = sink.label(feedback);
         if (fate == Fate.UNKNOWN) {
-            Waiting waiting = byName.computeIfAbsent(new Name(feedback.model(), feedback.key()), name -> {
-                byAge.addLast(new Waiting(name, nanoClock.getAsLong()));
-                return byAge.getLast();
-            });
-            long size = size(feedback);
-            waiting.feedback.add(feedback);
-            waiting.bytes += size;
-            bytes += size;
+            var waiting = new Waiting(new Name(feedback.model(), feedback.key()), nanoClock.getAsLong(), feedback);
+            byName.computeIfAbsent(waiting.name, name -> new ArrayDeque<>(1)).addLast(waiting);
+            byAge.addLast(waiting);
+            bytes += size(feedback);
             forgetOld();
         }
         return fate;
@@ -81,8 +65,14 @@ final class FeedbackAhead implements FeedbackSink {
         long now = nanoClock.getAsLong();
         while (!byAge.isEmpty() && (bytes > ROOM || now - byAge.getFirst().since > KEPT)) {
             Waiting oldest = byAge.removeFirst();
-            byName.remove(oldest.name, oldest);
-            bytes -= oldest.bytes;
+            Deque<Waiting> named = byName.get(oldest.name);
+            if (named != null && named.getFirst().equals(oldest)) {
+                named.removeFirst();
+                if (named.isEmpty()) {
+                    byName.remove(oldest.name);
+                }
+            }
+            bytes -= size(oldest.feedback);
         }
     }
 
@@ -92,7 +82,7 @@ final class FeedbackAhead implements FeedbackSink {
         if (!byName.isEmpty()) {
             Stream.of(new Key.ByRequest(request.name().orElse(request.requestId())), new Key.ByUnit(request.unit()))
                     .flatMap(key -> Stream.ofNullable(byName.remove(new Name(model, key))))
-                    .forEach(waiting -> waiting.feedback.forEach(sink::label));
+                    .flatMap(Deque::stream).forEach(waiting -> sink.label(waiting.feedback));
         }
     }
 }

@@ -1,0 +1,48 @@
+package io.althing.serving;
+
+import static io.althing.serving.TrafficRouterContract.DIGITS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.serving.FeedbackSink.Fate;
+import io.althing.serving.FeedbackSink.Feedback;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class FeedbackAheadTest {
+    private final List<String> offered = new ArrayList<>();
+    private long second;
+    private final FeedbackAhead ahead = new FeedbackAhead(feedback -> {
+        offered.add(feedback.label().orElseThrow());
+        return Fate.UNKNOWN;
+    }, model -> true, () -> Duration.ofSeconds(second).toNanos());
+
+    private void labelAt(long when) {
+        second = when;
+        ahead.label(new Feedback(DIGITS, new FeedbackSink.Key.ByUnit("ann"), "at " + when));
+    }
+
+    private List<String> followObservationAt(long when) {
+        second = when;
+        offered.clear();
+        ahead.counted(DIGITS, new Answered("r", "ann", TrafficSplit.Cause.BUCKET, false, 1, Optional.empty(),
+                Optional.empty(), Optional.empty()));
+        return offered;
+    }
+
+    @Test
+    void each_feedback_of_a_user_is_kept_for_a_minute_of_its_own() {
+        labelAt(0);
+        labelAt(55);
+        assertThat(followObservationAt(65)).containsExactly("at 55");
+
+        labelAt(100);
+        labelAt(110);
+        assertThat(followObservationAt(120)).containsExactly("at 100", "at 110");
+    }
+}
