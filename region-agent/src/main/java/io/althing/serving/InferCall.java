@@ -174,7 +174,7 @@ final class InferCall {
     /** The version was removed between the look at the route and the question: the route is another by now, unless the gateway stops. */
     private void movedAway() {
         if (shared.hosting.closed() || fallback.isEmpty()) {
-            report.ifPresent(RequestReport::dropped);
+            drop();
         }
         if (shared.hosting.closed()) {
             error(503, "the gateway stops; ask another");
@@ -297,7 +297,7 @@ final class InferCall {
         switch (outcome) {
             case Outcome.Answer answer -> answered(turn, answer);
             case Outcome.Malformed malformed -> {
-                report.ifPresent(RequestReport::dropped);
+                drop();
                 Reply.unreadable(request, malformed.message());
             }
             case Outcome.Rejected rejected when turn.question().candidate() -> {
@@ -320,11 +320,16 @@ final class InferCall {
         fallback = Optional.of(why);
         ModelRoute now = shared.routes.get(path.model());
         if (now == null) {
-            report.ifPresent(RequestReport::dropped);
+            drop();
             Reply.error(request, 404, ModelPages.notServed(path));
         } else {
             ask(now.stable().hosted(), false);
         }
+    }
+
+    private void drop() {
+        late.ifPresent(Turn::end);
+        report.ifPresent(RequestReport::dropped);
     }
 
     private void answered(Turn turn, Outcome.Answer answer) {
