@@ -66,7 +66,7 @@ final class UpstreamModel implements UpstreamRelay {
             throw new InferenceException(Fault.BUSY, String.valueOf(e.getMessage()), e);
         } catch (ConnectException e) {
             throw new InferenceException(absence.unreached(sent, runtime.now()) ? Fault.AWAY : Fault.UPSTREAM,
-                    "the model's server cannot be reached: " + e.getMessage(), e);
+                    "the model's server cannot be reached", e);
         } catch (IOException e) {
             throw new InferenceException(e instanceof HttpTimeoutException ? Fault.LATE : Fault.UPSTREAM,
                     "the model's server does not answer: " + e.getMessage(), e);

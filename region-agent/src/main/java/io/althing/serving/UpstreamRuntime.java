@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
@@ -169,8 +170,9 @@ public final class UpstreamRuntime implements ModelRuntime {
                     .POST(body(message.bytes()));
             message.headers().forEach((name, values) -> values.forEach(value -> request.header(name, value)));
         } catch (IllegalArgumentException e) {
+            String why = e.getCause() instanceof URISyntaxException address ? address.getReason() : e.getMessage();
             throw new InferenceException(InferenceException.Fault.REQUEST,
-                    "the request cannot be passed on to the model's server: " + e.getMessage(), e);
+                    "the request cannot be passed on to the model's server: " + why, e);
         }
         var status = new AtomicInteger();
         try {
@@ -208,7 +210,7 @@ public final class UpstreamRuntime implements ModelRuntime {
      */
     private HttpResponse<byte[]> send(HttpRequest.Builder question, Duration longest, AnswerRoom room,
             IntConsumer status) throws IOException {
-        HttpRequest request = question.timeout(longest).build();
+        HttpRequest request = question.timeout(longest).setHeader("accept-encoding", "identity").build();
         var answer = http.sendAsync(request, head -> {
             status.accept(head.statusCode());
             return new LimitedBody(room, head.headers().firstValueAsLong("content-length").orElse(0));

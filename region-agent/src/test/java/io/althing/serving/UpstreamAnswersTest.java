@@ -40,6 +40,7 @@ class UpstreamAnswersTest {
     private volatile String answer = "{'outputs':[{'name':'output-1','datatype':'INT64','shape':[1,1],'data':[2]}]}";
     private volatile String binary = "";
     private volatile String tags = "";
+    private volatile String codings = "";
     private volatile String needed = "";
     private final List<Answered> seen = new CopyOnWriteArrayList<>();
     private final Vertx vertx = Vertx.vertx();
@@ -67,6 +68,7 @@ class UpstreamAnswersTest {
                         .onComplete(sent -> request.connection().close());
             } else if (request.path().endsWith("/infer")) {
                 tags = request.getParam("tags", "");
+                codings = String.valueOf(request.getHeader("accept-encoding"));
                 request.response().setStatusCode(body.toString().contains(needed) ? status : 500)
                         .putHeader(OipMessage.JSON_LENGTH, "" + answer.length())
                         .end(Buffer.buffer((answer.replace('\'', '"') + binary).getBytes(ISO_8859_1)));
@@ -369,5 +371,16 @@ class UpstreamAnswersTest {
         assertThat(ask("", "ann", "{'id':null,'inputs':[{'name':'x','datatype':'BYTES','shape':[1],'data':[null]}],"
                 + "'outputs':[{'name':'z'}]}")).startsWith("HTTP/1.1 200");
         assertThat(seen.getLast().name()).isEmpty();
+    }
+
+    @Test
+    void the_server_is_told_not_to_compress_its_answer() throws Exception {
+        assertThat(ask("", "ann", ROW)).startsWith("HTTP/1.1 200");
+        assertThat(codings).isEqualTo("identity");
+    }
+
+    @Test
+    void a_query_that_cannot_be_passed_on_does_not_show_the_servers_address() throws Exception {
+        assertThat(ask("?tags=\u20ac", "ann", ROW)).startsWith("HTTP/1.1 400").doesNotContain("127.0.0.1");
     }
 }

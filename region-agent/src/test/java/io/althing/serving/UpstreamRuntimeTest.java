@@ -173,7 +173,8 @@ class UpstreamRuntimeTest extends ModelRuntimeContract {
                 assertThatThrownBy(
                         () -> version.relay(OipMessage.json(new byte[0]), Duration.ofSeconds(5), AnswerRoom.alone()))
                         .isInstanceOfSatisfying(InferenceException.class,
-                                e -> assertThat(e.fault()).isEqualTo(Fault.AWAY));
+                                e -> assertThat(e.fault()).isEqualTo(Fault.AWAY))
+                        .as("what users are told").hasMessageNotContaining("127.0.0.1");
             }
         } finally {
             server.stop(0);
