@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 final class Hindrances {
     /** Of so many users of the canary, one may get stable's answer without making a business metric look much like stable's. */
     private static final int USERS_PER_REPLACED = 10;
+    private static final int COPIES_PER_LATE = 100;
     private static final int FEW = 10;
 
     private final RolloutAnalysis.Matter matter;
@@ -48,10 +49,11 @@ final class Hindrances {
     /**
      * Takes in a check.
      *
-     * @param visits empty where users are not counted
+     * @param placed whether the agent's gateway splits the traffic, and so knows whom a version turns away
      * @param lacking why the windows are not all there is
      */
-    void check(ArmWindows windows, Optional<Visits> visits, Optional<String> lacking) {
+    void check(ArmWindows windows, Visits came, boolean placed, Optional<String> lacking) {
+        Optional<Visits> visits = Optional.of(came).filter(known -> placed);
         room = visits.map(room::plus).orElse(Room.UNKNOWN);
         excused = visits.map(Visits::canary).map(canary -> excused.plus(new Visits(Visits.Count.NONE,
                 new Visits.Count(canary.arrivals(), canary.excused())))).orElse(Room.UNKNOWN);
@@ -60,7 +62,7 @@ final class Hindrances {
         noteLatencies(Arm.CANARY, windows.canary());
         missing = lacking.or(this::withoutLatencies).or(this::hiddenFailures).or(room::lacking)
                 .or(() -> visits.map(Visits::canaryInStep).flatMap(this::replaced)).or(() -> replaced(canaryInStep))
-                .or(() -> visits.map(Visits::crossed).flatMap(this::crossed));
+                .or(() -> came.crossed().copies() ? lateCopies(came.crossed()) : crossed(came.crossed()));
         noteLabels(windows);
         used |= Stream.of(windows.stable(), windows.canary()).anyMatch(arm -> arm.arrivals() + arm.requests() > 0);
         counted = lacking.isEmpty();
@@ -102,6 +104,15 @@ final class Hindrances {
                                 + count.both() + " of " + count.users()
                                 + " users; let it keep each unit on one version, then start the rollout anew")
                         : Optional.empty();
+    }
+
+    /** The copies that end after stable's answer are the slow ones, and the time-outs. */
+    private static Optional<String> lateCopies(Visits.Crossed count) {
+        return count.both() >= FEW && count.both() * COPIES_PER_LATE > count.users()
+                ? Optional.of("the copies cannot be judged: the router reported " + count.both() + " of "
+                        + count.users() + " after the stable version's answer to the same request;"
+                        + " let it report only the copy of a copied request, then start the rollout anew")
+                : Optional.empty();
     }
 
     private void noteLabels(ArmWindows windows) {

@@ -281,8 +281,7 @@ final class RolloutAnalysis {
             return;
         }
         passes(now, false);
-        hindrances.check(windows, Optional.of(visits).filter(known -> counting != Observations.Counting.REQUESTS),
-                lacking);
+        hindrances.check(windows, visits, counting != Observations.Counting.REQUESTS, lacking);
         hindrances.ceilings().forEach(analysis::ceiling);
         if (counting == Observations.Counting.REQUESTS) {
             absence.check(windows, visits, now);

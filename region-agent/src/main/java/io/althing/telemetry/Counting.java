@@ -100,7 +100,7 @@ final class Counting implements TrafficObserver.ArmObserver {
             }
         }
         if (named && request.part().share().isEmpty()) {
-            telemetry.units(key.model(), key.rollout().get()).visits.crossings.came(request.unit(),
+            telemetry.units(key.model(), key.rollout().get()).visits.crossings.came(request,
                     key.arm().orElseThrow(), telemetry.now());
         }
         if (!belated && key.rollout().isPresent() && !request.part().refused()) {

@@ -2,13 +2,18 @@ package io.althing.telemetry;
 
 import io.althing.canary.Arm;
 import io.althing.canary.LongSet;
+import io.althing.serving.Answered;
 import io.althing.serving.CanaryShare;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
  * Notices users who get both versions under one weight, as from a router that draws for each request. What they buy makes any two versions look alike.
+ * In a mirrored step it notices requests that are reported for both versions, of which only the first report counts.
  * Safe for use by several threads; it follows the first {@value #MOST} users of each version.
  */
 final class Crossings {
@@ -44,12 +49,11 @@ final class Crossings {
         share = Optional.of(next);
     }
 
-    synchronized void came(String unit, Arm arm, long now) {
-        if (share.filter(CanaryShare::mirrored).isPresent()
-                || (changed.isPresent() && now - changed.getAsLong() < LATEST_REPORT)) {
+    synchronized void came(Answered request, Arm arm, long now) {
+        if (changed.isPresent() && now - changed.getAsLong() < LATEST_REPORT) {
             return;
         }
-        long id = LongSet.hash(unit) | 1;
+        long id = LongSet.hash(mirrored() ? request.requestId() : request.unit()) | 1;
         Side own = arm == Arm.CANARY ? canary : stable;
         Side other = arm == Arm.CANARY ? stable : canary;
         if (other.seen.contains(id)) {
@@ -63,6 +67,10 @@ final class Crossings {
         }
     }
 
+    private boolean mirrored() {
+        return share.filter(CanaryShare::mirrored).isPresent();
+    }
+
     synchronized void newStep() {
         stable = new Side();
         canary = new Side();
@@ -70,7 +78,24 @@ final class Crossings {
 
     /** Of the version whose users cross more often. */
     synchronized Visits.Crossed count() {
+        if (mirrored()) {
+            return new Visits.Crossed(canary.users + stable.both, stable.both, true);
+        }
         Side more = canary.share() > stable.share() ? canary : stable;
-        return new Visits.Crossed(more.users, more.both);
+        return new Visits.Crossed(more.users, more.both, false);
+    }
+
+    synchronized void save(DataOutput out) throws IOException {
+        for (Side side : new Side[]{stable, canary}) {
+            out.writeLong(side.users);
+            out.writeLong(side.both);
+        }
+    }
+
+    synchronized void resume(DataInput in) throws IOException {
+        for (Side side : new Side[]{stable, canary}) {
+            side.users += in.readLong();
+            side.both += in.readLong();
+        }
     }
 }

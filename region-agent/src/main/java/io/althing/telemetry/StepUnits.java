@@ -265,6 +265,7 @@ final class StepUnits {
             turnedAway.save(out);
             delayed.save(out);
             visits.save(out);
+            visits.crossings.save(out);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -273,7 +274,7 @@ final class StepUnits {
 
     /**
      * Goes on from a snapshot; units met since the start stay met. One of a mirrored step says nothing once the candidate is live. Those of earlier
-     * builds end after the lost labels or the delayed units.
+     * builds end after the lost labels, the delayed units or the visits.
      *
      * @throws IllegalArgumentException if the bytes are not one
      */
@@ -303,6 +304,9 @@ final class StepUnits {
                 stored.delayed.forEach(delayed::add);
                 if (in.available() > 0) {
                     visits.resume(in);
+                }
+                if (in.available() > 0) {
+                    visits.crossings.resume(in);
                 }
             }
         } catch (IOException e) {

@@ -11,11 +11,15 @@ public record Visits(Count stable, Count canary, Count canaryInStep, Crossed cro
 
     /** Where nothing is known of the step. */
     public Visits(Count stable, Count canary) {
-        this(stable, canary, Count.NONE, new Crossed(0, 0));
+        this(stable, canary, Count.NONE, new Crossed(0, 0, false));
     }
 
-    /** Of so many users of one version, how many got the other one, too, from a router of the user's own. */
-    public record Crossed(long users, long both) {}
+    /**
+     * Of so many users of one version, how many got the other one, too, from a router of the user's own.
+     *
+     * @param copies whether the step is mirrored; then it is of so many copies, how many were reported after stable's answer
+     */
+    public record Crossed(long users, long both, boolean copies) {}
 
     /**
      * Who came.

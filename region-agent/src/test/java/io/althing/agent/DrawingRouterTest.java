@@ -16,10 +16,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DrawingRouterTest {
     private static final String STEPS = "{canary: {steps: [{setWeight: 25}, {setWeight: 100}]}}";
 
-    private static AnalysisState verdict(String metric, boolean draws, double goodOnCanary) {
+    private static JudgedUsers users(String metric) {
         var users = new JudgedUsers(STEPS, "{name: " + metric + ", kind: rate, bad: decrease, labelWindow: 1m,"
                 + " rollbackBeyond: {absolute: 0.01}, promoteWithin: {absolute: 0.05}}");
-        users.stepOfOwnRouter(2_500);
+        users.stepOfOwnRouter(2_500, false);
+        return users;
+    }
+
+    private static AnalysisState verdict(String metric, boolean draws, double goodOnCanary) {
+        return verdict(users(metric), metric, draws, goodOnCanary);
+    }
+
+    private static AnalysisState verdict(JudgedUsers users, String metric, boolean draws, double goodOnCanary) {
         var random = new Random(1);
         for (int user = 1;; user++) {
             boolean canary = false;
@@ -48,6 +56,14 @@ class DrawingRouterTest {
         AnalysisState state = verdict("value", true, 0.5);
         assertThat(state.finding()).isEqualTo(Finding.PARTIAL);
         assertThat(state.words()).contains("the router gave both versions");
+    }
+
+    @Test
+    void a_restart_lets_no_such_step_pass() {
+        JudgedUsers users = users("value");
+        verdict(users, "value", true, 0.5);
+        users.restartBehindOwnRouter();
+        assertThat(users.check().finding()).isEqualTo(Finding.PARTIAL);
     }
 
     @Test

@@ -122,16 +122,31 @@ final class JudgedUsers {
     }
 
     /** The first step behind a router of the user's own. */
-    void stepOfOwnRouter(int weight) {
-        share = share.at(weight);
-        telemetry.serves(new ActualWeights(MODEL, 1, Optional.of(STABLE), Optional.of(share), Optional.empty()));
+    void stepOfOwnRouter(int weight, boolean mirrored) {
+        share = new CanaryShare(ROLLOUT, CANARY, weight, share.salt(), mirrored);
+        servedByOwnRouter();
         telemetry.newStep(MODEL, ROLLOUT);
+        analysis.counts(Observations.Counting.REQUESTS);
         analysis.enter(0, weight, time());
+    }
+
+    private void servedByOwnRouter() {
+        telemetry.serves(new ActualWeights(MODEL, 1, Optional.of(STABLE), Optional.of(share), Optional.empty()));
+    }
+
+    void restartBehindOwnRouter() {
+        byte[] counted = telemetry.counted(MODEL, ROLLOUT);
+        telemetry = telemetry(analysis.matter());
+        servedByOwnRouter();
+        telemetry.resume(MODEL, ROLLOUT, counted);
     }
 
     /** What that router reports; the request's id. */
     String observed(String user, boolean canary) {
-        String id = "request-" + requests++;
+        return observed("request-" + requests++, user, canary);
+    }
+
+    String observed(String id, String user, boolean canary) {
         VersionId version = canary ? CANARY : STABLE;
         telemetry.arm(new ArmKey(MODEL, version, Optional.of(ROLLOUT), Optional.of(canary ? Arm.CANARY : Arm.STABLE)))
                 .answered(new Answered(id, user, TrafficSplit.Cause.BUCKET, false, 10_000_000, Optional.of(version),
