@@ -88,9 +88,8 @@ public final class PrometheusObservations implements Observations {
     @Override
     public void newStep(ModelName model, RolloutId rollout) {
         parts.own().newStep(model, rollout);
-        if (begun.contains(rollout)) {
-            scrapes(rollout).newStep(parts.clock().now());
-        } else {
+        scrapes(rollout).newStep(parts.clock().now());
+        if (!begun.contains(rollout)) {
             checks.computeIfAbsent(rollout, id -> ask(() -> parts.source().drain(model, rollout)));
         }
     }

@@ -13,6 +13,7 @@ final class Scrapes {
 
     private final Duration delay;
     private boolean hadRequests;
+    private boolean hadSeries;
     private boolean awaited;
     private boolean gone;
     private boolean grew;
@@ -41,7 +42,7 @@ final class Scrapes {
 
     /**
      * Takes in an answer, and gives what counts of it. Requests of two weights are left out: a fault of both versions under one weight would count
-     * against the version that had the larger share then.
+     * against the version that had the larger share then. Before the first step the weight was 0.
      *
      * @param series whether the answer had any series of the canary's requests
      */
@@ -50,6 +51,8 @@ final class Scrapes {
         hadRequests |= grew;
         awaited &= !grew;
         gone = hadRequests && !series;
+        boolean scraped = series && (!hadSeries || grew || answer.stable().requests() > 0);
+        hadSeries |= series;
         if (!mixed) {
             return answer;
         }
@@ -58,7 +61,7 @@ final class Scrapes {
         }
         AgentTime first = firstOfStep.orElse(askedAt);
         firstOfStep = Optional.of(first);
-        mixed = askedAt.since(first.nanos()).compareTo(delay) < 0 || (!grew && answer.stable().requests() == 0);
+        mixed = askedAt.since(first.nanos()).compareTo(delay) < 0 || !scraped;
         return ArmWindows.EMPTY;
     }
 

@@ -133,11 +133,29 @@ class LaggingScrapesTest {
     void a_restart_lets_no_step_pass_without_latencies() {
         prometheus.latencies = false;
         checkAfter(30);
+        checkAfter(30);
         telemetry = telemetry();
         analyses = analyses();
         step(0);
         assertThat(checkAfter(30).finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
         assertThat(checkAfter(30).words()).contains("no latencies");
+    }
+
+    @Test
+    void requests_from_before_the_rollout_do_not_count_in_its_first_step() {
+        IntStream.range(0, 50).forEach(request -> prometheus.answered(Arm.STABLE, now));
+        checkAfter(10);
+        assertThat(checkAfter(20).stepStable()).isEqualTo(20);
+    }
+
+    @Test
+    void stable_counts_from_the_check_after_the_one_that_finds_the_canarys_series() {
+        var seen = new ArmWindows(new ArmWindow(10, 0, List.of(), LabelCounts.NONE), ArmWindow.EMPTY);
+        var scrapes = new Scrapes(Duration.ZERO);
+        scrapes.newStep(time());
+        assertThat(List.of(scrapes.counted(seen, false, time()), scrapes.counted(seen, false, time()),
+                scrapes.counted(ArmWindows.EMPTY, true, time()))).containsOnly(ArmWindows.EMPTY);
+        assertThat(scrapes.counted(seen, true, time())).isEqualTo(seen);
     }
 
     @Test

@@ -241,6 +241,8 @@ class PrometheusObservationsTest {
             observations.serves(new ActualWeights(DIGITS, 2, FORCE.stable(),
                     Optional.of(new CanaryShare(next, new VersionId("v3"), 3_000, "salt")), Optional.empty()));
             observations.newStep(DIGITS, next);
+            observations.atHand(DIGITS, next);
+            observations.ofRollout(DIGITS, next);
             grown.set(100);
             observations.atHand(DIGITS, next);
 
