@@ -19,6 +19,9 @@ final class AnalysisTime {
     private Duration beforeStep = Duration.ZERO;
     private Duration watchedEarlier = Duration.ZERO;
     private long since;
+    /** The last check of the step that had all numbers; its beginning if there was none. */
+    private long completeAt;
+    private boolean lacking;
 
     /** @param awaited how long the labels that decide anything are waited for */
     AnalysisTime(CanaryAnalysis analysis, Duration awaited) {
@@ -44,9 +47,17 @@ final class AnalysisTime {
     void enter(AgentTime now, Duration earlier) {
         passes(now, false);
         since = now.nanos();
+        completeAt = since;
         watchedEarlier = earlier;
         beforeStep = analysis.lasted(now.wall());
         beforeStart = beforeStart.or(() -> Optional.of(beforeStep));
+    }
+
+    /** A check is taken. The time that lacks its numbers is not watched until they come. */
+    void checked(AgentTime now, boolean complete) {
+        passes(now, false);
+        lacking = !complete;
+        completeAt = complete ? now.nanos() : completeAt;
     }
 
     /** Monotonic nanoseconds at which the step was entered. */
@@ -55,7 +66,11 @@ final class AnalysisTime {
     }
 
     Duration watchedEarlier() {
-        return watchedEarlier;
+        return watchedEarlier.minus(unwatched());
+    }
+
+    private Duration unwatched() {
+        return seenAt.filter(now -> lacking).map(now -> now.since(completeAt)).orElse(Duration.ZERO);
     }
 
     /** How much of the analysis' time the step has had since it was entered. */
@@ -72,7 +87,7 @@ final class AnalysisTime {
 
     /** How much of the step's pause is still over after a restart. */
     Duration keptOfStep() {
-        Duration watched = seenAt.map(now -> now.since(since)).orElse(Duration.ZERO);
+        Duration watched = seenAt.map(now -> now.since(since)).orElse(Duration.ZERO).minus(unwatched());
         return watchedEarlier.plus(watched).minus(lost(watched));
     }
 

@@ -280,7 +280,7 @@ final class RolloutAnalysis {
         if (closed) {
             return;
         }
-        passes(now, false);
+        time.checked(now, lacking.isEmpty());
         hindrances.check(windows, visits, counting != Observations.Counting.REQUESTS, lacking);
         hindrances.ceilings().forEach(analysis::ceiling);
         if (counting == Observations.Counting.REQUESTS) {

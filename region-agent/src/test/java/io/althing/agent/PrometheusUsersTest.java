@@ -1,9 +1,11 @@
 package io.althing.agent;
 
 import static io.althing.agent.World.AP;
+import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,6 +62,21 @@ class PrometheusUsersTest extends UsersStory {
         policy(SHORT, BRISK, ERRORS);
 
         assertThat(world.part(rollsOutFor(5), AP).passed()).isNegative();
+    }
+
+    @Test
+    void a_monitoring_does_not_end_while_its_numbers_are_missing() {
+        users.perTick = 30;
+        policy(steps("{setWeight: 50}"), BRISK, ERRORS, "monitoring: {holdback: 20, duration: 4s}");
+        RolloutId id = world.rollout(V2, AP);
+        world.until("monitored", () -> world.state(id) == Rollout.State.MONITORING);
+        prometheus.down = true;
+        world.passes(6_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.MONITORING);
+
+        prometheus.down = false;
+        world.passes(2_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.SUCCEEDED);
     }
 
     @Test

@@ -23,7 +23,7 @@ import java.util.Map;
  * @param early what the last verdict would be if the policy gave the analysis more time
  * @param lasted how long the analysis of the rollout had taken at its last check
  * @param stepLasted how much of the analysis' time this step has had since the agent started
- * @param watchedEarlier how much of the step's pause was over at {@code since}, by what the agent saw before it restarted
+ * @param watchedEarlier how much of the step's pause was over at {@code since}, by what the agent saw before it restarted; less the time whose numbers are missing
  */
 public record AnalysisState(ModelName model, RolloutId rollout, int step, int weightBasisPoints, long since,
         RegionEvidence evidence, Finding finding, String words, long stepCanary, long stepStable,
