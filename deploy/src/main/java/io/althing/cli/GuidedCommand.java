@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
  * failure.
  */
 abstract class GuidedCommand implements Callable<Integer> {
-    private static final Duration PAUSE = Duration.ofMillis(500);
+    static final Duration PAUSE = Duration.ofMillis(500);
     private static final Duration REMINDER = Duration.ofSeconds(15);
 
     @Mixin

@@ -7,8 +7,8 @@ import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.registry.Region;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -37,7 +37,7 @@ final class RegionDrainCommand extends GuidedCommand {
             members.change(ApiRequest.post(path + "/hold", JsonNodes.object().put("reason", reason)));
             cluster.progress(region + " is on hold");
         }
-        await(() -> served(members.get(path)).isEmpty() ? Optional.empty() : users(members));
+        awaitLull(members, path);
         for (String model : served(members.get(path))) {
             ObjectNode body = JsonNodes.object().put("reason", reason);
             body.putArray("regions").add(region.value());
@@ -57,19 +57,27 @@ final class RegionDrainCommand extends GuidedCommand {
                 .map(target -> Views.text(target, "model")).toList();
     }
 
-    private Optional<String> users(Members members) {
-        List<JsonNode> agents = members.in(region).stream().flatMap(member -> members.agents(member).stream())
-                .distinct().toList();
-        if (agents.isEmpty()) {
-            return Optional.of("an agent of " + region
-                    + " to report its traffic. If its machines are gone, it needs no draining: althing region absent "
-                    + region + " --reason TEXT");
+    /** A lull is watched to its end, however short the timeout: the next command would have to begin anew. */
+    private void awaitLull(Members members, String path) throws InterruptedException {
+        var lull = new Lull(atMost);
+        var idle = new AtomicBoolean();
+        for (boolean first = true;; first = false) {
+            await(() -> {
+                JsonNode now = members.get(path);
+                idle.set(served(now).isEmpty());
+                return idle.get() ? Optional.empty() : lull.look(now, agents(members));
+            });
+            if (idle.get() || lull.lasts()) {
+                return;
+            }
+            if (first) {
+                cluster.progress("watching for half a minute whether users of " + region + " still come");
+            }
+            Thread.sleep(PAUSE);
         }
-        double rate = Members.requestsPerSecond(agents);
-        return rate <= atMost
-                ? Optional.empty()
-                : Optional.of(String.format(Locale.ROOT,
-                        "you to send the users of %s elsewhere; it had %.2f requests/s in the last minute", region,
-                        rate));
+    }
+
+    private List<JsonNode> agents(Members members) {
+        return members.in(region).stream().flatMap(member -> members.agents(member).stream()).distinct().toList();
     }
 }
