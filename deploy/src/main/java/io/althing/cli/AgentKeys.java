@@ -21,11 +21,11 @@ record AgentKeys(ApiClient client, Region region, Consumer<String> progress) {
     /**
      * Returns when every agent that reports has the key. An agent with another key gets the time for one more report.
      *
-     * @throws UserError if an agent keeps another key
+     * @throws UserError if an agent keeps another key, or the region cannot be asked
      */
     void require(String key) {
-        List<JsonNode> agents = reports();
-        if (agents.isEmpty()) {
+        List<JsonNode> agents = firstReports();
+        if (agents.stream().noneMatch(agent -> agent.has("publicKey"))) {
             progress.accept("no agent of " + region + " reports its key, so that is not checked");
         }
         List<JsonNode> first = without(key, agents);
@@ -44,17 +44,32 @@ record AgentKeys(ApiClient client, Region region, Consumer<String> progress) {
         }
     }
 
+    /** A node that has just started has no report yet. */
+    private List<JsonNode> firstReports() {
+        long deadline = System.nanoTime() + NEXT_REPORT.toNanos();
+        List<JsonNode> agents = reports();
+        if (agents.isEmpty()) {
+            progress.accept("waiting for a report of an agent of " + region);
+        }
+        while (agents.isEmpty() && System.nanoTime() - deadline < 0) {
+            LockSupport.parkNanos(PAUSE.toNanos());
+            agents = reports();
+        }
+        return agents;
+    }
+
     private List<JsonNode> reports() {
         try {
             return client.only(region.value()).need(ApiRequest.get("/v1/agents")).json().path("items").valueStream()
-                    .filter(agent -> agent.has("publicKey")).toList();
-        } catch (UserError unreachable) {
-            return List.of();
+                    .toList();
+        } catch (UserError e) {
+            throw new UserError(ExitCode.REFUSED, "only the node of " + region + " knows with which key its agent"
+                    + " signs, and it cannot be asked: start it, leave --via out, or add --force\n  " + e.text(), e);
         }
     }
 
     private static List<JsonNode> without(String key, List<JsonNode> agents) {
-        return agents.stream().filter(agent -> !Views.text(agent, "publicKey").equals(key)).toList();
+        return agents.stream().filter(agent -> !agent.path("publicKey").asText(key).equals(key)).toList();
     }
 
     private String names(List<JsonNode> agents) {

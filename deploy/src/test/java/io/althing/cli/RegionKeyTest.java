@@ -28,7 +28,7 @@ class RegionKeyTest {
         this.dir = dir;
         new Endpoints("test", List.of(eu.endpoint()), Optional.empty(), Optional.empty())
                 .write(dir.resolve("endpoints.json"));
-        eu.answer("PUT /v1/regions/eu-west/keys", 200, "{}");
+        eu.answer("PUT /v1/regions/eu-west/keys", 200, "{}").answer("GET /v1/agents", 200, "{\"items\":[{}]}");
     }
 
     @AfterEach
@@ -106,5 +106,22 @@ class RegionKeyTest {
         assertThat(dir.resolve("new.key")).doesNotExist();
         assertThat(key("--finish")).isEqualTo(ExitCode.OK);
         assertThat(said.toString()).contains("no key was taken out").doesNotContain("new key alone");
+    }
+
+    @Test
+    void no_key_is_dropped_while_the_region_does_not_tell_what_its_agent_signs_with() {
+        agentSignsWith("former", "former");
+        eu.answerOnce("GET /v1/agents", 502, "<html>");
+        assertThat(key("--finish")).isEqualTo(ExitCode.REFUSED);
+        assertThat(eu.asked).extracting(FakeRegion.Asked::line).noneMatch(line -> line.startsWith("PUT"));
+        assertThat(said.toString()).contains("cannot be asked", "--force");
+    }
+
+    @Test
+    void a_node_that_has_just_started_gets_the_time_for_a_report() {
+        agentSignsWith("new", "new");
+        eu.answerOnce("GET /v1/agents", 200, "{\"items\":[]}");
+        assertThat(key("--finish")).isEqualTo(ExitCode.OK);
+        assertThat(said.toString()).doesNotContain("not checked");
     }
 }
