@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 
 /** The cluster's nodes, each asked at its own API: only the leader changes members, and {@code endpoints.json} names one node of a region. */
 final class Members {
+    private static final int SERVER_ERRORS = 500;
+
     private final ClusterOptions cluster;
     private final String scheme;
     private ApiClient client;
@@ -89,10 +91,11 @@ final class Members {
                 portsInARow() ? MachinePort.API.at(scheme, member.peer()) : cluster.endpoints().region(region).api());
     }
 
-    /** Asks one node; empty if it cannot be reached. */
+    /** Asks one node; empty if it cannot be reached, also if its proxy says so: a node's own errors have a type. */
     Optional<ApiResponse> ask(Genesis.Member member, String path) {
         try {
-            return Optional.of(client.asking(List.of(place(member))).send(ApiRequest.get(path)));
+            return Optional.of(client.asking(List.of(place(member))).send(ApiRequest.get(path)))
+                    .filter(answer -> answer.status() < SERVER_ERRORS || !answer.problem().type().isEmpty());
         } catch (UserError e) {
             if (e.exitCode() != ExitCode.UNREACHABLE) {
                 throw e;
