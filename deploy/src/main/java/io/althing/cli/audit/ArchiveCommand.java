@@ -114,15 +114,23 @@ final class ArchiveCommand {
 
         @Override
         public Integer call() {
+            ArrayNode results = JsonNodes.mapper().createArrayNode();
             int exit = Failing.inTurn(cluster, cluster.reader(), place -> {
                 JsonNode is = standing(cluster, place);
                 Checkpoint checkpoint = logs.named(place.region(), cluster)
                         .whenVerified(log -> log.reader().read(log.checkpoint()));
                 long cold = is.path("cold").asLong();
-                cluster.out().println(place.region() + ": all " + checkpoint.head().size() + " entries are served"
-                        + (cold == 0 ? "" : ", " + cold + " of them from " + where(is)) + "; root "
-                        + checkpoint.head().root().base64());
+                long size = checkpoint.head().size();
+                String root = checkpoint.head().root().base64();
+                results.addObject().put("region", place.region()).put("size", size).put("cold", cold).put("root", root);
+                if (!cluster.json()) {
+                    cluster.out().println(place.region() + ": all " + size + " entries are served"
+                            + (cold == 0 ? "" : ", " + cold + " of them from " + where(is)) + "; root " + root);
+                }
             });
+            if (cluster.json()) {
+                cluster.write(results);
+            }
             cluster.out().flush();
             return exit;
         }
@@ -154,8 +162,13 @@ final class ArchiveCommand {
                 }
                 long bundles = wanted / Tile.FULL;
                 int missing = ColdRefill.fill(log.tiles(), bundles, new DirectoryColdStore(directory));
-                cluster.out().println(directory + " holds the oldest " + bundles * Tile.FULL + " entries of "
-                        + log.name() + "; " + missing + " of " + 2 * bundles + " files were missing");
+                if (cluster.json()) {
+                    cluster.write(JsonNodes.object().put("out", directory.toString()).put("log", log.name())
+                            .put("entries", bundles * Tile.FULL).put("missing", missing));
+                } else {
+                    cluster.out().println(directory + " holds the oldest " + bundles * Tile.FULL + " entries of "
+                            + log.name() + "; " + missing + " of " + 2 * bundles + " files were missing");
+                }
                 cluster.out().flush();
                 return ExitCode.OK;
             });

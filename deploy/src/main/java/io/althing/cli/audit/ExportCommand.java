@@ -15,9 +15,9 @@ import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import java.io.BufferedOutputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,9 +72,7 @@ final class ExportCommand implements Callable<Integer> {
         long size = checkpoint.head().size();
         AuditExport export = new AuditExport(new BundleEntries(log.tiles(), size), size, wanted.alongTheLog());
         if (out.isEmpty()) {
-            var bytes = new ByteArrayOutputStream();
-            write(export, bytes);
-            cluster.out().print(bytes.toString(StandardCharsets.UTF_8));
+            write(export, new Lines(cluster.out()));
             // System.out keeps its failures from the writer around it
             if (cluster.out().checkError() || System.out.checkError()) {
                 throw new UserError(ExitCode.REFUSED, "the export is not whole: standard output is full or closed");
@@ -87,6 +85,25 @@ final class ExportCommand implements Callable<Integer> {
         }
         done(out.get(), count, checkpoint);
         return ExitCode.OK;
+    }
+
+    /** Prints an export as it comes, which is in whole lines of UTF-8. */
+    private static final class Lines extends OutputStream {
+        private final PrintWriter out;
+
+        Lines(PrintWriter out) {
+            this.out = out;
+        }
+
+        @Override
+        public void write(byte[] line, int from, int length) {
+            out.print(new String(line, from, length, StandardCharsets.UTF_8));
+        }
+
+        @Override
+        public void write(int ascii) {
+            out.write(ascii);
+        }
     }
 
     private long write(AuditExport export, OutputStream stream) throws IOException {

@@ -4,6 +4,7 @@ import io.althing.audit.json.MalformedException;
 import io.althing.cli.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ExitCode;
+import io.althing.client.Trouble;
 import io.althing.client.UserError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -69,6 +70,10 @@ final class Failing {
     }
 
     private static UserError unreadable(String log, IOException e) {
+        if (Trouble.isFull(e)) {
+            return new UserError(ExitCode.USAGE,
+                    "what was read from " + log + " cannot be written: the disk is full; make room", e);
+        }
         return e instanceof FileSystemException
                 ? new UserError(ExitCode.USAGE, why(e), e)
                 : new UserError(ExitCode.UNREACHABLE, log + " cannot be read: " + why(e), e);

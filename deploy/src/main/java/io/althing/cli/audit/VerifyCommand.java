@@ -44,6 +44,9 @@ final class VerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (entry.isPresent() && receipt.isEmpty()) {
+            throw UserError.usage("--entry is checked against a receipt; name that with --receipt FILE");
+        }
         int exit = receipt.isPresent() ? exit(receipt(receipt.get())) : everyLog();
         if (cluster.json()) {
             cluster.write(results);
