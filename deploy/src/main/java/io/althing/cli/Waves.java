@@ -105,10 +105,11 @@ record Waves(ClusterOptions cluster, Members members) {
             var start = node.getStartMark().orElseThrow();
             String indent = " ".repeat(start.getColumn());
             String written = node.getFlowStyle() == FlowStyle.FLOW
-                    ? waves.toString()
+                    ? waves.stream().map(YamlText::names).toList().toString()
                     : waves.isEmpty()
                             ? " []"
-                            : waves.stream().map(wave -> "- " + wave).collect(Collectors.joining("\n" + indent));
+                            : waves.stream().map(wave -> "- " + YamlText.names(wave))
+                                    .collect(Collectors.joining("\n" + indent));
             return text.substring(0, text.offsetByCodePoints(0, start.getIndex())) + written
                     + text.substring(text.offsetByCodePoints(0, end(node)));
         }).orElse(text);

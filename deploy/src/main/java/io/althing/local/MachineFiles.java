@@ -8,6 +8,7 @@ import io.althing.client.GitIgnore;
 import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
 import io.althing.node.MachinePort;
+import io.althing.policy.YamlText;
 import io.althing.registry.Genesis;
 import io.althing.registry.Genesis.Member;
 import io.althing.registry.Region;
@@ -70,7 +71,7 @@ public record MachineFiles(Path home, Genesis genesis) {
     }
 
     private String global() {
-        List<Region> regions = genesis.regions();
+        List<String> regions = genesis.regions().stream().map(region -> YamlText.name(region.value())).toList();
         String others = regions.size() == 1 ? "" : "\n    - " + regions.subList(1, regions.size());
         return """
                 apiVersion: althing.io/v1
@@ -89,7 +90,7 @@ public record MachineFiles(Path home, Genesis genesis) {
                 kind: RegionPolicy
                 metadata: {region: %s}
                 spec: {profile: standard}
-                """.formatted(region);
+                """.formatted(YamlText.name(region.value()));
     }
 
     private void shared(Member member, Path machine) throws IOException {

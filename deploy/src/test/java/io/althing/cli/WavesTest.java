@@ -48,4 +48,9 @@ class WavesTest {
         assertThat(Waves.with(text, NEW, 2)).contains("[[a, b], [c]]");
         assertThat(Waves.without(Waves.with(text, NEW, 2), NEW)).isEqualTo(text);
     }
+
+    @Test
+    void a_region_that_is_named_like_a_truth_value_stays_a_name() {
+        assertThat(Waves.with("spec: {waves: [['true']]}", NEW, 2)).isEqualTo("spec: {waves: [[\"true\"], [c]]}");
+    }
 }

@@ -21,6 +21,16 @@ public final class YamlText {
 
     private YamlText() {}
 
+    /** A name of lower-case letters, digits and dashes, in quotes if YAML might take it for something else than text. */
+    public static String name(String name) {
+        return name.matches("true|false|null|[0-9].*") ? '"' + name + '"' : name;
+    }
+
+    /** Such names as a list on one line. */
+    public static String names(List<String> names) {
+        return names.stream().map(YamlText::name).toList().toString();
+    }
+
     /** Settings that read the text in one piece: the parser fails where a piece ends in the middle of an emoji. */
     public static LoadSettingsBuilder settings(String text) {
         return LoadSettings.builder().setBufferSize(text.length() + 1);
