@@ -1,10 +1,11 @@
 package io.althing.node;
 
-import io.althing.keys.SigningKey;
 import io.althing.audit.note.NoteKey;
 import io.althing.audit.note.TrustPolicy.LogKey;
 import io.althing.audit.note.TrustPolicy.Witness;
 import io.althing.checkpoint.TrustVersions;
+import io.althing.client.GitIgnore;
+import io.althing.keys.SigningKey;
 import io.althing.registry.Region;
 import java.io.IOException;
 import java.net.URI;
@@ -94,7 +95,9 @@ public record TrustChange(Path home) {
     private SigningKey newKey(TrustVersions now, String name) throws IOException {
         Path file = home.resolve("keys").resolve(name + ".key");
         if (Files.exists(file)) {
-            Files.move(file, file.resolveSibling(name + "-" + now.newest() + ".key"));
+            Path former = file.resolveSibling(name + "-" + now.newest() + ".key");
+            GitIgnore.file(former);
+            Files.move(file, former);
         }
         SigningKey pair = KeyFiles.generate();
         KeyFiles.write(file, pair);

@@ -1,0 +1,41 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.client.ExitCode;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class WrittenFilesTest {
+    private final Path town;
+    private final StringWriter said = new StringWriter();
+
+    WrittenFilesTest(@TempDir Path town) {
+        this.town = town;
+        run("cluster", "init", town.toString(), "--cluster-id=town", "--seed=a.true@127.0.0.1:7700");
+    }
+
+    private int run(String... words) {
+        return Althing.commandLine(List.of(), words).setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
+                .execute(words);
+    }
+
+    @Test
+    void a_key_that_was_replaced_stays_out_of_git() {
+        assertThat(run("cluster", "trust", town.toString(), "--replace-log")).isEqualTo(ExitCode.OK);
+        assertThat(town.resolve("keys/.gitignore")).content().contains("/log-1.key");
+    }
+
+    @Test
+    void a_region_that_is_named_like_a_truth_value_gets_good_policies() {
+        assertThat(run("policy", "validate", town.resolve("global.yaml").toString(),
+                town.resolve("machines/a/policy.yaml").toString())).isEqualTo(ExitCode.OK);
+    }
+}
