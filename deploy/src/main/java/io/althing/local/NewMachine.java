@@ -8,14 +8,13 @@ import io.althing.client.GitIgnore;
 import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
 import io.althing.client.UserError;
-import io.althing.files.EditedText;
 import io.althing.files.Trees;
 import io.althing.node.AgentConfig;
 import io.althing.node.ConfigException;
+import io.althing.node.ConfigFile;
 import io.althing.node.KeyFiles;
 import io.althing.node.MachinePort;
 import io.althing.node.TrustFiles;
-import io.althing.policy.YamlText;
 import io.althing.raft.formation.HostPort;
 import io.althing.registry.Genesis;
 import io.althing.security.TokenEntry;
@@ -31,7 +30,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.snakeyaml.engine.v2.api.Load;
 
 /**
  * The directory of a machine that joins a running cluster. It takes the settings of another machine, with the files that they name. Name, addresses, keys,
@@ -235,9 +233,8 @@ public final class NewMachine {
                 : configured;
     }
 
-    private ObjectNode settings(String name) throws IOException {
-        String text = YamlText.untabbed(EditedText.read(template.resolve(name)));
-        return (ObjectNode) JsonNodes.tree(new Load(YamlText.settings(text).build()).loadFromString(text));
+    private ObjectNode settings(String name) throws IOException, ConfigException {
+        return (ObjectNode) JsonNodes.mapper().readTree(ConfigFile.asJson(template.resolve(name)));
     }
 
     private void secret(String name, String text) throws IOException {

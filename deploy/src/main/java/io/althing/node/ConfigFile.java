@@ -1,5 +1,6 @@
 package io.althing.node;
 
+import io.althing.audit.json.CanonicalJson;
 import io.althing.audit.json.Json;
 import io.althing.audit.json.MalformedException;
 import io.althing.client.Trouble;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.snakeyaml.engine.v2.api.ConstructNode;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -25,7 +27,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 /**
  * Reads a process's configuration: YAML, and so JSON too. Every field must be known, and every one without a default must be there.
  */
-final class ConfigFile {
+public final class ConfigFile {
     /** 1.10 is a name here, never a number. Of YAML's other ways to write a value, only ~ for none is understood, so 007 stays a name, too. */
     private static final Map<Tag, ConstructNode> AS_WRITTEN = Map.of(Tag.FLOAT,
             node -> ((ScalarNode) node).getValue(), Tag.NULL, node -> new Nothing(((ScalarNode) node).getValue()),
@@ -52,6 +54,15 @@ final class ConfigFile {
      * @throws ConfigException naming file, field and what is wrong
      */
     static <T> T read(Path file, Class<T> type) throws ConfigException {
+        return read(file, json -> new RecordJson().fromJson(type, json, RecordJson.Reading.CONFIGURATION));
+    }
+
+    /** The file as JSON that means the same, without the fields that have no value. */
+    public static String asJson(Path file) throws ConfigException {
+        return read(file, CanonicalJson::writeString);
+    }
+
+    private static <T> T read(Path file, Function<Json, T> meaning) throws ConfigException {
         String text = "";
         try {
             text = YamlText.untabbed(EditedText.read(file));
@@ -62,7 +73,7 @@ final class ConfigFile {
             if (tree == null || tree instanceof Nothing) {
                 throw new ConfigException(file + " is empty");
             }
-            return new RecordJson().fromJson(type, json(tree, 0), RecordJson.Reading.CONFIGURATION);
+            return meaning.apply(json(tree, 0));
         } catch (NoSuchFileException e) {
             throw new ConfigException("there is no configuration file " + file, e);
         } catch (MarkedYamlEngineException e) {

@@ -85,4 +85,12 @@ class NewMachineTest {
         assertThat(Endpoints.read(home.endpoints()).regions()).extracting(region -> region.gateway().getAuthority())
                 .containsExactly("127.0.0.3:24912", "127.0.0.1:24902");
     }
+
+    @Test
+    void a_setting_without_a_value_stays_so() throws Exception {
+        Path config = old.resolve("node.json");
+        Files.writeString(config, Files.readString(config).replace("\"keys/cosigner.key\"", "~, cold: ~"));
+        machine().asReplacement(List.of(KeyFiles.publicKey(home.key("eu"))), Optional.empty()).write();
+        assertThat(NodeConfig.read(fresh.resolve("node.json")).audit().cosigner()).isEmpty();
+    }
 }
