@@ -86,8 +86,13 @@ final class ClusterInitCommand implements Callable<Integer> {
         if (origin.contains("://")) {
             throw UserError.usage("--origin '" + origin + "' has a scheme; leave it out, as in example.com/log");
         }
+        requireUsable(genesis.seeds());
+    }
+
+    /** @throws UserError unless each has four ports of its own at an address that others can reach */
+    static void requireUsable(List<Genesis.Member> seeds) {
         Set<String> addresses = new HashSet<>();
-        for (Genesis.Member seed : genesis.seeds()) {
+        for (Genesis.Member seed : seeds) {
             if (MachinePort.OPERATIONS.of(seed.peer()) > HIGHEST_PORT) {
                 throw UserError
                         .usage("--seed " + seed.peer() + ": a machine uses four ports in a row; choose a lower one");

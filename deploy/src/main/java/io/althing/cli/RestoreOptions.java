@@ -69,13 +69,13 @@ final class RestoreOptions {
     }
 
     private List<Genesis.Member> members() {
-        List<Member> members = seeds.stream().map(Member::parse).toList();
-        if (members.stream().map(Member::node).distinct().count() < members.size()
-                || members.stream().map(Member::address).distinct().count() < members.size()) {
-            throw UserError.usage("--seed: give each node a name and an address of its own");
+        List<Genesis.Member> members = seeds.stream().map(Member::parse)
+                .map(seed -> new Genesis.Member(seed.node(), seed.region(), seed.address().toString())).toList();
+        if (members.stream().map(Genesis.Member::node).distinct().count() < members.size()) {
+            throw UserError.usage("--seed: give each node a name of its own");
         }
-        return members.stream().map(seed -> new Genesis.Member(seed.node(), seed.region(), seed.address().toString()))
-                .toList();
+        ClusterInitCommand.requireUsable(members);
+        return members;
     }
 
     private Map<Region, List<FenceStore.Fence>> remembered() throws IOException {

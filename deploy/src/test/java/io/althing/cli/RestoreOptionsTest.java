@@ -39,4 +39,11 @@ class RestoreOptionsTest {
         }
         return CommandLine.populateCommand(new RestoreOptions(), words.toArray(String[]::new)).plan();
     }
+
+    @Test
+    void seeds_that_share_ports_are_refused_before_the_backup_is_read(@TempDir Path dir) {
+        RestoreOptions options = CommandLine.populateCommand(new RestoreOptions(), "--into=" + dir.resolve("new"),
+                "--new-secrets", "--reason=fire", "--seed=eu-2.eu@127.0.0.1:7700", "--seed=us-2.us@127.0.0.1:7701");
+        assertThatThrownBy(options::plan).hasMessageContaining("four ports in a row");
+    }
 }
