@@ -1,10 +1,9 @@
 package io.althing.cli;
 
-import io.althing.client.ExitCode;
-import io.althing.client.UserError;
 import io.althing.node.AgentConfig;
 import io.althing.node.AgentMain;
 import io.althing.node.ConfigException;
+import io.althing.node.LogSetup;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -21,7 +20,7 @@ final class AgentCommand implements Callable<Integer> {
         try {
             return AgentMain.run(AgentConfig.read(file)).code();
         } catch (ConfigException e) {
-            throw new UserError(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
+            return BadConfig.exit(e, LogSetup.isJson());
         }
     }
 }

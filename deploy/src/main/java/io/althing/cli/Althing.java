@@ -102,6 +102,7 @@ public final class Althing {
     private static int run(CommandLine.ParseResult parsed) {
         CommandLine line = parsed.asCommandLineList().getLast();
         requireNames(line);
+        requireInPlace(line);
         int exit = new CommandLine.RunLast().execute(parsed);
         Object command = line.getCommand();
         if (exit == ExitCode.OK && !(command instanceof NodeCommand || command instanceof AgentCommand)
@@ -120,6 +121,19 @@ public final class Althing {
                     && option.originalStringValues().stream().anyMatch(given -> given.matches(",+"))) {
                 throw new ParameterException(line,
                         option.longestName() + " has an empty name; give names, or leave the option out");
+            }
+        }
+    }
+
+    /** {@code backup} has options of the same names as its subcommands, which would not see their values. */
+    private static void requireInPlace(CommandLine line) {
+        if (line.getParent() == null) {
+            return;
+        }
+        for (CommandLine.Model.OptionSpec option : line.getParent().getParseResult().matchedOptions()) {
+            if (option.arity().max() > 0 && line.getCommandSpec().findOption(option.longestName()) != null) {
+                throw new ParameterException(line,
+                        "write " + option.longestName() + " after `" + line.getCommandName() + "`");
             }
         }
     }

@@ -1,8 +1,7 @@
 package io.althing.cli;
 
-import io.althing.client.ExitCode;
-import io.althing.client.UserError;
 import io.althing.node.ConfigException;
+import io.althing.node.LogSetup;
 import io.althing.node.NodeConfig;
 import io.althing.node.NodeMain;
 import java.nio.file.Path;
@@ -21,7 +20,7 @@ final class NodeCommand implements Callable<Integer> {
         try {
             return NodeMain.run(NodeConfig.read(file)).code();
         } catch (ConfigException e) {
-            throw new UserError(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
+            return BadConfig.exit(e, LogSetup.isJson());
         }
     }
 }

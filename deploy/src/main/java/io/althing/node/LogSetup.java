@@ -47,6 +47,11 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 
+    /** Whether a program reads the log. */
+    public static boolean isJson() {
+        return "json".equals(System.getenv("ALTHING_LOG_FORMAT"));
+    }
+
     private static PatternLayout text() {
         var layout = new PatternLayout();
         layout.getInstanceConverterMap().put("words", LogLines.Words::new);
@@ -55,7 +60,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     }
 
     private static ConsoleAppender<ILoggingEvent> errors(LoggerContext logs) {
-        Layout<ILoggingEvent> layout = "json".equals(System.getenv("ALTHING_LOG_FORMAT")) ? new JsonLines() : text();
+        Layout<ILoggingEvent> layout = isJson() ? new JsonLines() : text();
         layout.setContext(logs);
         layout.start();
         var encoder = new LayoutWrappingEncoder<ILoggingEvent>();

@@ -1,0 +1,43 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.althing.client.ExitCode;
+import io.althing.node.ConfigException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class MistakesTest {
+    @Test
+    void an_option_before_its_subcommand_is_not_dropped_in_silence(@TempDir Path backups) {
+        var said = new StringWriter();
+        assertThat(Althing.commandLine(List.of(), "backup").setErr(new PrintWriter(said)).execute("backup",
+                "--s3-endpoint=http://127.0.0.1:9", "list", backups.toString())).isEqualTo(ExitCode.USAGE);
+        assertThat(said.toString()).contains("write --s3-endpoint after `list`");
+    }
+
+    @Test
+    void a_wrong_configuration_is_a_line_of_the_log_where_a_program_reads_that() {
+        var log = (Logger) LoggerFactory.getLogger(BadConfig.class);
+        var lines = new ListAppender<ILoggingEvent>();
+        lines.start();
+        log.addAppender(lines);
+        try {
+            assertThat(BadConfig.exit(new ConfigException("node.json is empty"), true)).isEqualTo(ExitCode.USAGE);
+        } finally {
+            log.detachAppender(lines);
+        }
+        assertThat(lines.list).extracting(ILoggingEvent::getFormattedMessage).containsExactly("node.json is empty");
+    }
+}
