@@ -57,7 +57,13 @@ public final class FeatureLevel {
      */
     public static final int SERVED_FIRST = 9;
 
-    private static final int OF_BUILD = Math.max(SERVED_FIRST, CommandRules.newest(Command.class));
+    /**
+     * From this level on, late harm or an outage during a rollout takes its version from no region that had it before, a person's pass ends when
+     * another window denies steps, and a region that was absent at a rollout's request holds none of its gates when it returns.
+     */
+    public static final int SERVED_BEFORE = 10;
+
+    private static final int OF_BUILD = Math.max(SERVED_BEFORE, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 
