@@ -23,12 +23,19 @@ public final class CommandRules {
 
     /** Whether the command adds data, so that it must wait while the disk is nearly full. */
     public static boolean grows(Command command) {
-        return of(command).effect() != CommandRule.Effect.SAFE;
+        return effect(command) != CommandRule.Effect.SAFE;
     }
 
     /** Whether the command brings a version to more users, so that it must wait while replicas differ. */
     public static boolean goesForward(Command command) {
-        return of(command).effect() == CommandRule.Effect.FORWARD;
+        return effect(command) == CommandRule.Effect.FORWARD;
+    }
+
+    /** A rejection only ends a rollout, like an abort. */
+    private static CommandRule.Effect effect(Command command) {
+        return command instanceof Command.ApproveRollout word && word.meaning() == Command.ApprovalMeaning.REJECT
+                ? CommandRule.Effect.SAFE
+                : of(command).effect();
     }
 
     /** The feature level the command came with. */
