@@ -40,6 +40,16 @@ public final class Windows {
                 .min((a, b) -> a.until().compareTo(b.until())).orElseGet(() -> new Closed(Instant.MAX, "")));
     }
 
+    /** When a window that denies steps begins next; one that is open then must have ended first. {@link Instant#MAX} if not within a year. */
+    public static Instant deniesNext(List<Window> windows, Instant at) {
+        return windows.stream().filter(w -> w.kind() == Window.Kind.DENY)
+                .mapToLong(w -> w.opensAfter(
+                        Instant.ofEpochSecond(Math.max(at.getEpochSecond(), w.openUntil(at, FeatureLevel.RULES) - 1)),
+                        FeatureLevel.RULES))
+                .filter(second -> second > 0).mapToObj(Instant::ofEpochSecond).min(Instant::compareTo)
+                .orElse(Instant.MAX);
+    }
+
     /** When steps are forbidden next, seen from a time at which they are allowed; empty if not within a year. */
     public static Optional<Instant> closes(List<Window> windows, Instant from) {
         Instant at = from;

@@ -103,7 +103,7 @@ final class LateVerdict {
     private static void next(Unfolding story, Rollout next, VersionId failed, String why) {
         boolean brings = next.version().equals(failed);
         if (brings && trustsEveryRegion(story, next)) {
-            Rollbacks.everywhere(story, next, WayBack.Harm.CRITICAL, why);
+            Rollbacks.withoutVote(story, next, why);
             return;
         }
         List<Region> compare = next.scope().stream()

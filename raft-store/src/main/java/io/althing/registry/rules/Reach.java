@@ -61,10 +61,15 @@ record Reach(List<Region> regions, String why) {
     private static Optional<Reach> ended(RegistryState state, ModelName model) {
         return state.get(Table.LATEST_ROLLOUTS, model.value())
                 .flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value()))
-                .filter(former -> !former.state().ended()).map(former -> {
+                .filter(former -> !former.state().ended() || FeatureLevel.agreed(state) >= FeatureLevel.SERVED_BEFORE)
+                .map(former -> {
                     List<Region> regions = Succession.watched(state, former);
-                    return new Reach(regions, "; a new rollout would end rollout " + former.id() + ", which is "
-                            + former.state() + " in " + RolloutEnd.names(regions)
+                    String ends = former.state().ended()
+                            ? "the watch over the users of " + RolloutEnd.names(regions) + " after rollout "
+                                    + former.id()
+                            : "rollout " + former.id() + ", which is " + former.state() + " in "
+                                    + RolloutEnd.names(regions);
+                    return new Reach(regions, "; a new rollout would end " + ends
                             + ". Wait until it has ended, or ask somebody whose roles hold there");
                 });
     }

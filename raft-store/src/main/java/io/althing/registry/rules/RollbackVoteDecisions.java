@@ -354,11 +354,7 @@ final class RollbackVoteDecisions {
         Predicate<Region> leaves = concerned.and(spared.negate());
         String reason = Rollbacks.withKept(story.state(), rollout, leaves, why)
                 + Rollbacks.spared(story.state(), rollout, concerned.and(spared), vetoes);
-        Rollbacks.parts(story.state(), rollout).stream()
-                .filter(p -> p.phase() != RegionRollout.Phase.ROLLED_BACK && concerned.and(spared).test(p.region()))
-                .forEach(p -> story
-                        .add(new Event.RegionRolledBack(rollout.id(), p.region(), false, false, p.lastCheck(),
-                                reason)));
+        Rollbacks.takeOut(story, rollout, concerned.and(spared), reason);
         Rollbacks.in(story, rollout, leaves, minor ? WayBack.Harm.MINOR : WayBack.Harm.CRITICAL, reason);
         Rollbacks.elsewhere(story, rollout, leaves, why);
         Succession.beside(story.state(), rollout.model(), rollout.version()).ifPresent(next -> Succession.leave(story,

@@ -53,7 +53,10 @@ final class Rollbacks {
                                     + (asked.follows(FeatureLevel.RULES) && !served(asked.state(), rollout)
                                             ? ", and no region is to serve its version" + unconfirmed(asked, rollout)
                                             : ". To take its version back: "
-                                                    + command(rollout.model(), rollout.version())));
+                                                    + command(rollout.model(), rollout.version()))
+                                    + Succession.awaiting(asked.state(), rollout.model(), rollout.version())
+                                            .filter(next -> asked.follows(FeatureLevel.SERVED_BEFORE))
+                                            .map(next -> brings(asked.state(), next)).orElse(""));
             };
         });
     }
@@ -130,11 +133,14 @@ final class Rollbacks {
 
     /** Names the rollout that would still bring the aborted version to other regions. */
     private static String waiting(RegistryState state, Rollout rollout) {
-        return Succession.again(state, rollout).map(next -> "; rollout " + next.id() + " waits for approval to bring "
-                + rollout.version() + " to "
+        return Succession.again(state, rollout).map(next -> brings(state, next)).orElse("");
+    }
+
+    private static String brings(RegistryState state, Rollout next) {
+        return "; rollout " + next.id() + " waits for approval to bring " + next.version() + " to "
                 + RolloutEnd.names(
                         parts(state, next).stream().filter(RegionRollout::open).map(RegionRollout::region).toList())
-                + ". To end it: althing rollout abort " + next.id()).orElse("");
+                + ". To end it: althing rollout abort " + next.id();
     }
 
     /** Names the other regions that keep the aborted version: for want of another, or because an earlier rollout brought it. */
@@ -146,11 +152,15 @@ final class Rollbacks {
                 && WayBack.keeps(after.state(), rollout.model(), region, rollout.version())).toList();
         List<Region> regions = serving.stream().filter(region -> !kept.contains(region)).toList();
         return (kept.isEmpty() ? "" : "; " + keeping(rollout, kept))
-                + (regions.isEmpty() || !after.follows(FeatureLevel.REGIONS)
-                        ? ""
-                        : "; an earlier rollout brought " + rollout.version() + " to " + RolloutEnd.names(regions)
-                                + ", where it is still served. To roll it back there: "
-                                + command(rollout.model(), rollout.version()));
+                + (after.follows(FeatureLevel.REGIONS) ? stillServed(rollout, regions) : "");
+    }
+
+    private static String stillServed(Rollout rollout, List<Region> regions) {
+        return regions.isEmpty()
+                ? ""
+                : "; an earlier rollout brought " + rollout.version() + " to " + RolloutEnd.names(regions)
+                        + ", where it is still served. To roll it back there: "
+                        + command(rollout.model(), rollout.version());
     }
 
     /** Whether the version leaves the region in steps and still has some of its users. */
@@ -181,6 +191,24 @@ final class Rollbacks {
     static void everywhere(Unfolding story, Rollout rollout, WayBack.Harm harm, String why) {
         closeRollbackVote(story.state(), rollout, why).ifPresent(story::add);
         in(story, rollout, region -> true, harm, why);
+    }
+
+    /** The same for harm that one region reports of an earlier rollout. Regions that did not get the version by this one keep it. */
+    static void withoutVote(Unfolding story, Rollout rollout, String why) {
+        Predicate<Region> earlier = region -> FeatureLevel.agreed(story.state()) >= FeatureLevel.SERVED_BEFORE
+                && hasFromEarlier(story.state(), rollout, region);
+        closeRollbackVote(story.state(), rollout, why).ifPresent(story::add);
+        takeOut(story, rollout, earlier, why);
+        in(story, rollout, earlier.negate(), WayBack.Harm.CRITICAL,
+                why + stillServed(rollout, serving(story.state(), rollout, earlier)));
+    }
+
+    /** The regions leave the rollout and keep their targets. */
+    static void takeOut(Unfolding story, Rollout rollout, Predicate<Region> which, String why) {
+        parts(story.state(), rollout).stream()
+                .filter(p -> p.phase() != RegionRollout.Phase.ROLLED_BACK && which.test(p.region()))
+                .forEach(p -> story
+                        .add(new Event.RegionRolledBack(rollout.id(), p.region(), false, false, p.lastCheck(), why)));
     }
 
     /** Some regions of the rollout go back. It goes on in the others; without any it ends. */

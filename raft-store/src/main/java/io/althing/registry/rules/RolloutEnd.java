@@ -214,15 +214,21 @@ public final class RolloutEnd {
      * If that leaves no region with the version, the rollout is rolled back like any other.
      */
     private static List<Event> without(DecisionContext asked, Rollout rollout, List<Region> silent) {
-        List<Region> again = silent.stream()
+        List<RegionRollout> gone = back(Rollbacks.parts(asked.state(), rollout)).stream()
+                .filter(p -> asked.follows(FeatureLevel.SERVED_BEFORE) && silent.contains(p.region())).toList();
+        List<Region> again = silent.stream().filter(region -> gone.stream().noneMatch(p -> p.region().equals(region)))
                 .filter(region -> !WayBack.keeps(asked.state(), rollout.model(), region, rollout.version()))
                 .filter(region -> asked.state().get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), region))
                         .filter(p -> !p.compares() && Departure.switched(asked.state(), rollout, p)).isEmpty())
                 .toList();
-        String why = "not confirmed in time by " + names(silent) + (again.isEmpty()
-                ? ""
-                : "; to try again: althing rollout start " + rollout.model() + " " + rollout.version() + " --regions "
-                        + names(again).replace(" ", ""));
+        String why = "not confirmed in time by " + names(silent)
+                + gone.stream().map(p -> "; " + p.region() + " left it (" + DecisionContext.brief(p.why(), 100) + ")")
+                        .collect(Collectors.joining())
+                + (again.isEmpty()
+                        ? ""
+                        : "; to try again: althing rollout start " + rollout.model() + " " + rollout.version()
+                                + " --regions "
+                                + names(again).replace(" ", ""));
         var story = new Unfolding(asked);
         List<RegionRollout> promoted = Rollbacks.parts(asked.state(), rollout).stream()
                 .filter(RegionRollout::full).toList();

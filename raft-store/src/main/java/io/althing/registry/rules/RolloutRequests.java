@@ -11,6 +11,7 @@ import io.althing.registry.Outcome;
 import io.althing.registry.PolicyState;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
+import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
@@ -243,6 +244,10 @@ final class RolloutRequests {
                 plan.scope(),
                 first, command.rollout().value(), asked.actor().id(), asked.actor().people(),
                 Approvals.deadline(asked, gates), command.reason(), command.commit()));
+        asked.regions().stream().filter(r -> r.absent() && asked.follows(FeatureLevel.SERVED_BEFORE))
+                .map(RegionRecord::region)
+                .filter(r -> gates.stream().anyMatch(g -> g.requires().contains(r) || g.maxVersionSkew().isPresent()))
+                .forEach(r -> story.add(new Event.RegionExcused(command.rollout(), r, true)));
         return story.accepted();
     }
 }

@@ -189,7 +189,8 @@ final class RolloutSteps {
                 if (window.isPresent()) {
                     closed = true;
                     lifted.add(new Event.WindowPassed(rollout.id(), part.region(), why(asked, command.reason()),
-                            window.filter(shut -> asked.follows(FeatureLevel.RULES)).map(Windows.Closed::until)
+                            window.filter(shut -> asked.follows(FeatureLevel.RULES))
+                                    .map(shut -> passEnds(asked, policy, shut))
                                     .filter(until -> !until.equals(Instant.MAX))));
                 }
             }
@@ -210,6 +211,14 @@ final class RolloutSteps {
                             "no region of rollout " + rollout.id() + " waits for a person")
                     : DecisionContext.accept(lifted);
         });
+    }
+
+    /** A person's word is for the windows that are closed when it is given. */
+    private static Instant passEnds(DecisionContext asked, RegionPolicy policy, Windows.Closed shut) {
+        Instant next = asked.follows(FeatureLevel.SERVED_BEFORE)
+                ? Windows.deniesNext(policy.gates().windows(), asked.at().time())
+                : Instant.MAX;
+        return next.isBefore(shut.until()) ? next : shut.until();
     }
 
     static Outcome withRollout(DecisionContext asked, RolloutId id, Function<Rollout, Outcome> then) {

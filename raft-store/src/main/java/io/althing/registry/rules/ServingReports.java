@@ -107,7 +107,7 @@ final class ServingReports {
         Rollbacks.running(asked.state(), command.model())
                 .flatMap(r -> RolloutSteps.place(asked.state(), r.id(), command.region()))
                 .filter(place -> place.part().serves() && place.rollout().version().equals(command.version()))
-                .filter(place -> !outage(asked.state(), target, command.version()))
+                .filter(place -> !outage(asked.state(), target, place.part(), command.version()))
                 .ifPresentOrElse(place -> failed(story, place, command), () -> {
                     if (asked.follows(FeatureLevel.RULES)) {
                         furtherBack(story, target, command);
@@ -116,10 +116,12 @@ final class ServingReports {
         return story.accepted();
     }
 
-    /** Whether the region has answered users with the version and has no other: it serves that again as soon as it can. */
-    private static boolean outage(RegistryState state, ServingTarget target, VersionId version) {
+    /** Whether the region has answered users with the version, and has no other or had it before the rollout: it serves that again as soon as it can. */
+    private static boolean outage(RegistryState state, ServingTarget target, RegionRollout part, VersionId version) {
+        boolean before = FeatureLevel.agreed(state) >= FeatureLevel.SERVED_BEFORE
+                && part.previous().equals(Optional.of(version)) && target.lingering().isEmpty();
         return target.actual().filter(actual -> actual.answersWith(version)).isPresent()
-                && WayBack.keeps(state, target.model(), target.region(), version);
+                && (before || WayBack.keeps(state, target.model(), target.region(), version));
     }
 
     /** A region that still serves the version it was to leave, because it cannot serve the one it was sent to, is sent to the next. */

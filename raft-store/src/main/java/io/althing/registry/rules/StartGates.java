@@ -124,7 +124,9 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
                 || part.previous().equals(Optional.of(rollout.version()))) {
             return Optional.empty();
         }
-        return required.stream().filter(r -> !rollout.scope().contains(r) && Regions.present(state, r))
+        return required.stream()
+                .filter(r -> !rollout.scope().contains(r) && Regions.present(state, r)
+                        && !Departure.waived(state, rollout.id(), r))
                 .filter(r -> state.get(Table.TARGETS, Table.key(rollout.model(), r))
                         .filter(t -> t.names(rollout.version()) || WayBack.served(state, t).stream()
                                 .anyMatch(s -> s.version().equals(rollout.version())))

@@ -46,7 +46,7 @@ final class StopServing {
         if (unfit.isPresent() || regions.isEmpty()) {
             return unfit.orElseGet(() -> DecisionContext.notNow("not-served", "no region "
                     + (command.regions().isEmpty() ? "" : "of " + RolloutEnd.names(command.regions()) + " ")
-                    + "is meant to serve " + command.model()));
+                    + "is meant to serve " + command.model() + unconfirmed(asked, command)));
         }
         String why = "stopped: " + RolloutSteps.why(asked, Reasons.repeated(asked, command.reason()));
         var story = new Unfolding(asked);
@@ -56,5 +56,12 @@ final class StopServing {
         serving.forEach(region -> story.add(new Event.TargetChanged(command.model(), region, Optional.empty(),
                 Optional.empty(), why)));
         return story.accepted();
+    }
+
+    private static String unconfirmed(DecisionContext asked, Command.StopServing command) {
+        List<ServingTarget> late = EmergencyRollback
+                .in(asked.state().all(Table.TARGETS, command.model() + "/"), command.regions()).stream()
+                .filter(t -> asked.follows(FeatureLevel.SERVED_BEFORE) && !t.confirmed()).toList();
+        return late.isEmpty() ? "" : ". Not confirmed yet by " + RolloutEnd.late(late);
     }
 }

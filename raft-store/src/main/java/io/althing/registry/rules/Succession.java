@@ -78,10 +78,14 @@ final class Succession {
 
     /** A version that failed is brought to nobody by an approval that comes later. */
     static void condemned(Unfolding story, ModelName model, VersionId version, String why) {
-        story.state().get(Table.ACTIVE_ROLLOUTS, model.value())
-                .flatMap(active -> story.state().get(Table.ROLLOUTS, active.rollout().value()))
-                .filter(r -> r.version().equals(version) && r.state() == Rollout.State.AWAITING_APPROVAL)
-                .ifPresent(r -> leave(story, r, region -> true, why));
+        awaiting(story.state(), model, version).ifPresent(r -> leave(story, r, region -> true, why));
+    }
+
+    /** The version's rollout that waits for approvals, beside another or not. */
+    static Optional<Rollout> awaiting(RegistryState state, ModelName model, VersionId version) {
+        return state.get(Table.ACTIVE_ROLLOUTS, model.value())
+                .flatMap(active -> state.get(Table.ROLLOUTS, active.rollout().value()))
+                .filter(r -> r.version().equals(version) && r.state() == Rollout.State.AWAITING_APPROVAL);
     }
 
     /** The regions that still compare the rollout's version, go back from it, or watch their users. */
