@@ -102,7 +102,7 @@ public final class Althing {
     private static int run(CommandLine.ParseResult parsed) {
         CommandLine line = parsed.asCommandLineList().getLast();
         requireNames(line);
-        requireInPlace(line);
+        handDown(line);
         int exit = new CommandLine.RunLast().execute(parsed);
         Object command = line.getCommand();
         if (exit == ExitCode.OK && !(command instanceof NodeCommand || command instanceof AgentCommand)
@@ -126,14 +126,14 @@ public final class Althing {
     }
 
     /** {@code backup} has options of the same names as its subcommands, which would not see their values. */
-    private static void requireInPlace(CommandLine line) {
+    private static void handDown(CommandLine line) {
         if (line.getParent() == null) {
             return;
         }
         for (CommandLine.Model.OptionSpec option : line.getParent().getParseResult().matchedOptions()) {
-            if (option.arity().max() > 0 && line.getCommandSpec().findOption(option.longestName()) != null) {
-                throw new ParameterException(line,
-                        "write " + option.longestName() + " after `" + line.getCommandName() + "`");
+            CommandLine.Model.OptionSpec own = line.getCommandSpec().findOption(option.longestName());
+            if (own != null && !line.getParseResult().hasMatchedOption(own)) {
+                own.setValue(option.getValue());
             }
         }
     }

@@ -22,9 +22,9 @@ class MistakesTest {
     @Test
     void an_option_before_its_subcommand_is_not_dropped_in_silence(@TempDir Path backups) {
         var said = new StringWriter();
-        assertThat(Althing.commandLine(List.of(), "backup").setErr(new PrintWriter(said)).execute("backup",
-                "--s3-endpoint=http://127.0.0.1:9", "list", backups.toString())).isEqualTo(ExitCode.USAGE);
-        assertThat(said.toString()).contains("write --s3-endpoint after `list`");
+        assertThat(Althing.commandLine(List.of(), "backup").setOut(new PrintWriter(said)).execute("backup",
+                "--output=json", "list", backups.toString())).isEqualTo(ExitCode.OK);
+        assertThat(said.toString()).startsWith("{");
     }
 
     @Test
