@@ -53,7 +53,7 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
      *
      * @param leads whether its node leads
      * @param agents its named agents and their roles
-     * @param health what its agent says is wrong; empty if all is well
+     * @param health whether it is absent or on hold, and what its agent says is wrong; empty if all is well
      */
     public record Lane(String region, boolean leads, String health, String agents, List<Serving> serving) {
         /** Copies the list. */
@@ -106,16 +106,14 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
 
     Overview with(List<JsonNode> agents, List<Happened> happened) {
         return new Overview(frame, needs, lanes.stream().map(lane -> new Lane(lane.region(), lane.leads(),
-                lane.health().isEmpty() ? health(agents, lane.region()) : lane.health(), lane.agents(), lane.serving()))
-                .toList(),
+                Stream.of(lane.health(), health(agents, lane.region())).filter(words -> !words.isEmpty())
+                        .collect(Collectors.joining("; ")),
+                lane.agents(), lane.serving())).toList(),
                 rollouts, models, happened);
     }
 
     private static String health(List<JsonNode> agents, String region) {
         List<JsonNode> own = agents.stream().filter(page -> page.path("region").asText().equals(region)).toList();
-        if (agents.isEmpty()) {
-            return "";
-        }
         if (own.isEmpty()) {
             return "its agent was not heard of late";
         }

@@ -345,4 +345,23 @@ class OverviewTest {
         town.confirmAll();
         assertThat(needs()).containsExactly("digits v2 waits in ap-south until a person ends the pause");
     }
+
+    private List<String> health(JsonNode... agents) {
+        var frame = new Frame("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        return Overview.of(town.state(), Optional.empty(), frame).with(List.of(agents), List.of()).lanes().stream()
+                .map(Overview.Lane::health).toList();
+    }
+
+    @Test
+    void regions_do_not_look_well_once_the_last_agent_is_silent() {
+        assertThat(health()).containsOnly("its agent was not heard of late");
+    }
+
+    @Test
+    void a_region_on_hold_still_shows_what_its_agent_says_is_wrong() throws IOException {
+        town.does(Town.OPERATOR, new Command.HoldRegion(Town.EU, "maintenance"));
+        assertThat(health(new JsonMapper().readTree("""
+                {"region": "eu-west", "link": {"up": true}, "troubles": ["the router serves v3"]}""")))
+                .contains("on hold; the router serves v3");
+    }
 }
