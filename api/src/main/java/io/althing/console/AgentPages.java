@@ -42,6 +42,7 @@ public final class AgentPages implements AutoCloseable {
     private final Map<String, Told> own = new ConcurrentSkipListMap<>();
     private volatile Seen seen = new Seen(List.of(), Instant.EPOCH);
     private CompletableFuture<Seen> asking = CompletableFuture.completedFuture(seen);
+    private List<CompletableFuture<List<JsonNode>>> answers = List.of();
 
     /** Made when the first agent speaks: that takes longer than a node's start has to. */
     private static final class Json {
@@ -98,10 +99,10 @@ public final class AgentPages implements AutoCloseable {
         try {
             return ask().get(A_MOMENT.toMillis(), TimeUnit.MILLISECONDS).pages();
         } catch (ExecutionException | TimeoutException e) {
-            return parsed(told());
+            return heard();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return parsed(told());
+            return heard();
         }
     }
 
@@ -116,7 +117,7 @@ public final class AgentPages implements AutoCloseable {
 
     private synchronized CompletableFuture<Seen> ask() {
         if (asking.isDone()) {
-            List<CompletableFuture<List<JsonNode>>> answers = others.addresses().stream()
+            answers = others.addresses().stream()
                     .map(address -> http
                             .sendAsync(others.request(address.resolve(PATH)).timeout(PATIENCE).build(),
                                     HttpResponse.BodyHandlers.ofString())
@@ -126,15 +127,20 @@ public final class AgentPages implements AutoCloseable {
                                     : List.<JsonNode>of()))
                     .toList();
             asking = CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new)).thenApply(all -> {
-                List<JsonNode> pages = new ArrayList<>(parsed(told()));
-                answers.forEach(answer -> pages.addAll(answer.join()));
-                seen.pages().stream().filter(page -> recent(page) && pages.stream()
-                        .noneMatch(other -> whose(other).equals(whose(page)))).forEach(pages::add);
-                seen = new Seen(List.copyOf(pages), clock.instant());
+                seen = new Seen(heard(), clock.instant());
                 return seen;
             });
         }
         return asking;
+    }
+
+    /** What is known without the nodes that have yet to answer. */
+    private synchronized List<JsonNode> heard() {
+        List<JsonNode> pages = new ArrayList<>(parsed(told()));
+        answers.forEach(answer -> pages.addAll(answer.getNow(List.of())));
+        seen.pages().stream().filter(page -> recent(page) && pages.stream()
+                .noneMatch(other -> whose(other).equals(whose(page)))).forEach(pages::add);
+        return List.copyOf(pages);
     }
 
     /** A node that is slow once does not make its region's agent silent. */

@@ -4,15 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.registry.Town;
+import io.althing.resource.TestRegion;
 import io.althing.web.Peers;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class AgentPagesTest {
@@ -34,5 +44,23 @@ class AgentPagesTest {
         pages.tell(Town.EU, bytes("{\"name\":\"eu-1\"}"));
         pages.tell(Town.EU, bytes("{\"name\":\"eu-2\"}"));
         assertThat(pages.told()).contains("eu-1", "eu-2");
+    }
+
+    private static boolean knownAtFirstLook(List<URI> nodes) {
+        try (var fresh = new AgentPages(new Peers(nodes, Optional.empty(), Optional.empty()), InstantSource.system())) {
+            return !fresh.everywhere().isEmpty();
+        }
+    }
+
+    @Test
+    void a_node_that_does_not_answer_hides_no_agent_of_one_that_does(@TempDir Path data) throws IOException {
+        try (TestRegion region = TestRegion.start(data);
+                var mute = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            assertThat(region.as(Town.agent(Town.EU)).put("/v1/regions/eu-west/agent", "{}").status()).isEqualTo(204);
+            List<URI> nodes = List.of(region.base(), URI.create("http://127.0.0.1:" + mute.getLocalPort()));
+
+            // on a busy machine the node that answers may be late, too
+            assertThat(Stream.generate(() -> nodes).limit(20).anyMatch(AgentPagesTest::knownAtFirstLook)).isTrue();
+        }
     }
 }
