@@ -10,6 +10,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -59,10 +60,14 @@ final class EventClient {
         this.next = start;
     }
 
-    /** Writes until the client goes away, and then says so. */
-    void run(Runnable gone) {
+    /**
+     * Writes until the client goes away, and then says so.
+     *
+     * @param id by which the client goes on if the stream breaks before its first event; empty if its request says where it begins
+     */
+    void run(Optional<Position> id, Runnable gone) {
         long timer = vertx.setPeriodic(api.settings().heartbeat().toMillis(),
-                id -> write(Buffer.buffer(": alive\n\n")));
+                beat -> write(Buffer.buffer(": alive\n\n")));
         response.exceptionHandler(failure -> LOG.debug("An event client went away: {}", failure.getMessage()));
         leave = () -> {
             closed = true;
@@ -71,7 +76,7 @@ final class EventClient {
         };
         response.closeHandler(ended -> leave.run());
         response.drainHandler(drained -> pump());
-        write(Buffer.buffer("retry: 1000\n\n"));
+        write(Buffer.buffer("retry: 1000\n" + id.map(at -> "id: " + at + "\n").orElse("") + "\n"));
         wake(api.store().audit().size(), Set.of());
     }
 

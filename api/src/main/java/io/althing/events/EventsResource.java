@@ -44,12 +44,12 @@ public final class EventsResource implements Resource {
 
     private void open(Routes routes, RoutingContext context) {
         long size = api.store().audit().size();
-        Position start = header(context, "Last-Event-ID")
+        Optional<Position> asked = header(context, "Last-Event-ID")
                 .map(id -> Problems.parse("Last-Event-ID", id, Position::parse))
                 .map(Position::next)
                 .or(() -> Optional.ofNullable(context.request().getParam("from"))
-                        .map(from -> Problems.parse("from", from, EventsResource::index)))
-                .orElseGet(() -> new Position(size, 0));
+                        .map(from -> Problems.parse("from", from, EventsResource::index)));
+        Position start = asked.orElseGet(() -> new Position(size, 0));
         boolean tags = Optional.ofNullable(context.request().getParam("tags"))
                 .map(text -> Problems.parse("tags", text, EventsResource::yesOrNo)).orElse(true);
         context.response().putHeader("Content-Type", "text/event-stream").putHeader("Cache-Control", "no-store")
@@ -60,7 +60,8 @@ public final class EventsResource implements Resource {
         }
         var client = new EventClient(context, api, events, start, tags, () -> routes.mayRead(context));
         clients.add(client);
-        client.run(() -> clients.remove(client));
+        client.run(asked.isEmpty() && size > 0 ? Optional.of(Position.endOf(size - 1)) : Optional.empty(),
+                () -> clients.remove(client));
     }
 
     private static boolean yesOrNo(String text) {

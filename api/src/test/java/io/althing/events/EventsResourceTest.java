@@ -198,4 +198,18 @@ class EventsResourceTest {
             }
         }
     }
+
+    @Test
+    void a_stream_that_breaks_before_its_first_event_goes_on_without_a_gap() throws Exception {
+        String id;
+        try (BufferedReader stream = open("/v1/events")) {
+            id = stream.lines().takeWhile(line -> !line.isEmpty()).filter(line -> line.startsWith("id: ")).findFirst()
+                    .orElseThrow().substring(4);
+        }
+        tag(0, 2);
+        try (BufferedReader stream = open("/v1/events", "Last-Event-ID", id)) {
+            assertThat(read(stream, 2)).extracting(event -> event.getJsonObject("data").getString("value"))
+                    .containsExactly("0", "1");
+        }
+    }
 }
