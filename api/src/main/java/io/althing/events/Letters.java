@@ -12,6 +12,7 @@ import io.althing.codec.AuditEntryCodec;
 import io.althing.events.OpenRollbacks.TakenBack;
 import io.althing.page.Words;
 import io.althing.registry.Event;
+import io.althing.registry.ModelName;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
@@ -192,8 +193,8 @@ final class Letters {
         Stream<Trouble> moved = last.values().stream().map(move -> new Trouble(OF_ROLLOUT, move.rollout().value(),
                 severity(move.state()), move.why(), read.at().time(),
                 about(move.rollout().value()).orElseGet(() -> new About(Optional.empty(), Optional.empty()))));
-        Stream<Trouble> begun = takenBack(read).filter(back -> calls(back, read))
-                .map(back -> trouble(back, Optional.of("warning"), read)).stream();
+        Stream<Trouble> begun = takenBack(read).stream().filter(back -> calls(back, read))
+                .map(back -> trouble(back, Optional.of("warning"), read));
         Stream<Trouble> over = Stream.concat(ended.stream(), endedLate(auditIndex, read))
                 .map(back -> trouble(back, Optional.empty(), read));
         return Stream.of(moved, begun, over).flatMap(each -> each);
@@ -230,7 +231,11 @@ final class Letters {
 
     private Trouble trouble(TakenBack back, Optional<String> severity, AuditEntryCodec.Entry entry) {
         return new Trouble("incident", cluster.get() + "/" + back.model() + "/" + back.version(), severity, back.why(),
-                entry.at().time(), new About(Optional.of(back.model().value()), Optional.of(back.version().value())));
+                entry.at().time(), about(back));
+    }
+
+    private static About about(TakenBack back) {
+        return new About(Optional.of(back.model().value()), Optional.of(back.version().value()));
     }
 
     private static boolean has(AuditEntryCodec.Entry entry, Class<? extends Event> kind) {
@@ -238,12 +243,12 @@ final class Letters {
     }
 
     /**
-     * The version that regions are to serve no more, unless a person or a vote has its rollout go back with that. Harm counts even if no target
+     * For each model the version that regions are to serve no more, unless a person or a vote has its rollout go back with that. Harm counts even if no target
      * changes: the region that found it may have been sent back while it was cut off.
      */
-    private Optional<TakenBack> takenBack(AuditEntryCodec.Entry entry) {
+    private List<TakenBack> takenBack(AuditEntryCodec.Entry entry) {
         if (has(entry, Event.ModelRolledBack.class) && !has(entry, Event.TargetChanged.class)) {
-            return Optional.empty();
+            return List.of();
         }
         Stream<TakenBack> named = entry.events().stream().filter(Event.ModelRolledBack.class::isInstance)
                 .map(Event.ModelRolledBack.class::cast)
@@ -253,21 +258,25 @@ final class Letters {
                 .map(back -> new TakenBack(back.model(), back.version(), back.why(), false));
         boolean voted = entry.events().stream().anyMatch(event -> event instanceof Event.RollbackVoteSettled vote
                 && vote.result() == RollbackVote.Result.ROLLBACK);
-        return Stream.concat(named, failed).findFirst()
-                .filter(back -> !((back.byPerson() || voted) && withRollout(back, entry)));
+        var first = new LinkedHashMap<ModelName, TakenBack>();
+        Stream.concat(named, failed).forEach(back -> first.putIfAbsent(back.model(), back));
+        return first.values().stream().filter(back -> !((back.byPerson() || voted) && withRollout(back, entry)))
+                .toList();
     }
 
     /** A rollout that goes back has an incident of its own, but leaves the version to regions that have it from an earlier one. */
     private boolean calls(TakenBack back, AuditEntryCodec.Entry entry) {
         return withRollout(back, entry)
                 ? present.wanted(back.model(), back.version())
-                : has(entry, Event.TargetChanged.class) || present.served().test(back.model(), back.version());
+                : entry.events().stream()
+                        .anyMatch(event -> event instanceof Event.TargetChanged e && e.model().equals(back.model()))
+                        || present.served().test(back.model(), back.version());
     }
 
     private boolean withRollout(TakenBack back, AuditEntryCodec.Entry entry) {
         return moves(entry.events()).filter(moved -> moved.state() == Rollout.State.ROLLING_BACK)
                 .flatMap(moved -> about(moved.rollout().value()).stream())
-                .anyMatch(about -> about.version().equals(Optional.of(back.version().value())));
+                .anyMatch(about(back)::equals);
     }
 
     private static Stream<Event.RolloutMoved> moves(List<Event> events) {

@@ -31,7 +31,7 @@ final class OpenRollbacks {
     private static final Duration RECENT = Duration.ofDays(7);
 
     private final LongFunction<Optional<Entry>> log;
-    private final Function<Entry, Optional<TakenBack>> takenBack;
+    private final Function<Entry, List<TakenBack>> takenBack;
     private final BiPredicate<ModelName, VersionId> served;
     private final Predicate<RolloutId> lingers;
     private final Map<RolloutId, Event.RolloutMoved> aborted = new LinkedHashMap<>();
@@ -48,7 +48,7 @@ final class OpenRollbacks {
      */
     private record Open(TakenBack last, boolean harmful, Map<Region, Long> awaited) {}
 
-    OpenRollbacks(LongFunction<Optional<Entry>> log, Function<Entry, Optional<TakenBack>> takenBack,
+    OpenRollbacks(LongFunction<Optional<Entry>> log, Function<Entry, List<TakenBack>> takenBack,
             BiPredicate<ModelName, VersionId> served, Predicate<RolloutId> lingers) {
         this.lingers = lingers;
         this.log = log;
@@ -111,14 +111,14 @@ final class OpenRollbacks {
             }
             knownFrom = earlier.get().at().index();
             noteAborts(earlier.get());
-            earlier.filter(found -> confirms(found) || takenBack.apply(found).isPresent()).ifPresent(recent::addFirst);
+            earlier.filter(found -> confirms(found) || !takenBack.apply(found).isEmpty()).ifPresent(recent::addFirst);
         }
         // what was served then is not known: ending an incident twice does no harm
         recent.forEach(earlier -> follow(earlier, (model, version) -> true));
     }
 
     private List<TakenBack> follow(Entry entry, BiPredicate<ModelName, VersionId> stillServed) {
-        takenBack.apply(entry).ifPresent(back -> begin(back, entry));
+        takenBack.apply(entry).forEach(back -> begin(back, entry));
         if (!confirms(entry)) {
             return List.of();
         }

@@ -186,4 +186,15 @@ class IncidentsTest {
                 before + fire.repeat(499))));
         assertThat(told.getFirst().getJsonObject("payload").getString("summary")).endsWith(fire);
     }
+
+    @Test
+    void each_model_whose_version_fails_in_one_entry_calls_people_although_the_versions_have_one_name() {
+        var rollout = new RolloutId(town.ulid());
+        var fraud = new ModelName("fraud");
+        tell(List.of(new Event.RolloutMoved(rollout, Rollout.State.ROLLING_BACK, "harm"),
+                new Event.VersionQuarantined(Town.DIGITS, Town.V2, "harm"),
+                new Event.VersionQuarantined(fraud, Town.V2, "harm"),
+                new Event.TargetChanged(fraud, Town.EU, Optional.of(Town.V1), Optional.empty(), "harm")));
+        assertThat(actions()).containsExactly("trigger town/" + rollout, "trigger town/fraud/v2");
+    }
 }
