@@ -18,6 +18,7 @@ import io.althing.http.Routes;
 import io.althing.page.Page;
 import io.althing.registry.Actor;
 import io.althing.registry.ModelName;
+import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Event;
 import io.althing.registry.Table;
@@ -26,6 +27,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
 import io.althing.search.AuditSearch;
+import io.althing.search.StateSubjects;
 import io.althing.security.Authenticator.Judgement;
 import io.althing.store.Consistency;
 import io.vertx.core.Context;
@@ -41,6 +43,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -73,6 +76,7 @@ public final class ConsoleResource implements Resource {
     private final ApiContext api;
     private final AuditSearch search;
     private final History history;
+    private final StateSubjects subjects;
     private final AgentPages agents;
     private final SharedPages shared = new SharedPages();
     private final AuditEntryCodec codec = new AuditEntryCodec(new RecordJson());
@@ -85,6 +89,7 @@ public final class ConsoleResource implements Resource {
         this.api = api;
         this.search = search;
         this.history = new History(api.store(), search, api.clock());
+        this.subjects = new StateSubjects(api.store());
         this.agents = agents;
     }
 
@@ -97,7 +102,9 @@ public final class ConsoleResource implements Resource {
     public void bind(Routes routes) {
         page(routes, "/", context -> new Draft<>("overview", "Overview", "overview",
                 (state, frame) -> Optional.of(Overview.of(state, api.store().status().leader(), frame)),
-                page -> page.with(agents.everywhere(), happened(EntryFilter.ALL, RECENT))));
+                page -> page.with(agents.everywhere(), withModels(search.find(
+                        new AuditSearch.Query(EntryFilter.ALL, AuditSearch.Order.NEWEST_FIRST, Optional.empty(),
+                                RECENT))))));
         page(routes, "/console/rollouts/:rollout", context -> {
             RolloutId id = Problems.parse("rollout", context.pathParam("rollout"), RolloutId::new);
             return new Draft<>("rollout", "Rollout", "overview", (state, frame) -> RolloutPage.of(state, id, frame),
@@ -112,7 +119,7 @@ public final class ConsoleResource implements Resource {
         page(routes, "/console/models/:model", context -> {
             ModelName model = Problems.parse("model", context.pathParam("model"), ModelName::new);
             return new Draft<>("model", model.value(), "overview", (state, frame) -> ModelPage.of(state, model, frame),
-                    page -> versions(page).with(serving(model), api.clock().instant())
+                    page -> versions(page).with(history.reports(model, MANY), api.clock().instant())
                             .with(history.success(Optional.of(model), api.clock().instant().minus(History.USUAL))));
         });
         page(routes, "/console/policies", context -> new Draft<>("policies", "Policies", "policies",
@@ -142,19 +149,13 @@ public final class ConsoleResource implements Resource {
                 story.reversed().stream().limit(STORY).map(Happened::of).toList());
     }
 
-    private List<Happened> happened(EntryFilter filter, int most) {
-        return history.newest(filter, most).stream().map(Happened::of).toList();
+    /** For lists in which the entries of all models stand together. */
+    private List<Happened> withModels(AuditSearch.Page found) {
+        return found.entries().stream().map(entry -> Happened.of(new LogEntry(entry.index(), codec.read(entry.bytes())))
+                .about(entry.fields(subjects).getOrDefault(EntryField.MODEL, Set.of()))).toList();
     }
 
-    /** What regions reported of the model lately, and which were removed; oldest first. */
-    private List<Happened.Dated> serving(ModelName model) {
-        return Stream.of(EntryFilter.ALL.with(EntryField.MODEL, model.value()).with(EntryField.ACTION, "report-actual"),
-                EntryFilter.ALL.with(EntryField.EVENT, AuditEntryCodec.eventType(Event.RegionRemoved.class)))
-                .flatMap(filter -> history.newest(filter, MANY).reversed().stream()).flatMap(Happened::events)
-                .sorted(Comparator.comparing(Happened.Dated::at)).toList();
-    }
-
-    /** The page with the newest versions, which the log finds faster than the state: that has them by name. */
+    /** The page with the versions that are served and the newest, which the log finds faster than the state: that has them by name. */
     private ModelPage versions(ModelPage page) {
         ModelName model = page.model().name();
         List<VersionId> names = history
@@ -162,8 +163,10 @@ public final class ConsoleResource implements Resource {
                         "register-version"), NEWEST + 1)
                 .stream().flatMap(entry -> entry.events(Event.VersionRegistered.class))
                 .map(Event.VersionRegistered::version).toList();
-        return api.store().read(new Consistency.Local(), state -> page.with(names.stream().limit(NEWEST)
-                .flatMap(name -> state.get(Table.VERSIONS, Table.key(model, name)).stream()).toList(),
+        return api.store().read(new Consistency.Local(), state -> page.with(
+                Stream.concat(names.stream().limit(NEWEST), page.served()).distinct()
+                        .flatMap(name -> state.get(Table.VERSIONS, Table.key(model, name)).stream())
+                        .sorted(Comparator.comparing(ModelVersion::createdAt).reversed()).toList(),
                 names.size() > NEWEST)).join().value();
     }
 
@@ -183,7 +186,7 @@ public final class ConsoleResource implements Resource {
         return new Draft<>("audit", "Audit log", "audit",
                 (state, frame) -> Optional.of(new AuditPage(frame, wanted, List.of(), Optional.empty())), page -> {
                     AuditSearch.Page found = search.find(query);
-                    return new AuditPage(page.frame(), wanted, Happened.in(found, codec).toList(),
+                    return new AuditPage(page.frame(), wanted, withModels(found),
                             found.next().map(next -> address(wanted, next)));
                 });
     }

@@ -23,11 +23,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A model: its versions side by side, and which of them served where over time.
  *
- * @param versions the newest, the newest first
+ * @param versions the newest, and those that regions serve or may still serve; the newest first
  * @param more whether there are older ones
  * @param rates how often its rollouts and rollbacks succeeded lately
  */
@@ -50,6 +51,13 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
                         state.all(Table.TARGETS, name + "/").stream()
                                 .map(target -> new Place(target, Regions.lingering(state, target))).toList(),
                         "", List.of()));
+    }
+
+    /** The versions that any region serves, or may still serve. */
+    Stream<VersionId> served() {
+        return serving.stream().flatMap(place -> Stream.of(place.target().stable().stream(),
+                place.target().canary().map(ServingTarget.CanaryShare::version).stream(), place.lingering().stream())
+                .flatMap(each -> each));
     }
 
     /** The names of all metrics that versions were registered with. */

@@ -1,13 +1,14 @@
 package io.althing.history;
 
-import io.althing.codec.AuditEntryCodec;
 import io.althing.page.Words;
 import io.althing.registry.Event;
 import io.althing.registry.Region;
-import io.althing.search.AuditSearch;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -21,9 +22,14 @@ public record Happened(long auditIndex, Instant time, Optional<Region> region, S
         what = List.copyOf(what);
     }
 
-    /** The entries of a page. */
-    public static Stream<Happened> in(AuditSearch.Page page, AuditEntryCodec codec) {
-        return page.entries().stream().map(entry -> of(new LogEntry(entry.index(), codec.read(entry.bytes()))));
+    /** The same, beginning with the models that it concerns unless its first sentence names them. */
+    public Happened about(Set<String> models) {
+        if (Arrays.asList(what.getFirst().split(": ", 2)[0].split(" ", -1)).containsAll(models)) {
+            return this;
+        }
+        List<String> named = new ArrayList<>(what);
+        named.set(0, String.join(", ", models) + ": " + what.getFirst());
+        return new Happened(auditIndex, time, region, who, named);
     }
 
     /** The entry in words. */
@@ -42,11 +48,6 @@ public record Happened(long auditIndex, Instant time, Optional<Region> region, S
         }).distinct().toList();
         return entry.entry().actor().region()
                 .or(() -> concerned.size() == 1 ? Optional.of(concerned.getFirst()) : Optional.empty());
-    }
-
-    /** The events of an entry, each with its time. */
-    public static Stream<Dated> events(LogEntry entry) {
-        return entry.events().stream().map(event -> new Dated(entry.time(), event));
     }
 
     /** An event and when it happened. */

@@ -66,6 +66,24 @@ public final class History {
         return log.newest(filter, most);
     }
 
+    /**
+     * So many of the newest reports on a model, and the removals of regions, oldest first. What regions had reported before comes first, with the time
+     * of the oldest of these reports.
+     */
+    public List<Happened.Dated> reports(ModelName model, int most) {
+        List<LogEntry> newest = log.newest(of(model).with(EntryField.ACTION, "report-actual"), most);
+        if (newest.isEmpty()) {
+            return List.of();
+        }
+        LogEntry oldest = newest.getLast();
+        Stream<LogEntry> before = read(state -> state.all(Table.TARGETS, model + "/")).stream()
+                .flatMap(target -> new RegionLog(log, model, target.region()).lastReport(oldest.auditIndex()).stream());
+        return withRemovals(Stream.concat(before, newest.stream()).toList()).stream()
+                .flatMap(entry -> entry.events().stream().map(event -> new Happened.Dated(
+                        entry.auditIndex() < oldest.auditIndex() ? oldest.time() : entry.time(), event)))
+                .toList();
+    }
+
     /** All that is known of a rollout. */
     public Postmortem postmortem(RolloutRows rows) {
         Rollout rollout = rows.rollout();

@@ -66,9 +66,14 @@ record RegionLog(EntryReader log, ModelName model, Region region) {
 
     /** Whether users got the version, by its last report up to this place in the audit log. */
     boolean served(VersionId version, long auditIndex) {
+        return lastReport(auditIndex).flatMap(this::report)
+                .filter(actual -> Periods.shares(actual).containsKey(version)).isPresent();
+    }
+
+    /** The entry of its last report up to this place in the audit log. */
+    Optional<LogEntry> lastReport(long auditIndex) {
         return reports(log.upTo(auditIndex, between(Optional.empty(), Optional.empty()), Event.ActualReported.class))
-                .findFirst().flatMap(this::report).filter(actual -> Periods.shares(actual).containsKey(version))
-                .isPresent();
+                .findFirst();
     }
 
     /** A region that takes its canary back by itself gets a new target with that report, and confirms it in the next. */

@@ -9,6 +9,7 @@ import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.Codecs;
 import io.althing.codec.RecordJson;
 import io.althing.registry.Command;
+import io.althing.registry.Event;
 import io.althing.registry.NodeId;
 import io.althing.registry.Papers;
 import io.althing.registry.RegionPolicy;
@@ -319,5 +320,17 @@ class LongHistoryTest {
         assertThat(told.summary()).anyMatch(said -> said.endsWith("at most 95 % of a region's users"))
                 .anyMatch(said -> said.startsWith("In ap-south a bandit chose the share, between 5 % and 95 %"));
         assertThat(told.suggestions()).noneMatch(suggestion -> suggestion.fact().contains("95 %"));
+    }
+
+    @Test
+    void a_region_whose_last_report_is_older_than_those_that_are_read_still_serves_its_version() {
+        town.promote(town.rollout(Town.V2, Town.AP), Town.AP);
+        logged();
+
+        List<Happened.Dated> told = history.reports(Town.DIGITS, 1);
+        assertThat(told.stream().map(Happened.Dated::event).filter(Event.ActualReported.class::isInstance)
+                .map(Event.ActualReported.class::cast).map(e -> e.region() + " " + e.actual().stable().orElseThrow()))
+                .containsExactly("eu-west v1", "us-east v1", "ap-south v2");
+        assertThat(told).extracting(Happened.Dated::at).containsOnly(told.getLast().at());
     }
 }
