@@ -53,7 +53,9 @@ class RegisterModelTest {
                 there.add(wanted.path("version").asText(wanted.path("model").asText()));
                 status = 201;
             }
-            exchange.sendResponseHeaders(status, -1);
+            exchange.getResponseHeaders().set("Content-Type", "application/json");
+            exchange.sendResponseHeaders(status, 0);
+            exchange.getResponseBody().write(new byte[]{'{', '}'});
         }
     }
 }
