@@ -177,8 +177,12 @@ public final class Routes {
 
     /** What is known of whoever sends the request, by its token or by the session that it has at the pages for people. */
     public Judgement judge(HttpServerRequest request) {
-        return api.authenticator().judge(Optional.ofNullable(request.getHeader("Authorization"))
-                .or(() -> serving.sessions().authorization(request)));
+        return api.authenticator().judge(authorization(request));
+    }
+
+    private Optional<String> authorization(HttpServerRequest request) {
+        return Optional.ofNullable(request.getHeader("Authorization"))
+                .or(() -> serving.sessions().authorization(request));
     }
 
     /** The sessions of browsers at this node. */
@@ -310,10 +314,22 @@ public final class Routes {
     }
 
     private void run(RoutingContext context, OperationHandler operation, Actor actor, Future<Buffer> body) {
-        body.compose(whole -> operation.answer(new Call(context, serving, actor, whole))).map(answer -> {
-            send(context, answer);
-            return answer;
-        }).onFailure(failure -> fail(context, failure));
+        body.compose(whole -> confirmed(context).map(whole))
+                .compose(whole -> operation.answer(new Call(context, serving, actor, whole))).map(answer -> {
+                    send(context, answer);
+                    return answer;
+                }).onFailure(failure -> fail(context, failure));
+    }
+
+    /** Fails with 401 if the caller wants a change, and whoever vouches for the token refuses it by now. */
+    private Future<Void> confirmed(RoutingContext context) {
+        return (isRead(context) ? Optional.<String>empty() : authorization(context.request()))
+                .flatMap(api.authenticator()::confirmation)
+                .map(heard -> Future.fromCompletionStage(heard, context.vertx().getOrCreateContext())
+                        .<Void>compose(done -> judge(context) instanceof Judgement.Refused refused
+                                ? Future.failedFuture(Problem.of("bad-token", 401, refused.detail()).asException())
+                                : Future.succeededFuture()))
+                .orElseGet(Future::succeededFuture);
     }
 
     private void send(RoutingContext context, Answer answer) {

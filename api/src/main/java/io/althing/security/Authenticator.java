@@ -5,6 +5,7 @@ import io.althing.registry.Sha256;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 
 /** Says who is asking. Any thread; never blocks. */
 @FunctionalInterface
@@ -15,6 +16,14 @@ public interface Authenticator {
      * @param authorization the header's value; empty for a request without one, which comes from {@link Actor#anonymous()}
      */
     Judgement judge(Optional<String> authorization);
+
+    /**
+     * For a caller who was just judged to be known and wants a change: what to wait for before judging again. It completes soon, and never fails.
+     * Empty if the judgement is recent enough.
+     */
+    default Optional<CompletionStage<Void>> confirmation(String authorization) {
+        return Optional.empty();
+    }
 
     /** When a token that all nodes know was last used at this one; empty if never since its start. */
     default Optional<Instant> lastUse(Sha256 token) {
@@ -39,6 +48,11 @@ public interface Authenticator {
                     }
                 }
                 return unknown;
+            }
+
+            @Override
+            public Optional<CompletionStage<Void>> confirmation(String authorization) {
+                return all.stream().flatMap(each -> each.confirmation(authorization).stream()).findFirst();
             }
 
             @Override

@@ -22,13 +22,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
 /**
  * Callers with access tokens of an identity provider: signed tokens (RFC 9068 or the provider's own JWT) checked by its published keys. Whoever is
- * shut out there is shut out here within a minute, since the provider is asked again and again about tokens in use (its userinfo endpoint). Some
+ * shut out there is shut out here within a minute, since the provider is asked again and again about tokens in use (its userinfo endpoint), and before a change. Some
  * endpoints do not take tokens for other programs: unless a token has the scope {@code openid} or one of its sort was taken before, a refusal says
  * nothing about it, and it holds until it expires. The scope is not enough if the refusal names the audience. All hold while the provider does not answer.
  *
@@ -36,6 +39,8 @@ import java.util.regex.Pattern;
  */
 public final class OpenId implements Authenticator {
     private static final Duration ASK_AGAIN = Duration.ofSeconds(30);
+    /** For the answer before a change: a silent provider must not hold a rollback up for long. */
+    private static final long CONFIRMING_SECONDS = 2;
     /** The parser skips other characters, but they cannot be sent to the provider. */
     private static final Pattern JWT = Pattern.compile("[\\w=-]*\\.[\\w=-]*\\.[\\w=-]*");
     private static final int MOST = 10_000;
@@ -75,23 +80,25 @@ public final class OpenId implements Authenticator {
      * A token that was good once.
      *
      * @param keys what the provider published then; the token is verified anew if one of them is withdrawn
+     * @param heard completes when the last question about it is answered, or changes have waited long enough for that
      */
-    private record Session(String token, Holder holder, List<JWK> keys, Instant used, Instant asked, boolean revoked) {
+    private record Session(String token, Holder holder, List<JWK> keys, Instant used, Instant asked,
+            CompletableFuture<Void> heard, boolean revoked) {
         boolean verified(String shown) {
             return MessageDigest.isEqual(shown.getBytes(StandardCharsets.UTF_8),
                     token.getBytes(StandardCharsets.UTF_8));
         }
 
         Session usedAt(Instant now) {
-            return new Session(token, holder, keys, now, asked, revoked);
+            return new Session(token, holder, keys, now, asked, heard, revoked);
         }
 
-        Session askedAt(Instant now) {
-            return new Session(token, holder, keys, used, now, revoked);
+        Session askedAt(Instant now, CompletableFuture<Void> answer) {
+            return new Session(token, holder, keys, used, now, answer, revoked);
         }
 
         Session shutOut() {
-            return new Session("", holder, keys, used, asked, true);
+            return new Session("", holder, keys, used, asked, heard, true);
         }
 
         /** From then on the token is refused by its own claims. */
@@ -118,12 +125,29 @@ public final class OpenId implements Authenticator {
             return Judgement.Refused.UNKNOWN;
         }
         Instant now = clock.instant();
-        // one token has many valid signatures: base64 may be padded, and ECDSA has two for each
-        Sha256 digest = TokenEntry.digest(token.get().substring(0, token.get().lastIndexOf('.')));
+        Sha256 digest = digest(token.get());
         Session known = sessions.computeIfPresent(digest, (key, session) -> session.usedAt(now));
         return known != null && (known.revoked() || known.verified(token.get()))
                 ? judge(known, now)
                 : first(digest, token.get(), now);
+    }
+
+    /** One token has many valid signatures: base64 may be padded, and ECDSA has two for each. */
+    private static Sha256 digest(String token) {
+        return TokenEntry.digest(token.substring(0, token.lastIndexOf('.')));
+    }
+
+    @Override
+    public Optional<CompletionStage<Void>> confirmation(String authorization) {
+        return BearerToken.in(authorization).filter(JWT.asMatchPredicate()).map(OpenId::digest)
+                .flatMap(digest -> Optional.ofNullable(sessions.get(digest))
+                        .filter(session -> isAnswerable(session.holder())).map(session -> heard(digest, session)));
+    }
+
+    private CompletionStage<Void> heard(Sha256 digest, Session session) {
+        Instant now = clock.instant();
+        return provider.published().userinfo().filter(userinfo -> isDue(session, now))
+                .map(userinfo -> ask(userinfo, digest, session, now)).orElseGet(session::heard);
     }
 
     private static Judgement judge(Session session, Instant now) {
@@ -145,7 +169,8 @@ public final class OpenId implements Authenticator {
             Holder holder = claims.read(token, known);
             if (sessions.size() < MOST) {
                 sessions.putIfAbsent(digest,
-                        new Session(token, holder, known.keys().getKeys(), now, Instant.MIN, false));
+                        new Session(token, holder, known.keys().getKeys(), now, Instant.MIN,
+                                CompletableFuture.completedFuture(null), false));
             }
             return new Judgement.Known(holder.actor());
         } catch (BadJOSEException e) {
@@ -190,7 +215,9 @@ public final class OpenId implements Authenticator {
                 .filter(each -> isDue(each.getValue(), now))
                 .sorted(Comparator.comparing(each -> each.getValue().asked()))
                 .limit(Math.max(0, AT_ONCE - questions.get()))
-                .forEach(each -> ask(userinfo, each.getKey(), each.getValue(), now)));
+                .forEach(each -> {
+                    var unused = ask(userinfo, each.getKey(), each.getValue(), now);
+                }));
     }
 
     /** How many answers about tokens the provider owes. */
@@ -204,9 +231,10 @@ public final class OpenId implements Authenticator {
                 || (!session.used().isBefore(session.asked()) && session.asked().isBefore(now.minus(ASK_AGAIN))));
     }
 
-    private void ask(URI userinfo, Sha256 digest, Session session, Instant now) {
+    private CompletableFuture<Void> ask(URI userinfo, Sha256 digest, Session session, Instant now) {
         questions.incrementAndGet();
-        sessions.computeIfPresent(digest, (key, present) -> present.askedAt(now));
+        var heard = new CompletableFuture<Void>().completeOnTimeout(null, CONFIRMING_SECONDS, TimeUnit.SECONDS);
+        sessions.computeIfPresent(digest, (key, present) -> present.askedAt(now, heard));
         var unused = provider.ask(userinfo, session.token(), isAnswerable(session.holder())).thenAccept(word -> {
             if (word == Word.ACCEPTED && taken.size() < MOST_SORTS) {
                 taken.add(session.holder().sort());
@@ -214,7 +242,11 @@ public final class OpenId implements Authenticator {
                     || (word == Word.FOREIGN && taken.contains(session.holder().sort()))) {
                 sessions.computeIfPresent(digest, (key, present) -> present.shutOut());
             }
-        }).whenComplete((done, failure) -> questions.decrementAndGet());
+        }).whenComplete((done, failure) -> {
+            questions.decrementAndGet();
+            heard.complete(null);
+        });
+        return heard;
     }
 
     private boolean isAnswerable(Holder holder) {

@@ -59,6 +59,9 @@ public final class TestRegion implements AutoCloseable {
             Stream.of(VIEWER, Town.OPERATOR, Town.APPROVER, Town.ADMIN, ROBOT), Town.REGIONS.stream().map(Town::agent))
             .toList();
 
+    private static final ArtifactStore.Limits ROOM = new ArtifactStore.Limits(1 << 20, 0);
+    private static final Authenticator NOBODY = header -> Authenticator.Judgement.Refused.UNKNOWN;
+
     private final MemoryStore memory;
     private final ArtifactStore artifacts;
     private final ApiServer server;
@@ -76,7 +79,12 @@ public final class TestRegion implements AutoCloseable {
     /** A region whose disk has no room for artifacts. */
     static TestRegion full(Path data) {
         return start(data, store -> store, Settings.on("127.0.0.1", 0).with(Anonymous.EVERYTHING),
-                new ArtifactStore.Limits(1 << 20, Long.MAX_VALUE / 2));
+                new ArtifactStore.Limits(1 << 20, Long.MAX_VALUE / 2), NOBODY);
+    }
+
+    /** A region that also knows the callers of an identity provider. */
+    public static TestRegion withSignOn(Path data, Authenticator signOn) {
+        return start(data, store -> store, Settings.on("127.0.0.1", 0), ROOM, signOn);
     }
 
     /** A region in which everybody may read. */
@@ -86,20 +94,20 @@ public final class TestRegion implements AutoCloseable {
 
     /** @param view what the API sees in place of the store */
     public static TestRegion closed(Path data, UnaryOperator<RegistryStore> view, Settings settings) {
-        return start(data, view, settings, new ArtifactStore.Limits(1 << 20, 0));
+        return start(data, view, settings, ROOM, NOBODY);
     }
 
     private static TestRegion start(Path data, UnaryOperator<RegistryStore> view, Settings settings,
-            ArtifactStore.Limits limits) {
+            ArtifactStore.Limits limits, Authenticator signOn) {
         try {
-            return new TestRegion(data, new ArtifactStore(data.resolve("artifacts"), limits), view, settings);
+            return new TestRegion(data, new ArtifactStore(data.resolve("artifacts"), limits), view, settings, signOn);
         } catch (IOException e) {
             throw new AssertionError(e);
         }
     }
 
-    private TestRegion(Path data, ArtifactStore artifacts, UnaryOperator<RegistryStore> view, Settings settings)
-            throws IOException {
+    private TestRegion(Path data, ArtifactStore artifacts, UnaryOperator<RegistryStore> view, Settings settings,
+            Authenticator signOn) throws IOException {
         Codecs codecs = Codecs.create();
         var registry = new Registry((key, statement, signature) -> signature.value().equals("signed " + key));
         this.memory = new MemoryStore(NODE, registry, codecs, InstantSource.system());
@@ -107,7 +115,7 @@ public final class TestRegion implements AutoCloseable {
         this.artifacts = artifacts;
         RegistryStore seen = view.apply(memory);
         var api = new ApiContext(seen, Town.EU, NODE,
-                Authenticator.anyOf(List.of(authenticator(), new ClusterTokens(seen, InstantSource.system()))),
+                Authenticator.anyOf(List.of(authenticator(), new ClusterTokens(seen, InstantSource.system()), signOn)),
                 InstantSource.system(),
                 new Ulids(InstantSource.system(), new SplittableRandom(7)), new Wire(codecs.json()), settings,
                 ApiServer.newMeters());
