@@ -8,6 +8,7 @@ import io.althing.http.Problems;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
 import io.althing.http.Wire;
+import io.althing.keys.VerifyingKey;
 import io.althing.registry.Command;
 import io.althing.registry.Conflict;
 import io.althing.registry.Genesis;
@@ -23,6 +24,7 @@ import io.althing.registry.rules.Regions;
 import io.althing.store.StoreStatus;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,10 +48,7 @@ final class RegionResource implements Resource {
     public void bind(Routes routes) {
         routes.operation("listRegions", this::list);
         routes.operation("getRegion", this::get);
-        routes.operation("setRegionKeys", call -> {
-            var command = call.command(Command.SetRegionKeys.class, Map.of("region", call.path("region")), Map.of());
-            return call.propose(command).compose(receipt -> row(command.region()).after(call, receipt, 200));
-        });
+        routes.operation("setRegionKeys", this::setKeys);
         routes.operation("getRegionView", this::view);
         bindPresence(routes);
         routes.operation("reportEffective", call -> {
@@ -63,9 +62,33 @@ final class RegionResource implements Resource {
         });
     }
 
+    /** A key that the region has already may stay, whatever it is: it is sent again when it is replaced. */
+    private Future<Answer> setKeys(Call call) {
+        var command = call.command(Command.SetRegionKeys.class, Map.of("region", call.path("region")), Map.of());
+        return call.read(state -> state.get(Table.REGIONS, command.region().value())).compose(read -> {
+            read.value().ifPresent(region -> command.publicKeys().stream()
+                    .filter(key -> !region.publicKeys().contains(key)).forEach(key -> requireKey("publicKeys", key)));
+            return call.propose(command);
+        }).compose(receipt -> row(command.region()).after(call, receipt, 200));
+    }
+
+    private Future<Answer> add(Call call) {
+        var command = call.command(Command.AddRegion.class, Map.of(), NO_REASON);
+        requireKey("publicKey", command.publicKey());
+        return change(call, command, 201);
+    }
+
+    private static void requireKey(String field, String key) {
+        try {
+            var unused = new VerifyingKey(Base64.getDecoder().decode(key));
+        } catch (IllegalArgumentException e) {
+            throw Problems.invalidField(field, "a region's key is the 32 bytes of a public Ed25519 key in base64; with"
+                    + " anything else nothing that its agent signs would be taken").asException();
+        }
+    }
+
     private void bindPresence(Routes routes) {
-        routes.operation("addRegion",
-                call -> change(call, call.command(Command.AddRegion.class, Map.of(), NO_REASON), 201));
+        routes.operation("addRegion", this::add);
         routes.operation("declareRegionAbsent",
                 call -> change(call, command(call, Command.DeclareRegionAbsent.class), 200));
         routes.operation("returnRegion", call -> change(call, command(call, Command.ReturnRegion.class), 200));

@@ -24,6 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class BadInputTest {
+    /** The public key of RFC 8032 section 7.1, test 1. */
+    static final String KEY = "11qYAYKxCrfVS/7TyWQHOg7hcvPapiMlrwIaaPcHURo=";
+
     private static final String TAG = "/v1/models/digits/tags/team";
     private static final String VERSION = """
             {"version": "v9", "artifacts": [{"name": "m", "format": "onnx", "digest": "%s", "size": 3}],
@@ -263,5 +266,16 @@ class BadInputTest {
         names(region.anyone().with("Althing-Deadline-Ms", "soon").get("/v1/models"), "Althing-Deadline-Ms");
         names(region.anyone().with("Last-Event-ID", "x").get("/v1/events"), "Last-Event-ID");
         names(olga().with("Idempotency-Key", "a".repeat(200)).put(TAG, "{\"value\": \"x\"}"), "Idempotency-Key");
+    }
+
+    @Test
+    void a_region_gets_no_key_by_which_nothing_could_be_verified() {
+        Ask admin = region.as(Town.ADMIN);
+        for (String key : new String[]{"not a key", "AAAA", "MCowBQYDK2VwAyEA" + KEY}) {
+            assertThat(admin.put("/v1/regions/eu-west/keys", "{\"publicKeys\": [\"" + key + "\"]}").problem())
+                    .isEqualTo("invalid-field");
+            assertThat(admin.post("/v1/regions", "{\"region\": \"sa-east\", \"publicKey\": \"" + key + "\"}").body())
+                    .contains("invalid-field", "Ed25519");
+        }
     }
 }

@@ -81,7 +81,8 @@ class EveryOperationTest {
         ok(region.as(Town.ADMIN).delete(token), 204);
         ok(region.as(Town.agent(Town.EU)).put("/v1/regions/eu-west/agent", "{\"region\": \"eu-west\"}"), 204);
         assertThat(region.anyone().get("/v1/agents").json().getJsonArray("items")).hasSize(1);
-        ok(region.as(Town.ADMIN).put("/v1/regions/eu-west/keys", "{\"publicKeys\": [\"new\", \"key of eu-west\"]}"),
+        ok(region.as(Town.ADMIN).put("/v1/regions/eu-west/keys",
+                "{\"publicKeys\": [\"" + BadInputTest.KEY + "\", \"key of eu-west\"]}"),
                 200);
     }
 
@@ -106,7 +107,8 @@ class EveryOperationTest {
         var alone = new LocalRollback(new JournalRef("journal", 1), new RolloutId(rollout), false, "no quorum");
         ok(region.as(Town.agent(Town.EU)).post(eu + "local-rollbacks",
                 body(new Command.ReportLocalRollback(Town.EU, alone, Town.signed(Town.EU)), "region")), 204);
-        ok(region.as(Town.ADMIN).post("/v1/regions", "{\"region\": \"sa-east\", \"publicKey\": \"key\"}"), 201);
+        ok(region.as(Town.ADMIN).post("/v1/regions",
+                "{\"region\": \"sa-east\", \"publicKey\": \"" + BadInputTest.KEY + "\"}"), 201);
         ok(region.as(Town.ADMIN).post("/v1/regions/sa-east/remove", ""), 204);
     }
 
