@@ -129,22 +129,27 @@ final class ClusterResource implements Resource {
         });
     }
 
-    private static Future<Boolean> requireOtherHolders(Call call, Genesis.Member leaving) {
-        return call.read(state -> heldOnlyBy(state, leaving)).map(read -> {
+    private Future<Boolean> requireOtherHolders(Call call, Genesis.Member leaving) {
+        List<NodeId> voters = api.store().status().members().stream().filter(StoreStatus.MemberStatus::voter)
+                .map(StoreStatus.MemberStatus::node).toList();
+        return call.read(state -> heldOnlyBy(state, leaving, voters)).map(read -> {
             List<String> lost = read.value();
             if (!lost.isEmpty() && !call.query("acceptLoss", Boolean::parseBoolean).orElse(false)) {
-                throw Problem.of("not-now", 409, leaving.node() + " is the last node with the files of "
+                throw Problem.of("not-now", 409, leaving.node() + " may be the last node with the files of "
                         + String.join(", ", lost.subList(0, Math.min(NAMED, lost.size())))
                         + (lost.size() > NAMED ? " and " + (lost.size() - NAMED) + " more versions" : "")
-                        + ". Let another region fetch them, upload them with `althing artifact put FILE`, or give them up with --accept-loss")
+                        + ". Let another region fetch them, give a vote to a node of its region that has them, upload them with `althing artifact put FILE`, or give them up with --accept-loss")
                         .with("rule", "last-holder").asException();
             }
             return true;
         });
     }
 
-    private static List<String> heldOnlyBy(RegistryState state, Genesis.Member leaving) {
+    /** Files are confirmed by region, not by node. A learner beside a voter that leaves may have only begun to fetch them. */
+    private static List<String> heldOnlyBy(RegistryState state, Genesis.Member leaving, List<NodeId> voters) {
         List<Region> staying = state.all(Table.MEMBERS, "").stream().filter(member -> !member.equals(leaving))
+                .filter(member -> !member.region().equals(leaving.region()) || voters.contains(member.node())
+                        || !voters.contains(leaving.node()))
                 .map(Genesis.Member::region).toList();
         return state.all(Table.VERSIONS, "").stream()
                 .filter(version -> version.verifiedIn().contains(leaving.region())

@@ -6,6 +6,7 @@ import io.althing.http.Settings;
 import io.althing.registry.Command;
 import io.althing.registry.Sha256;
 import io.althing.registry.Town;
+import io.althing.registry.VersionId;
 import io.althing.store.ColdStoreFault;
 import io.althing.store.StoreFailure;
 import java.nio.file.Path;
@@ -223,5 +224,19 @@ class NodeTest {
     void the_document_and_its_page_are_served() {
         assertThat(region.anyone().get("/openapi.yaml").body()).startsWith("openapi: 3.1.0");
         assertThat(region.anyone().get("/docs").header("Content-Type")).contains("text/html; charset=utf-8");
+    }
+
+    @Test
+    void a_learner_that_has_just_joined_does_not_stand_in_for_the_last_node_with_a_file() {
+        var version = new VersionId("only-in-eu");
+        region.propose(Town.OPERATOR, Town.version(version));
+        region.propose(Town.node(Town.EU), new Command.ConfirmArtifacts(Town.DIGITS, version, Town.EU));
+        Ask admin = region.as(Town.ADMIN);
+        assertThat(admin.post("/v1/cluster/learners",
+                "{\"node\": \"eu-empty\", \"region\": \"eu-west\", \"peer\": \"127.0.0.1:7799\"}").status())
+                .isEqualTo(200);
+
+        assertThat(admin.delete("/v1/cluster/members/" + TestRegion.NODE).body()).contains("last-holder", "only-in-eu");
+        assertThat(admin.delete("/v1/cluster/members/eu-empty").status()).isEqualTo(200);
     }
 }
