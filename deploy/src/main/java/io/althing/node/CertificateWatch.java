@@ -1,26 +1,20 @@
 package io.althing.node;
 
-import io.althing.files.AtRest;
-import io.althing.files.Reread;
 import io.althing.raft.RaftNode;
 import io.althing.raft.transport.ActiveCertificates;
 import io.althing.raft.transport.TlsFiles;
-import io.althing.registry.Sha256;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,14 +30,10 @@ final class CertificateWatch {
 
     private final RaftNode<?> node;
     private final Api api;
-    private final List<Path> files;
+    private final CertificateFiles files;
     private final Clock clock;
     private final MultiGauge certificate;
-    private final AtomicInteger unfit = new AtomicInteger();
-    private final Reread<Optional<String>, RuntimeException> digest;
-    private String active;
     private Instant warned = Instant.EPOCH;
-    private final AtRest<String> atRest = new AtRest<>();
 
     /**
      * The node's API.
@@ -56,11 +46,12 @@ final class CertificateWatch {
     private CertificateWatch(RaftNode<?> node, TlsFiles tls, Clock clock, MeterRegistry meters, Api api) {
         this.node = node;
         this.api = api;
-        this.files = Stream.concat(Stream.of(tls.certificate(), tls.key(), tls.authorities()), api.files().stream())
-                .toList();
+        this.files = new CertificateFiles(
+                Stream.concat(Stream.of(tls.certificate(), tls.key(), tls.authorities()), api.files().stream())
+                        .toList(),
+                clock, this::reload, why -> LOG.error("the certificate files changed and cannot be used: {}; the former"
+                        + " certificate stays active until they are corrected", why));
         this.clock = clock;
-        this.digest = new Reread<>(files, clock, this::digest);
-        this.active = digest().orElse("");
         this.certificate = MultiGauge.builder("althing.certificate.expiry").baseUnit("timestamp_seconds")
                 .description("When the certificate shown to other nodes ends, in seconds since 1970").register(meters);
         Gauge.builder("althing.certificate.authorities", node,
@@ -70,7 +61,7 @@ final class CertificateWatch {
         Gauge.builder("althing.certificate.authority.expiry", node,
                 n -> n.certificates().map(c -> c.authoritiesEnd().getEpochSecond()).orElse(0L))
                 .baseUnit("timestamp_seconds").description("When the first trusted authority ends").register(meters);
-        Gauge.builder("althing.certificate.unfit", unfit, AtomicInteger::get)
+        Gauge.builder("althing.certificate.unfit", files, watched -> watched.unfit() ? 1 : 0)
                 .description("1 if the certificate files cannot be used, so that the former certificate stays active")
                 .register(meters);
     }
@@ -97,31 +88,15 @@ final class CertificateWatch {
         if (clock.instant().isAfter(warned.plus(WARNINGS_APART))) {
             warn();
         }
-        digest.get().flatMap(atRest::look).ifPresent(now -> {
-            boolean changed = !now.equals(active);
-            if (changed || unfit.get() > 0) {
-                active = now;
-                reload(changed);
-            }
-        });
+        files.look();
     }
 
-    /** @param changed whether the files are others than at the last try */
-    private void reload(boolean changed) {
-        try {
-            node.reloadCertificates();
-            api.reload().run();
-            unfit.set(0);
-            show();
-            warn();
-            LOG.info("new certificate files are active: {}", node.certificates().orElseThrow());
-        } catch (IOException | IllegalStateException e) {
-            unfit.set(1);
-            if (changed) {
-                LOG.error("the certificate files changed and cannot be used: {}; the former certificate stays "
-                        + "active until they are corrected", e.getMessage());
-            }
-        }
+    private void reload() throws IOException {
+        node.reloadCertificates();
+        api.reload().run();
+        show();
+        warn();
+        LOG.info("new certificate files are active: {}", node.certificates().orElseThrow());
     }
 
     private void show() {
@@ -135,21 +110,5 @@ final class CertificateWatch {
                 .ifPresent(c -> LOG
                         .warn("this node's certificate expires at {}; `althing certs rotate` makes a new one, which is "
                                 + "used without a restart", c.ends()));
-    }
-
-    /** Of all files together; empty while one cannot be read. */
-    private Optional<String> digest() {
-        try {
-            MessageDigest digest = Sha256.begin();
-            for (Path file : files) {
-                byte[] bytes = Files.readAllBytes(file);
-                digest.update(bytes);
-                digest.update((byte) bytes.length);
-            }
-            return Optional.of(Sha256.of(digest).value());
-        } catch (IOException e) {
-            LOG.debug("a certificate file cannot be read now; it is looked at again in a second", e);
-            return Optional.empty();
-        }
     }
 }
