@@ -83,7 +83,7 @@ final class ClusterTrustCommand implements Callable<Integer> {
                                 wrote %1$s/trust/%2$d.tlog-policy. Now, in this order:
                                   1. copy it to whoever verifies or watches the log, beside the versions they have
                                   2. give the new key, if there is one, to the nodes that sign with it
-                                  3. copy it beside the others on every node
+                                  3. copy it beside the others on every node; a node needs all earlier versions, too
                                 Each node takes it into force within seconds, once its own keys fit; its log says so, and
                                 /audit/policy answers with the active version. No restart is needed.
                                 Receipts and copies made before are checked by the version they were made under; it stays where it is.

@@ -109,7 +109,8 @@ abstract class GuidedCommand implements Callable<Integer> {
     void spreadTrust(Members members) throws IOException, ConfigException, InterruptedException {
         ClusterHome home = cluster.directory();
         TrustVersions trust = home.trust();
-        Path file = home.path().resolve("trust").resolve(trust.newest() + ".tlog-policy");
+        // a node that lacks an earlier version takes no later one, and does not start with the gap
+        String files = "all files of " + home.path().resolve("trust");
         List<Genesis.Member> all = members.all();
         for (Genesis.Member member : all) {
             if (Files.isDirectory(home.machine(member.node()))) {
@@ -117,7 +118,7 @@ abstract class GuidedCommand implements Callable<Integer> {
             }
             if (!members.runs(member)) {
                 cluster.progress(
-                        member.node() + " does not answer; copy " + file + " into its trust/ before it starts again");
+                        member.node() + " does not answer; copy " + files + " into its trust/ before it starts again");
             }
         }
         await(() -> Optional
@@ -126,7 +127,7 @@ abstract class GuidedCommand implements Callable<Integer> {
                                 .filter(answer -> !answer.ok()).isPresent())
                         .map(member -> member.node().value()).collect(Collectors.joining(", ")))
                 .filter(nodes -> !nodes.isEmpty())
-                .map(nodes -> "you to copy " + file + " into trust/ on " + nodes));
+                .map(nodes -> "you to copy " + files + " into trust/ on " + nodes));
         cluster.progress(
                 "trust policy " + trust.newest() + " is active; give it to everybody who verifies the audit log");
     }

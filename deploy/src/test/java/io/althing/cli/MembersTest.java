@@ -3,6 +3,9 @@ package io.althing.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.client.Endpoints;
+import io.althing.node.KeyFiles;
+import io.althing.node.TrustChange;
+import io.althing.registry.Region;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -44,5 +47,32 @@ class MembersTest {
             assertThat(said.toString()).contains("start or replace ap-1");
             assertThat(us.asked).noneMatch(asked -> asked.line().startsWith("DELETE"));
         }
+    }
+
+    @Test
+    void who_gives_up_a_region_before_its_trust_policy_was_copied_is_asked_for_that_version_too(@TempDir Path town)
+            throws Exception {
+        try (var us = new FakeRegion("us")) {
+            run("cluster init " + town + " --cluster-id town --seed us-1.us@127.0.0.1:7700");
+            new TrustChange(town).write(new TrustChange.Step.Add(new Region("typo"), Optional.empty()));
+            KeyFiles.create(town.resolve("keys/typo.key"));
+            us.answer("GET /v1/regions", 200, "{\"items\": [" + record(us) + "]}");
+
+            assertThat(ask(town, us, "region remove typo --reason mistyped --timeout 0"))
+                    .contains("copy all files of " + town.resolve("trust") + " into trust/ on us-1");
+        }
+    }
+
+    private static String run(String command) {
+        var said = new StringWriter();
+        var out = new PrintWriter(said, true);
+        Althing.commandLine(List.of(), command.split(" ")).setOut(out).setErr(out).execute(command.split(" "));
+        return said.toString();
+    }
+
+    private static String ask(Path town, FakeRegion listed, String command) throws IOException {
+        Path file = town.resolve("endpoints.json");
+        new Endpoints("town", List.of(listed.endpoint()), Optional.empty(), Optional.empty()).write(file);
+        return run(command + " --token secret --target " + file);
     }
 }
