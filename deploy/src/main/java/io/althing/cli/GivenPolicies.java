@@ -59,6 +59,13 @@ record GivenPolicies(List<RegionPolicy> regions, Optional<GlobalPolicy> global) 
                 .distinct().toList())).orElseGet(List::of);
     }
 
+    /** Whether a line of {@link #faults} is about one of these policies: it begins with its region, unless it is about the global one. */
+    boolean hasFileOf(String fault, List<Region> all) {
+        return all.stream().filter(region -> fault.startsWith(region + ": ")).findFirst()
+                .map(region -> regions.stream().anyMatch(policy -> policy.region().equals(region)))
+                .orElseGet(global::isPresent);
+    }
+
     /** What these regions have against each other's policies; empty without a global policy. */
     List<PolicyDiff.Objection> objections() {
         return global.isEmpty()

@@ -118,7 +118,8 @@ final class PolicyCommands {
         GivenPolicies given = GivenPolicies.read(orEmpty(files));
         ApiClient client = cluster.reader();
         ClusterPolicies now = ClusterPolicies.read(client, warner(cluster));
-        PolicyDiff.of(now, given).faults().forEach(warner(cluster));
+        PolicyDiff diff = PolicyDiff.of(now, given);
+        Stream.concat(diff.faults().stream(), diff.ofOthers().stream()).forEach(warner(cluster));
         now.idleAmong(orEmpty(regions)).forEach(warner(cluster));
         RolloutPreview.Situation situation = new PolicyPreview(client, model, version).situation(
                 given.over(now.active()), orEmpty(regions), now.idle(), rps, clock.instant());

@@ -16,6 +16,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -24,9 +25,10 @@ import java.util.stream.Stream;
  * @param changes by the fields of the API's policies
  * @param written the same by the fields of the files, for people
  * @param faults what is wrong with all policies taken together
+ * @param ofOthers what is wrong already with an active policy that is not given; it stops no change
  */
 record PolicyDiff(List<Change> changes, @JsonIgnore List<Change> written, List<Objection> objections,
-        List<String> faults) {
+        List<String> faults, @JsonIgnore List<String> ofOthers) {
     /** @param of a region, or {@code global} */
     record Change(String of, String field, String before, String after) {}
 
@@ -70,7 +72,12 @@ record PolicyDiff(List<Change> changes, @JsonIgnore List<Change> written, List<O
                 objections.addAll(Objection.to(policy, voting));
             }
         }
-        return new PolicyDiff(changes, written, objections, GivenPolicies.faults(then, regions));
+        List<String> before = GivenPolicies.faults(active, regions);
+        Map<Boolean, List<String>> faults = GivenPolicies.faults(then, regions).stream()
+                .collect(
+                        Collectors.partitioningBy(fault -> before.contains(fault) && !given.hasFileOf(fault, regions)));
+        return new PolicyDiff(changes, written, objections, faults.getOrDefault(false, List.of()),
+                faults.getOrDefault(true, List.of()));
     }
 
     private static <T extends Record> List<Change> changes(String of, Class<T> type, T before, T after) {
@@ -88,6 +95,7 @@ record PolicyDiff(List<Change> changes, @JsonIgnore List<Change> written, List<O
     }
 
     int print(ClusterOptions cluster) {
+        ofOthers.forEach(fault -> cluster.progress("warning: " + fault));
         if (cluster.json()) {
             cluster.write(JsonNodes.tree(this));
         } else {

@@ -163,6 +163,15 @@ class PolicyToolsTest {
     }
 
     @Test
+    void a_policy_that_requires_a_removed_region_fails_only_the_diff_of_its_own_file() throws IOException {
+        assertThat(diff("gates: {requires: [{region: gone}]}", "gates: {requires: [{region: gone}]}"))
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(ask("policy", "diff", POLICIES.resolve("eu-west.yaml").toString(),
+                POLICIES.resolve("global.yaml").toString())).isEqualTo(ExitCode.OK);
+        assertThat(err.toString()).contains("warning: us-east: spec.gates.requires is gone");
+    }
+
+    @Test
     void files_are_checked_together_once_a_global_policy_is_among_them() throws IOException {
         String circle = edited("ap-south.yaml", "approvals: {count: 1}",
                 "approvals: {count: 1}\n    requires: [{region: us-east}]");
