@@ -1,19 +1,24 @@
 package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
+import io.althing.registry.Genesis;
 import io.althing.registry.Region;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The keys with which a region's agents sign, as they reported them to the region's node. */
-record AgentKeys(ApiClient client, Region region, Consumer<String> progress) {
+/**
+ * The keys with which a region's agents sign, as they reported them to the region's nodes.
+ *
+ * @param nodes asked besides the one that endpoints.json names
+ */
+record AgentKeys(Members members, Region region, List<Genesis.Member> nodes, Consumer<String> progress) {
     /** An idle agent reports every ten seconds. */
     private static final Duration NEXT_REPORT = Duration.ofSeconds(15);
     private static final Duration PAUSE = Duration.ofMillis(250);
@@ -60,8 +65,9 @@ record AgentKeys(ApiClient client, Region region, Consumer<String> progress) {
 
     private List<JsonNode> reports() {
         try {
-            return client.only(region.value()).need(ApiRequest.get("/v1/agents")).json().path("items").valueStream()
-                    .toList();
+            JsonNode listed = members.client().only(region.value()).need(ApiRequest.get("/v1/agents")).json();
+            return Stream.concat(listed.path("items").valueStream(),
+                    nodes.stream().flatMap(node -> members.agents(node).stream())).toList();
         } catch (UserError e) {
             throw new UserError(ExitCode.REFUSED, "only the node of " + region + " knows with which key its agent"
                     + " signs, and it cannot be asked: start it, leave --via out, or add --force\n  " + e.text(), e);
@@ -75,6 +81,6 @@ record AgentKeys(ApiClient client, Region region, Consumer<String> progress) {
     private String names(List<JsonNode> agents) {
         return agents.stream()
                 .map(agent -> agent.has("name") ? "agent " + Views.text(agent, "name") : "the agent of " + region)
-                .collect(Collectors.joining(", "));
+                .distinct().collect(Collectors.joining(", "));
     }
 }

@@ -64,17 +64,32 @@ final class Members {
 
     /** Those that the registry records; from now on they are asked, too, after the listed regions. */
     List<Genesis.Member> all() {
-        List<Genesis.Member> all = get("/v1/regions").path(
-                "items").valueStream().flatMap(
-                        region -> region.path("nodes").valueStream()
-                                .map(node -> new Genesis.Member(new NodeId(node.path("node").asText()),
-                                        new Region(region.path("region").asText()), node.path("peer").asText())))
-                .toList();
+        List<Genesis.Member> all = get("/v1/regions").path("items").valueStream().flatMap(Members::nodes).toList();
         if (portsInARow() && !cluster.asksOneRegion()) {
             client = client
                     .asking(Stream.concat(client.places().stream(), all.stream().map(this::place)).distinct().toList());
         }
         return all;
+    }
+
+    private static Stream<Genesis.Member> nodes(JsonNode region) {
+        return region.path("nodes").valueStream().map(node -> new Genesis.Member(new NodeId(node.path("node").asText()),
+                new Region(region.path("region").asText()), node.path("peer").asText()));
+    }
+
+    /** Where a region has several nodes, those that answer here. It warns of the others, since only its own node knows what an agent reports. */
+    List<Genesis.Member> answeringOfSeveral(JsonNode region) {
+        List<Genesis.Member> all = nodes(region).toList();
+        if (all.size() < 2) {
+            return List.of();
+        }
+        List<Genesis.Member> answering = all.stream().filter(this::runs).toList();
+        all.stream().filter(member -> !answering.contains(member))
+                .forEach(member -> cluster.progress("warning: agents at " + member.node() + " are not checked: "
+                        + (portsInARow()
+                                ? "it does not answer"
+                                : "only with the directory of `althing cluster init` can every node be asked")));
+        return answering;
     }
 
     List<Genesis.Member> in(Region region) {

@@ -48,9 +48,10 @@ final class RegionCommands {
         if (force && file.isPresent()) {
             throw UserError.usage("--force belongs to --finish or --undo");
         }
-        ApiClient client = cluster.client("admin");
+        var members = new Members(cluster, "admin");
         String path = "/v1/regions/" + region;
-        JsonNode keys = client.need(ApiRequest.get(path)).json().path("publicKeys");
+        JsonNode known = members.get(path);
+        JsonNode keys = known.path("publicKeys");
         boolean both = keys.size() > 1;
         if (both && file.isPresent()) {
             throw new UserError(ExitCode.REFUSED, region + " has a new key already, which counts beside the former one;"
@@ -62,7 +63,7 @@ final class RegionCommands {
         }
         String stays = keys.path(undo ? 1 : 0).asText();
         if (both && !force) {
-            new AgentKeys(client, region, cluster::progress).require(stays);
+            new AgentKeys(members, region, members.answeringOfSeveral(known), cluster::progress).require(stays);
         }
         ObjectNode body = JsonNodes.object();
         file.map(RegionCommands::newKey).ifPresent(body.withArray("publicKeys")::add);
@@ -70,7 +71,7 @@ final class RegionCommands {
         String done = both
                 ? region + " signs with its " + (undo ? "former" : "new") + " key alone"
                 : region + " has one key only, so no key was taken out";
-        return cluster.print(putKeys(client, ApiRequest.put(path + "/keys", body), file),
+        return cluster.print(putKeys(members.client(), ApiRequest.put(path + "/keys", body), file),
                 (json, out) -> out.println(file.map(made -> "the new key of " + region + " is in " + made
                         + "; move it to where the agent's 'key' is, then: althing region key " + region + " --finish")
                         .orElse(done)));

@@ -37,6 +37,7 @@ final class RegionDrainCommand extends GuidedCommand {
             members.change(ApiRequest.post(path + "/hold", JsonNodes.object().put("reason", reason)));
             cluster.progress(region + " is on hold");
         }
+        var unused = members.answeringOfSeveral(members.get(path));
         awaitLull(members, path);
         for (String model : served(members.get(path))) {
             ObjectNode body = JsonNodes.object().put("reason", reason);

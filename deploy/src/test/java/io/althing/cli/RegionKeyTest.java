@@ -7,6 +7,7 @@ import io.althing.client.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -115,6 +116,37 @@ class RegionKeyTest {
         assertThat(key("--finish")).isEqualTo(ExitCode.REFUSED);
         assertThat(eu.asked).extracting(FakeRegion.Asked::line).noneMatch(line -> line.startsWith("PUT"));
         assertThat(said.toString()).contains("cannot be asked", "--force");
+    }
+
+    private void hasSecondNode(FakeRegion second) {
+        agentSignsWith("new", "new");
+        eu.answer("GET /v1/cluster", 200, "{\"node\":\"eu-1\"}").answer("GET /v1/regions/eu-west", 200, """
+                {"region": "eu-west", "publicKeys": ["new", "former"],
+                 "nodes": [{"node": "eu-1", "peer": "127.0.0.1:%d"}, {"node": "eu-2", "peer": "127.0.0.1:%d"}]}"""
+                .formatted(eu.endpoint().api().getPort() - 1, second.endpoint().api().getPort() - 1));
+        String report = "{\"items\":[{\"name\":\"standby\",\"at\":\"%d\",\"publicKey\":\"former\"}]}";
+        second.answer("GET /v1/cluster", 200, "{\"node\":\"eu-2\"}")
+                .answerOnce("GET /v1/agents", 200, report.formatted(1))
+                .answer("GET /v1/agents", 200, report.formatted(2));
+    }
+
+    @Test
+    void an_agent_at_a_second_node_of_the_region_is_not_shut_out() throws IOException {
+        try (var second = new FakeRegion("eu-west")) {
+            hasSecondNode(second);
+            Files.createDirectory(dir.resolve("machines"));
+            assertThat(key("--finish")).isEqualTo(ExitCode.REFUSED);
+            assertThat(said.toString()).contains("this would shut out agent standby");
+        }
+    }
+
+    @Test
+    void a_second_node_that_cannot_be_asked_is_named() throws IOException {
+        try (var second = new FakeRegion("eu-west")) {
+            hasSecondNode(second);
+            assertThat(key("--finish")).isEqualTo(ExitCode.OK);
+            assertThat(said.toString()).contains("agents at eu-2 are not checked").doesNotContain("at eu-1");
+        }
     }
 
     @Test
