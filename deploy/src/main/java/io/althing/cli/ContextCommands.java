@@ -47,7 +47,7 @@ final class ContextCommands {
         Path file = target.toAbsolutePath().normalize();
         Optional<Contexts.Context> before = Optional.ofNullable(contexts.get(name));
         Optional<Path> kept = token.map(given -> given.toAbsolutePath().normalize())
-                .or(() -> before.filter(known -> known.target().equals(file)).flatMap(Contexts.Context::tokenFile));
+                .or(() -> before.filter(known -> known.isAt(file)).flatMap(Contexts.Context::tokenFile));
         if (kept.isEmpty()) {
             before.flatMap(Contexts.Context::tokenFile)
                     .ifPresent(former -> output.progress(name + " no longer acts with "

@@ -61,6 +61,13 @@ class ContextCommandsTest {
     }
 
     @Test
+    void a_context_that_is_set_again_by_a_link_to_its_file_keeps_its_token() throws IOException {
+        set("town.json", "--token-file", token.toString());
+        Files.createSymbolicLink(dir.resolve("link.json"), dir.resolve("town.json"));
+        assertThat(set("link.json")).contains(token);
+    }
+
+    @Test
     void a_token_does_not_follow_its_context_to_another_cluster_and_the_command_says_so() throws IOException {
         set("town.json", "--token-file", token.toString());
         assertThat(set("village.json")).isEmpty();
