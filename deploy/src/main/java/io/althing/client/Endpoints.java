@@ -28,6 +28,7 @@ public record Endpoints(String cluster, List<RegionEndpoint> regions,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<URI> control,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> authorities) {
     private static final JsonMapper JSON = JsonNodes.mapper();
+    private static final int HIGHEST_PORT = 65_535;
     private static final String NO_REGIONS = " names no regions: it is not a cluster's endpoints.json";
 
     /** Copies the list. */
@@ -63,7 +64,7 @@ public record Endpoints(String cluster, List<RegionEndpoint> regions,
                     throw UserError.usage(file + ": api of " + region.region()
                             + " must be an address that begins with https:// or http://");
                 }
-                if (region.api().getHost() == null) {
+                if (region.api().getHost() == null || region.api().getPort() > HIGHEST_PORT) {
                     throw UserError.usage(file + ": api of " + region.region() + " has no valid host and port;"
                             + " write a name of letters, digits, dots and dashes (no underscores), or an IP address");
                 }

@@ -1,14 +1,19 @@
 package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
+import io.althing.client.UserError;
 import io.althing.node.ConfigException;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -39,5 +44,13 @@ class MistakesTest {
             log.detachAppender(lines);
         }
         assertThat(lines.list).extracting(ILoggingEvent::getFormattedMessage).containsExactly("node.json is empty");
+    }
+
+    @Test
+    void a_port_with_a_digit_too_many_is_a_mistake_of_the_file(@TempDir Path town) throws IOException {
+        Path file = Files.writeString(town.resolve("endpoints.json"), """
+                {"cluster": "town", "regions": [{"region": "us", "api": "https://127.0.0.1:77011"}]}""");
+        assertThatThrownBy(() -> Endpoints.read(file)).isInstanceOf(UserError.class)
+                .hasMessageContaining("api of us has no valid host and port");
     }
 }
