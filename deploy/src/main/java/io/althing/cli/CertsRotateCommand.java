@@ -80,7 +80,8 @@ final class CertsRotateCommand implements Callable<Integer> {
                 .succeeded(days.map(CertsCommands::life).orElse(CertificateAuthority.AUTHORITY_LIFE));
         tell(next, all);
         say("a new authority in " + authority + "; " + all.size() + " nodes are told to trust both."
-                + " Copy authorities.pem to every node, wait until each shows althing_certificate_authorities 2,"
+                + " Copy authorities.pem to every node and agent, and to where every copy of endpoints.json names it."
+                + " Wait until each node shows althing_certificate_authorities 2,"
                 + " then rotate the nodes");
     }
 
