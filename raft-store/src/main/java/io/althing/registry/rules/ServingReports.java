@@ -157,8 +157,7 @@ final class ServingReports {
                 && targets.stream().noneMatch(t -> t.serving(rollout.version()))) {
             Rollbacks.everywhere(story, rollout, WayBack.Harm.NONE, why);
         } else {
-            story.addAll(WayBack.leave(story.state(), place.part(), rollout.model(), rollout.version(),
-                    WayBack.Harm.NONE, why));
+            story.addAll(WayBack.unloaded(story.state(), place.part(), rollout.model(), rollout.version(), why));
         }
     }
 

@@ -140,4 +140,26 @@ final class WayBack {
         target.ifPresent(t -> events.add(new Event.TargetChanged(model, part.region(), goal, Optional.empty(), why)));
         return events;
     }
+
+    /** The same for a version that the region cannot serve. Without a way back, its users stay on the version that they have not left yet. */
+    static List<Event> unloaded(RegistryState state, RegionRollout part, ModelName model, VersionId version,
+            String why) {
+        return state.get(Table.TARGETS, Table.key(model, part.region()))
+                .filter(t -> FeatureLevel.agreed(state) >= FeatureLevel.SERVED_BEFORE
+                        && of(state, t, version).isEmpty())
+                .flatMap(t -> part.previous().filter(before -> !before.equals(version) && mayStay(state, t, before)))
+                .map(before -> List.<Event>of(
+                        new Event.RegionRolledBack(part.rollout(), part.region(), false, false, part.lastCheck(),
+                                why + "; it keeps " + before + " for want of another version"),
+                        new Event.TargetChanged(model, part.region(), Optional.of(before), Optional.empty(), why)))
+                .orElseGet(() -> leave(state, part, model, version, Harm.NONE, why));
+    }
+
+    /** Whether the version is the region's stable one by its last report, and nothing was decided against it since the region got this target. */
+    private static boolean mayStay(RegistryState state, ServingTarget target, VersionId version) {
+        return target.actual().flatMap(ServingTarget.Actual::stable).equals(Optional.of(version))
+                && state.get(Table.LAST_ROLLBACKS, Table.key(target.model(), target.region())).isEmpty()
+                && state.get(Table.VERSIONS, Table.key(target.model(), version))
+                        .filter(v -> v.quarantine().isEmpty() || v.revision() < target.index()).isPresent();
+    }
 }
