@@ -7,6 +7,7 @@ import io.althing.registry.ModelName;
 import io.althing.registry.Outcome;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
+import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
@@ -33,19 +34,21 @@ final class LateVerdict {
         return asked.state().get(Table.TARGETS, Table.key(rollout.model(), place.part().region()))
                 .filter(t -> (asked.follows(FeatureLevel.RULES) && !rollout.state().analysed() && (place.part().full()
                         || (!place.part().open() && check > place.part().lastCheck())))
-                        || (asked.follows(FeatureLevel.LATE_HARM) && unheard(place.part(), check)))
+                        || (asked.follows(FeatureLevel.LATE_HARM) && unheard(asked.state(), place.part(), check)))
                 .filter(t -> t.stable().equals(Optional.of(rollout.version())));
     }
 
     /** Agents of one region count their checks apart, so a low number alone does not show that a verdict was heard. */
-    private static boolean unheard(RegionRollout part, long check) {
+    private static boolean unheard(RegistryState state, RegionRollout part, long check) {
         return part.phase() == RegionRollout.Phase.ROLLED_BACK && part.step() >= 0
-                && (check > part.lastCheck() || !heard(part));
+                && (check > part.lastCheck() || !heard(state, part));
     }
 
     /** Whether the region left the rollout by its own verdict. */
-    static boolean heard(RegionRollout part) {
-        return part.why().startsWith(FAILED);
+    static boolean heard(RegistryState state, RegionRollout part) {
+        return FeatureLevel.agreed(state) < FeatureLevel.SERVED_BEFORE
+                ? part.why().startsWith(FAILED)
+                : part.why().startsWith(FAILED + ":") || part.why().startsWith(FAILED + " in " + part.region() + ",");
     }
 
     static Outcome taken(DecisionContext asked, Command.OpenRollbackVote command, RolloutSteps.Place place,

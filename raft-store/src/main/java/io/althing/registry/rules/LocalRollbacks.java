@@ -82,7 +82,7 @@ final class LocalRollbacks {
                 && Policies.global(state, rollout.policySet()).rollbackVote()
                         .abortScope() != GlobalPolicy.AbortScope.FLEET
                 && brings.filter(r -> !r.id().equals(rollout.id())).isEmpty();
-        return !LateVerdict.heard(place.part()) && !settled
+        return !LateVerdict.heard(state, place.part()) && !settled
                 && (!quarantined(state, rollout) || brings.isPresent() || Rollbacks.served(state, rollout));
     }
 
