@@ -137,6 +137,14 @@ final class Departure {
                 || (part.full() && RolloutEnd.unconfirmed(state, rollout).contains(part.region()));
     }
 
+    /** Whether the region left the rollout by a hold or an absence, and serves its version by an earlier one. */
+    static boolean servesOn(RegistryState state, Rollout rollout, RegionRollout part) {
+        return FeatureLevel.agreed(state) >= FeatureLevel.SERVED_BEFORE && excused(state, part)
+                && part.previous().equals(Optional.of(rollout.version()))
+                && state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
+                        .filter(t -> t.serving(rollout.version())).isPresent();
+    }
+
     static boolean excused(RegistryState state, RegionRollout part) {
         return state.get(Table.EXCUSES, Table.key(part.rollout(), part.region())).isPresent();
     }

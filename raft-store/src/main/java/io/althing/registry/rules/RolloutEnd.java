@@ -280,8 +280,12 @@ public final class RolloutEnd {
                             + back.stream().map(p -> "; " + p.why()).collect(Collectors.joining()));
         }
         if (!back.isEmpty()) {
-            return moved(rollout, Rollout.State.SUCCEEDED_PARTLY, "served everywhere but in "
-                    + back.stream().map(p -> p.region() + " (" + p.why() + ")").collect(Collectors.joining(", ")));
+            String why = "served everywhere but in "
+                    + back.stream().map(p -> p.region() + " (" + p.why() + ")").collect(Collectors.joining(", "));
+            return Stream.concat(moved(rollout, Rollout.State.SUCCEEDED_PARTLY, why).stream(),
+                    cleared(state, rollout, "every region serves " + rollout.version())
+                            .filter(event -> back.stream().allMatch(p -> Departure.servesOn(state, rollout, p))))
+                    .toList();
         }
         List<Region> held = Regions.all(state).stream()
                 .filter(r -> !rollout.scope().contains(r) && !Regions.takesPart(state, r)).toList();
