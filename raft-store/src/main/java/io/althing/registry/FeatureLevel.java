@@ -59,7 +59,8 @@ public final class FeatureLevel {
 
     /**
      * From this level on, late harm or an outage during a rollout takes its version from no region that had it before, a person's pass ends when
-     * another window denies steps, and a region that was absent at a rollout's request holds none of its gates when it returns.
+     * another window denies steps, and a region that was absent at a rollout's request holds none of its gates when it returns. A version that cannot be
+     * loaded takes the model from no region, one region's late harm does not stand for another's, and a hold prolongs no quarantine.
      */
     public static final int SERVED_BEFORE = 10;
 

@@ -137,6 +137,91 @@ class ServedBeforeStoryTest {
         assertThat(List.of(CommandRules.grows(no), CommandRules.goesForward(no))).containsOnly(false);
     }
 
+    @Test
+    void a_fix_that_does_not_load_leaves_a_region_the_version_that_it_had_to_keep() {
+        euGoesAllAtOnce();
+        town.promote(town.rollout(V2, AP), AP);
+        town.does(OPERATOR, town.rollback(Optional.of(V1)));
+        RolloutId fix = town.rollout(V2, EU);
+        town.advance(fix, EU);
+        euCannotServe(V2);
+        assertThat(town.target(EU).words()).isEqualTo("v1");
+        assertThat(town.rollout(fix).why()).contains("cannot serve digits v2", "it keeps v1");
+        town.confirm(EU);
+        assertThat(town.rollout(fix).state()).isEqualTo(Rollout.State.ROLLED_BACK);
+    }
+
+    @Test
+    void a_rollout_during_an_outage_does_not_take_the_model_from_a_region() {
+        euGoesAllAtOnce();
+        euCannotServe(V1);
+        town.advance(town.rollout(V2, EU), EU);
+        euCannotServe(V2);
+        assertThat(town.target(EU).words()).isEqualTo("v1");
+    }
+
+    @Test
+    void a_version_that_was_rolled_back_while_the_fix_loaded_is_not_kept() {
+        for (Region[] regions : new Region[][]{{}, {EU}}) {
+            euGoesAllAtOnce();
+            town.advance(town.rollout(V2, EU), EU);
+            town.does(OPERATOR, town.rollback(Optional.of(V1), regions));
+            euCannotServe(V2);
+            assertThat(town.target(EU).stable()).isEmpty();
+        }
+    }
+
+    @Test
+    void late_harm_counts_although_the_late_harm_of_another_region_ended_its_rollout() {
+        RolloutId first = town.rollout(V2, US);
+        town.advance(first, US);
+        town.absent(US);
+        RolloutId second = town.rollout(V2, AP);
+        town.advance(second, AP);
+        town.confirm(AP);
+        town.does(Town.agent(US), Papers.alone(US, first, 1, true));
+        town.advance(town.rollout(V2, EU), EU);
+        town.does(Town.agent(AP), Papers.alone(AP, second, 1, true));
+        assertThat(town.target(EU).words()).isEqualTo("v1");
+    }
+
+    @Test
+    void a_version_that_every_region_serves_is_good_again_although_one_was_put_on_hold() {
+        secondTryWhileApIsHeld(true);
+        assertThat(town.stored(V2).quarantine()).isEmpty();
+    }
+
+    @Test
+    void a_version_stays_quarantined_while_a_region_on_hold_lacks_it() {
+        secondTryWhileApIsHeld(false);
+        assertThat(town.stored(V2).quarantine()).isPresent();
+    }
+
+    private void secondTryWhileApIsHeld(boolean apHasIt) {
+        town.live(V2);
+        town.does(OPERATOR, town.rollback(Optional.of(V2)));
+        town.confirmAll();
+        if (apHasIt) {
+            town.promote(town.rollout(V2, AP), AP);
+        }
+        RolloutId id = town.rollout(V2);
+        town.does(OPERATOR, new Command.HoldRegion(AP, "new machines"));
+        town.promote(id, US);
+        town.passes(1_000);
+        town.promote(id, EU);
+        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
+    }
+
+    private void euGoesAllAtOnce() {
+        town = Town.serving(
+                p -> p.region().equals(EU) ? p.withSteps(List.of(new RegionPolicy.Step.SetWeight(10_000))) : p, g -> g);
+    }
+
+    private void euCannotServe(VersionId version) {
+        town.does(Town.agent(EU), new Command.ReportUnservable(DIGITS, EU, town.target(EU).index(), version,
+                "the model server is away", Town.signed(EU)));
+    }
+
     private RolloutId lateHarmWhileAnotherRegionCatchesUp() {
         RolloutId first = town.rollout(V2, AP, US);
         town.promote(first, AP);
