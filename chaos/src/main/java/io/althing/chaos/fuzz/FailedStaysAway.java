@@ -41,9 +41,18 @@ final class FailedStaysAway implements Promise {
         targets.changed(moment, (before, target) -> {
             Optional<VersionId> was = before.flatMap(ServingTarget::stable);
             target.stable().filter(v -> !was.equals(Optional.of(v)) || now.contains(key(target.model(), v)))
-                    .filter(v -> !lastChoice(moment, target, v)).ifPresent(v -> judge(target, v, wrong));
+                    .filter(v -> !lastChoice(moment, target, v) && !neverLeft(moment, before, v))
+                    .ifPresent(v -> judge(target, v, wrong));
             target.canary().ifPresent(share -> judge(target, share.version(), wrong));
         });
+    }
+
+    /** The next version did not load, so users still get this one. */
+    private static boolean neverLeft(Moment moment, Optional<ServingTarget> before, VersionId version) {
+        return moment.command().filter(command -> command instanceof Command.ReportUnservable report
+                && !report.version().equals(version)).isPresent()
+                && before.flatMap(ServingTarget::actual).flatMap(ServingTarget.Actual::stable)
+                        .equals(Optional.of(version));
     }
 
     /** A rollback of another version leads to one in doubt where there is no other, and that may end its rollout and so quarantine it. */
