@@ -22,6 +22,9 @@ final class AnalysisTime {
     /** The last check of the step that had all numbers; its beginning if there was none. */
     private long completeAt;
     private boolean lacking;
+    private boolean counting;
+    /** Time of the step whose numbers will never come. */
+    private Duration missed = Duration.ZERO;
 
     /** @param awaited how long the labels that decide anything are waited for */
     AnalysisTime(CanaryAnalysis analysis, Duration awaited) {
@@ -48,14 +51,22 @@ final class AnalysisTime {
         passes(now, false);
         since = now.nanos();
         completeAt = since;
+        counting = false;
+        missed = Duration.ZERO;
         watchedEarlier = earlier;
         beforeStep = analysis.lasted(now.wall());
         beforeStart = beforeStart.or(() -> Optional.of(beforeStep));
     }
 
-    /** A check is taken. The time that lacks its numbers is not watched until they come. */
-    void checked(AgentTime now, boolean complete) {
+    /**
+     * A check is taken. The time that lacks its numbers is not watched until they come, and they come only if counting had begun.
+     *
+     * @param counted whether it has requests of the canary
+     */
+    void checked(AgentTime now, boolean complete, boolean counted) {
         passes(now, false);
+        missed = complete && !counting ? unwatched() : missed;
+        counting |= counted;
         lacking = !complete;
         completeAt = complete ? now.nanos() : completeAt;
     }
@@ -70,7 +81,7 @@ final class AnalysisTime {
     }
 
     private Duration unwatched() {
-        return seenAt.filter(now -> lacking).map(now -> now.since(completeAt)).orElse(Duration.ZERO);
+        return seenAt.filter(now -> lacking).map(now -> now.since(completeAt)).orElse(Duration.ZERO).plus(missed);
     }
 
     /** How much of the analysis' time the step has had since it was entered. */

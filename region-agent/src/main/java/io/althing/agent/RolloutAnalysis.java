@@ -280,7 +280,7 @@ final class RolloutAnalysis {
         if (closed) {
             return;
         }
-        time.checked(now, lacking.isEmpty());
+        time.checked(now, lacking.isEmpty(), windows.canary().requests() > 0);
         hindrances.check(windows, visits, counting != Observations.Counting.REQUESTS, lacking);
         hindrances.ceilings().forEach(analysis::ceiling);
         if (counting == Observations.Counting.REQUESTS) {

@@ -70,12 +70,31 @@ class PrometheusUsersTest extends UsersStory {
         policy(steps("{setWeight: 50}"), BRISK, ERRORS, "monitoring: {holdback: 20, duration: 4s}");
         RolloutId id = world.rollout(V2, AP);
         world.until("monitored", () -> world.state(id) == Rollout.State.MONITORING);
+        world.passes(2_500);
         prometheus.down = true;
         world.passes(6_000);
         assertThat(world.state(id)).isEqualTo(Rollout.State.MONITORING);
 
         prometheus.down = false;
         world.passes(2_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.SUCCEEDED);
+    }
+
+    @Test
+    void a_monitoring_makes_up_for_the_time_after_a_restart_of_which_nothing_is_counted() {
+        users.perTick = 30;
+        policy(steps("{setWeight: 50}"), BRISK, ERRORS, "monitoring: {holdback: 20, duration: 4s}");
+        RolloutId id = world.rollout(V2, AP);
+        world.until("monitored", () -> world.state(id) == Rollout.State.MONITORING);
+        world.passes(1_200);
+        prometheus.down = true;
+        world.station(AP).restart();
+        world.passes(4_000);
+        prometheus.down = false;
+        world.passes(3_500);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.MONITORING);
+
+        world.passes(3_000);
         assertThat(world.state(id)).isEqualTo(Rollout.State.SUCCEEDED);
     }
 
