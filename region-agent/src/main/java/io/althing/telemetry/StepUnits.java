@@ -273,7 +273,7 @@ final class StepUnits {
     }
 
     /**
-     * Goes on from a snapshot; units met since the start stay met. One of a mirrored step says nothing once the candidate is live. Those of earlier
+     * Goes on from a snapshot; units met since the start are forgotten. One of a mirrored step says nothing once the candidate is live. Those of earlier
      * builds end after the lost labels, the delayed units or the visits.
      *
      * @throws IllegalArgumentException if the bytes are not one
@@ -295,6 +295,7 @@ final class StepUnits {
                 stored.turnedAway.load(in);
                 stored.delayed.load(in);
             }
+            clearStep();
             if (!mirrored || !placement.live()) {
                 placement.resume(stored.placement, mirrored);
                 stored.earlier.forEach(earlier::add);

@@ -191,12 +191,15 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
     }
 
     /**
-     * Goes on counting a rollout's running step.
+     * Goes on counting a rollout's running step. What was counted since the start is dropped: it may be of units that had counted before.
      *
      * @throws IllegalArgumentException if the bytes are not of {@link #counted}
      */
     public void resume(ModelName model, RolloutId rollout, byte[] counted) {
         units(model, rollout).resume(counted);
+        arms(model, rollout).forEach(arm -> arm.cohorts.drain());
+        sightings.remove(new Trial(model, rollout));
+        join(model).forget(rollout);
     }
 
     /**

@@ -133,7 +133,12 @@ class RolloutAnalysesTest {
 
         /** The same where they were routed by another weight than that of now. */
         AnalysisState everybodyAsked(int weight, int now) {
-            for (int u = 0; u < USERS; u++) {
+            ask(USERS, weight);
+            return check(now);
+        }
+
+        void ask(int users, int weight) {
+            for (int u = 0; u < users; u++) {
                 String unit = "user-" + u;
                 boolean canary = Bucketing.bucket("salt", unit) < weight;
                 telemetry.arm(new ArmKey(DIGITS, canary ? V2 : V1, Optional.of(ROLLOUT),
@@ -141,7 +146,6 @@ class RolloutAnalysesTest {
                         .answered(new Answered("request-" + requests++, unit, Cause.BUCKET, u % 10 == 0, 1_000_000,
                                 Optional.of(V1), Optional.of("7"), Optional.empty()));
             }
-            return check(now);
         }
 
         long counted() {
@@ -201,6 +205,18 @@ class RolloutAnalysesTest {
         assertThat(after.stepCanary()).isEqualTo(before.stepCanary()).isPositive();
         assertThat(after.stepStable()).isEqualTo(before.stepStable());
         assertThat(after.evidence().check()).isEqualTo(2);
+    }
+
+    @Test
+    void users_who_come_after_a_restart_before_the_analysis_goes_on_count_once() {
+        new Agent().step(0, 1_000).everybodyAsks(1_000);
+        Agent second = new Agent();
+        second.ask(USERS + 500, 1_000);
+
+        second.step(0, 1_000).ask(USERS + 500, 1_000);
+        second.check(1_000);
+
+        assertThat(second.counted()).isEqualTo(USERS + 500);
     }
 
     @Test
