@@ -16,6 +16,7 @@ import io.althing.canary.Arm;
 import io.althing.telemetry.ArmWindow;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -159,11 +160,11 @@ final class Hindrances {
         return edge.toNanos() / 1e6;
     }
 
-    private Optional<String> beyond(Duration edge, List<MetricCounts> totals) {
+    private Optional<String> beyond(Duration edge, List<MetricCounts> ofStep) {
         double millis = millis(edge);
         return Gating.metrics(matter.policy()).stream()
                 .filter(rule -> MetricNames.source(rule) == MetricNames.Source.LATENCIES)
-                .filter(rule -> totals.stream().anyMatch(counts -> counts.metric().equals(rule.name())
+                .filter(rule -> ofStep.stream().anyMatch(counts -> counts.metric().equals(rule.name())
                         && Level.of(AnalysisSettings.metric(rule).kind(), counts.canary()).orElse(0) > millis))
                 .findFirst()
                 .map(rule -> rule.name() + " of the canary is above the last latency bucket, which ends at "
@@ -176,8 +177,8 @@ final class Hindrances {
     }
 
     /** The first of them, for people. */
-    Optional<String> first(List<MetricCounts> totals) {
-        return missing.or(() -> lastBucket.flatMap(edge -> beyond(edge, totals)))
+    Optional<String> first(Supplier<List<MetricCounts>> ofStep) {
+        return missing.or(() -> lastBucket.flatMap(edge -> beyond(edge, ofStep.get())))
                 .or(() -> Gating.needs(matter.policy(), MetricNames.Source.LABELS)
                         ? labels.doubt(matter.model(), unequal)
                         : Optional.empty());

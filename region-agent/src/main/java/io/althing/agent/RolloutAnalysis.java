@@ -361,7 +361,7 @@ final class RolloutAnalysis {
 
     /** Why nothing goes forward by what is known; empty if it may. */
     Optional<String> lacking() {
-        return hindrances.first(totals()).or(analysis::cutAtZero).or(analysis::offGrid)
+        return hindrances.first(analysis::ofStep).or(analysis::cutAtZero).or(analysis::offGrid)
                 .or(() -> last.filter(check -> current).map(Check::totals).flatMap(absence::lacking));
     }
 

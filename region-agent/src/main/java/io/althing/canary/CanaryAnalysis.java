@@ -60,8 +60,7 @@ public final class CanaryAnalysis {
     /**
      * Tells what stable showed before the rollout. Improves the first checks; proves nothing by itself.
      *
-     * @throws IllegalArgumentException
-     *             if there is no such metric or the counts are off its grid
+     * @throws IllegalArgumentException if there is no such metric or the counts are off its grid
      */
     public void history(String metric, ArmCounts stable) {
         process(metric).history(stable);
@@ -117,10 +116,8 @@ public final class CanaryAnalysis {
     /**
      * Counts a batch of a rate.
      *
-     * @param bad
-     *            how many of the {@code n} were harmful: errors, or wrong answers for an accuracy
-     * @throws IllegalArgumentException
-     *             if there is no such rate or not 0 ≤ bad ≤ n
+     * @param bad how many of the {@code n} were harmful: errors, or wrong answers for an accuracy
+     * @throws IllegalArgumentException if there is no such rate or not 0 ≤ bad ≤ n
      */
     public void record(Arm arm, String metric, long bad, long n) {
         if (bad < 0 || bad > n) {
@@ -133,8 +130,7 @@ public final class CanaryAnalysis {
     /**
      * Counts one value.
      *
-     * @param value
-     *            in the metric's own sense: 1 for an error, 1 for a right answer of an accuracy, milliseconds for latency
+     * @param value in the metric's own sense: 1 for an error, 1 for a right answer of an accuracy, milliseconds for latency
      */
     public void record(Arm arm, String metric, double value) {
         process(metric).add(arm, value);
@@ -143,8 +139,7 @@ public final class CanaryAnalysis {
     /**
      * A counter of one rate that shows the evidence after every request.
      *
-     * @throws IllegalArgumentException
-     *             if there is no such rate
+     * @throws IllegalArgumentException if there is no such rate
      */
     public RateCounter counter(String metric) {
         return new RateCounter(rate(metric), () -> weight / (double) StepStart.FULL);
@@ -173,8 +168,7 @@ public final class CanaryAnalysis {
     /**
      * Counts labels that were waited for elsewhere, so that uneven labelling is noticed.
      *
-     * @param labelled
-     *            how many of the {@code entered} units had their label in time
+     * @param labelled how many of the {@code entered} units had their label in time
      */
     public void labels(Arm arm, String metric, long labelled, long entered) {
         if (labelled < 0 || labelled > entered) {
@@ -254,6 +248,11 @@ public final class CanaryAnalysis {
     /** The metric's source only guesses at values above this: nothing proves safety while the canary lies there. Not part of a snapshot. */
     public void ceiling(String metric, double value) {
         process(metric).ceiling(value);
+    }
+
+    /** What each metric showed in the step's closed checks. */
+    public List<MetricCounts> ofStep() {
+        return metrics.values().stream().map(MetricProcess::ofStep).toList();
     }
 
     /** Whether the canary's share may be another in each check from now on, as under a bandit. Not part of a snapshot. */
@@ -364,8 +363,7 @@ public final class CanaryAnalysis {
     /**
      * Continues from a snapshot taken under the same settings.
      *
-     * @throws IllegalArgumentException
-     *             if the bytes are not such a snapshot
+     * @throws IllegalArgumentException if the bytes are not such a snapshot
      */
     public static CanaryAnalysis restore(CanarySettings settings, byte[] snapshot) {
         CanaryAnalysis analysis = new CanaryAnalysis(settings);

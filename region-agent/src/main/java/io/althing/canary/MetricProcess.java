@@ -121,7 +121,7 @@ final class MetricProcess {
     /** Whether values were counted as others, which makes the arms look alike. A proof of safety made of them would outlast their correction. */
     private boolean distorted() {
         return offGrid() || cut() || ceiling.stream().anyMatch(most -> Level
-                .of(settings.kind(), cumulative().plus(counts(open)).canary()).orElse(0) > most);
+                .of(settings.kind(), ofStep().plus(counts(open)).canary()).orElse(0) > most);
     }
 
     void shifting(boolean share) {
@@ -273,6 +273,10 @@ final class MetricProcess {
 
     MetricCounts cumulative() {
         return counts(totals);
+    }
+
+    MetricCounts ofStep() {
+        return counts(step);
     }
 
     MetricEvidence evidence() {

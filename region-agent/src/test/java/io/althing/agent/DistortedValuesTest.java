@@ -58,6 +58,17 @@ class DistortedValuesTest {
         assertThat(after(5, analysis, taking(200), taking(200))).isEqualTo(Finding.PROMOTE);
     }
 
+    @Test
+    void a_long_step_before_does_not_hide_latencies_above_the_last_bucket() {
+        RolloutAnalysis analysis = analysis(
+                "{name: latency_p95, kind: quantile, quantile: 0.95, bad: increase, promoteWithin: {ratio: 1.5}}");
+        analysis.hindrances().lastBucket(Optional.of(Duration.ofMillis(100)));
+        assertThat(after(25, analysis, taking(50), taking(50))).isEqualTo(Finding.PROMOTE);
+        analysis.enter(1, 7_500, time());
+
+        assertThat(after(1, analysis, taking(150), taking(150))).isEqualTo(Finding.PARTIAL);
+    }
+
     private static ArmWindow earning(double most, double oneInTen) {
         return new ArmWindow(1_000, 0, List.of(), LabelCounts.NONE, List.of(new Measured("profit",
                 List.of(new Measured.ValueCount(oneInTen, 100), new Measured.ValueCount(most, 900)))), Outcomes.NONE);
