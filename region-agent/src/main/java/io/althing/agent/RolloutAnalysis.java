@@ -184,6 +184,7 @@ final class RolloutAnalysis {
         nextCheck = now.nanos() + interval().toNanos();
         if (goesOn) {
             settleAt = Optional.of(nextCheck);
+            chosenAt = now.nanos() - interval().toNanos();
             explored().ifPresent(explore -> choose(explore, now));
         } else {
             settleAt = first

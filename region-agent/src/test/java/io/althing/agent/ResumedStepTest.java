@@ -1,0 +1,62 @@
+package io.althing.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.agent.plan.AgentTime;
+import io.althing.agent.plan.AnalysisState.Finding;
+import io.althing.codec.RecordJson;
+import io.althing.telemetry.ArmWindow;
+import io.althing.telemetry.ArmWindows;
+import io.althing.telemetry.LabelCounts;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+/** A step behind a router of the user's own goes on after a restart as it was. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class ResumedStepTest {
+    private static final String ERRORS = "{name: error_rate, kind: rate, bad: increase, rollbackBeyond: {absolute: 0.5}}";
+
+    private Duration uptime = Duration.ofDays(9);
+
+    private AgentTime now() {
+        return new AgentTime(uptime.toNanos(), Instant.EPOCH);
+    }
+
+    private RolloutAnalysis entered(RolloutAnalysis analysis) {
+        analysis.counts(Observations.Counting.REQUESTS);
+        analysis.enter(0, 5_000, now());
+        return analysis;
+    }
+
+    private RolloutAnalysis started(String strategy) {
+        return entered(new RolloutAnalysis(JudgedUsers.matter(strategy, ERRORS, "2m"), 0));
+    }
+
+    private RolloutAnalysis rebooted(RolloutAnalysis before) {
+        var json = new RecordJson();
+        byte[] stored = json.write(RolloutAnalysis.Memory.class, before.memory(Optional.empty(), Optional.empty()));
+        uptime = Duration.ofSeconds(40);
+        return entered(RolloutAnalysis.resume(before.matter(),
+                json.read(RolloutAnalysis.Memory.class, stored, RecordJson.Reading.EXACT)));
+    }
+
+    private Finding check(RolloutAnalysis analysis, int stable, int canary, int failed) {
+        uptime = uptime.plusMinutes(2);
+        analysis.check(new ArmWindows(new ArmWindow(stable, 0, List.of(), LabelCounts.NONE),
+                new ArmWindow(canary, failed, List.of(), LabelCounts.NONE)), now());
+        return analysis.state().finding();
+    }
+
+    @Test
+    void a_bandit_keeps_its_choice_on_a_machine_that_has_just_booted() {
+        RolloutAnalysis before = started("{bandit: {metric: error_rate, floor: 5, ceiling: 50, duration: 10h}}");
+        check(before, 1_000, 1_000, 50);
+
+        assertThat(rebooted(before).state().chosen()).isEqualTo(before.state().chosen()).isZero();
+    }
+}
