@@ -18,6 +18,9 @@ final class Absence {
     private final Gap canary = new Gap();
     private final Gap stable = new Gap();
 
+    /** For each version that has ceased to report, how many requests the other had since; else 0. */
+    record Gaps(long canary, long stable) {}
+
     /** The time since a version's last request. */
     private static final class Gap {
         private Optional<AgentTime> since = Optional.empty();
@@ -29,6 +32,15 @@ final class Absence {
             since = own > 0 ? Optional.of(now) : since;
             requestsOfOther = own > 0 ? 0 : requestsOfOther + other;
             lasting = since.filter(at -> now.since(at.nanos()).compareTo(Scrapes.LATEST) < 0).isEmpty();
+        }
+
+        long missed() {
+            return lasting ? requestsOfOther : 0;
+        }
+
+        void resume(long missed) {
+            lasting = true;
+            requestsOfOther = missed;
         }
 
         Optional<String> lacking(String version, long ownInStep, long otherInStep) {
@@ -44,6 +56,17 @@ final class Absence {
         long ofStable = requests(windows.stable(), visits.stable());
         canary.check(ofCanary, ofStable, now);
         stable.check(ofStable, ofCanary, now);
+    }
+
+    /** What must outlast a restart; empty while both versions report. */
+    Optional<Gaps> kept() {
+        return Optional.of(new Gaps(canary.missed(), stable.missed()))
+                .filter(gaps -> gaps.canary() + gaps.stable() > 0);
+    }
+
+    void resume(Gaps kept) {
+        canary.resume(kept.canary());
+        stable.resume(kept.stable());
     }
 
     /** Regular users are in the visits alone, a metrics server's requests in the window alone. */

@@ -117,8 +117,8 @@ final class RolloutAnalysis {
         }
     }
 
-    /** A step, its weight, and how much of its pause is over; earlier builds do not say that. */
-    record Running(int step, int weightBasisPoints, Optional<Long> watchedMillis) {}
+    /** A step and its weight; unless an earlier build wrote it, how much of its pause is over and who has ceased to report. */
+    record Running(int step, int weightBasisPoints, Optional<Long> watchedMillis, Optional<Absence.Gaps> absent) {}
 
     /**
      * Goes on from a memory.
@@ -140,6 +140,7 @@ final class RolloutAnalysis {
         }
         analysis.time.resume(memory.at());
         analysis.interrupted = memory.running();
+        memory.running().flatMap(Running::absent).ifPresent(analysis.absence::resume);
         return analysis;
     }
 
@@ -149,7 +150,8 @@ final class RolloutAnalysis {
                 counted,
                 step < 0
                         ? interrupted
-                        : Optional.of(new Running(step, weight, Optional.of(time.keptOfStep().toMillis()))),
+                        : Optional.of(new Running(step, weight, Optional.of(time.keptOfStep().toMillis()),
+                                absence.kept())),
                 time.keptUntil());
     }
 

@@ -59,4 +59,15 @@ class ResumedStepTest {
 
         assertThat(rebooted(before).state().chosen()).isEqualTo(before.state().chosen()).isZero();
     }
+
+    @Test
+    void a_canary_that_has_ceased_to_report_holds_the_step_up_until_its_next_request() {
+        RolloutAnalysis before = started("{abTest: {weight: 50, duration: 10h}}");
+        check(before, 100, 100, 0);
+        assertThat(check(before, 30, 0, 0)).isEqualTo(Finding.PARTIAL);
+        RolloutAnalysis after = rebooted(before);
+
+        assertThat(check(after, 5, 0, 0)).isEqualTo(Finding.PARTIAL);
+        assertThat(check(after, 5, 1, 0)).isEqualTo(Finding.CONTINUE);
+    }
 }
