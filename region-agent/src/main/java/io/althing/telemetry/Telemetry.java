@@ -88,8 +88,6 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
         LOG.debug("model {} is now served as {}", actual.model(), actual);
         serves(actual);
         actual.canary().ifPresent(share -> {
-            units.keySet().removeIf(
-                    trial -> trial.model().equals(actual.model()) && !trial.rollout().equals(share.rollout()));
             if (units(actual.model(), share.rollout()).split(share)) {
                 join(actual.model()).newWeight(share, nanoClock.getAsLong());
             }
@@ -102,7 +100,11 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
     */
     public void serves(ActualWeights actual) {
         ActualWeights before = served.put(actual.model(), actual);
-        actual.canary().ifPresent(share -> units(actual.model(), share.rollout()).visits.crossings.split(share, now()));
+        actual.canary().ifPresent(share -> {
+            units.keySet().removeIf(
+                    trial -> trial.model().equals(actual.model()) && !trial.rollout().equals(share.rollout()));
+            units(actual.model(), share.rollout()).visits.crossings.split(share, now());
+        });
         if (before != null && before.stable().isPresent() && !before.stable().equals(actual.stable())) {
             join(actual.model()).newStable();
         }

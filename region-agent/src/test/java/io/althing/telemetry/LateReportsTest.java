@@ -1,0 +1,41 @@
+package io.althing.telemetry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.canary.Arm;
+import io.althing.registry.ModelName;
+import io.althing.registry.RolloutId;
+import io.althing.registry.VersionId;
+import io.althing.serving.ActualWeights;
+import io.althing.serving.Answered;
+import io.althing.serving.ArmKey;
+import io.althing.serving.CanaryShare;
+import io.althing.serving.TrafficSplit.Cause;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class LateReportsTest {
+    private static final ModelName DIGITS = new ModelName("digits");
+    private static final VersionId V1 = new VersionId("v1");
+    private static final RolloutId ENDED = new RolloutId("01JAAAAAAAAAAAAAAAAAAAAAAA");
+    private static final RolloutId NEXT = new RolloutId("01JBBBBBBBBBBBBBBBBBBBBBBB");
+
+    @Test
+    void users_whom_an_own_router_reports_after_their_rollout_are_forgotten_at_the_next() {
+        var telemetry = new Telemetry(new FeedbackJoin.Settings(Duration.ofSeconds(1), 100), () -> 0);
+        telemetry.forget(DIGITS, ENDED);
+        telemetry.arm(new ArmKey(DIGITS, V1, Optional.of(ENDED), Optional.of(Arm.STABLE))).answered(
+                new Answered("r-1", "ann", Cause.BUCKET, false, 1, Optional.of(V1), Optional.empty(),
+                        Optional.empty()));
+        StepUnits late = telemetry.units(DIGITS, ENDED);
+
+        telemetry.serves(new ActualWeights(DIGITS, 1, Optional.of(V1),
+                Optional.of(new CanaryShare(NEXT, new VersionId("v3"), 500, "salt")), Optional.empty()));
+
+        assertThat(telemetry.units(DIGITS, ENDED)).isNotSameAs(late);
+    }
+}
