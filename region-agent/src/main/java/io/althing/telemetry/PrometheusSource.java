@@ -51,7 +51,7 @@ public final class PrometheusSource implements MetricSource {
 
     private final Settings settings;
     private final HttpClient http;
-    private final InstantSource clock;
+    private final QueryTime times;
     private final Duration delay;
     private final Optional<RequestHeaders> headers;
     private final Rarely rarely = new Rarely(System::nanoTime);
@@ -137,7 +137,7 @@ public final class PrometheusSource implements MetricSource {
         this.headers = headers;
         this.settings = settings;
         this.http = http;
-        this.clock = clock;
+        this.times = new QueryTime(clock, delay);
         this.delay = delay;
     }
 
@@ -225,21 +225,21 @@ public final class PrometheusSource implements MetricSource {
     /** Where an arm's request counters stand, all series together. */
     long standing(ModelName model, String arm) {
         return Math.round(
-                ask(settings.requests(), model, arm, time()).values().stream().mapToDouble(Double::doubleValue).sum());
-    }
-
-    private String time() {
-        return BigDecimal.valueOf(clock.instant().minus(delay).toEpochMilli(), 3).toPlainString();
+                ask(settings.requests(), model, arm, times.next()).values().stream().mapToDouble(Double::doubleValue)
+                        .sum());
     }
 
     private Map<String, Map<JsonNode, Double>> read(ModelName model, List<String> arms) {
-        String time = time();
+        long time = times.next();
         Map<String, Map<JsonNode, Double>> counters = new TreeMap<>();
         for (String arm : arms) {
             counters.put(arm + REQUESTS, ask(own.apply(settings.requests()), model, arm, time));
             counters.put(arm + ERRORS, ask(own.apply(settings.errors()), model, arm, time));
             counters.put(arm + LATENCY,
                     ask(own.apply(settings.latency()), model, arm, time, PrometheusAnswer::buckets));
+        }
+        if (counters.values().stream().anyMatch(series -> !series.isEmpty())) {
+            times.hadSeries(time);
         }
         if (arms.contains(CANARY)) {
             Optional.ofNullable(candidates.get(model)).flatMap(Candidates::before)
@@ -328,15 +328,15 @@ public final class PrometheusSource implements MetricSource {
                 Buckets.counts(latencies.getOrDefault(arm, Map.of()), chance), LabelCounts.NONE);
     }
 
-    private Map<JsonNode, Double> ask(String expression, ModelName model, String arm, String time) {
+    private Map<JsonNode, Double> ask(String expression, ModelName model, String arm, long time) {
         return ask(expression, model, arm, time, PrometheusAnswer::counters);
     }
 
-    private Map<JsonNode, Double> ask(String expression, ModelName model, String arm, String time,
+    private Map<JsonNode, Double> ask(String expression, ModelName model, String arm, long time,
             Function<JsonNode, Map<JsonNode, Double>> reader) {
         String query = expression.replace("$model", model.value()).replace("$arm", arm);
         String base = settings.server().toString().replaceAll("/+$", "");
-        URI uri = URI.create(base + "/api/v1/query?query=" + encode(query) + "&time=" + encode(time));
+        URI uri = URI.create(base + "/api/v1/query?query=" + encode(query) + "&time=" + BigDecimal.valueOf(time, 3));
         try {
             HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(settings.timeout());
             headers.ifPresent(own -> own.now().forEach(header -> request.header(header.name(), header.value())));

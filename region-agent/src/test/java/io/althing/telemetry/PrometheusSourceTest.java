@@ -19,6 +19,7 @@ import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,6 +114,41 @@ class PrometheusSourceTest {
         PrometheusSource source = source(URI.create("http://127.0.0.1:1"));
         assertThatThrownBy(() -> source.drain(MODEL, ROLLOUT)).isInstanceOf(UncheckedIOException.class)
                 .hasMessageContaining("http://127.0.0.1:1").hasMessageContaining("althing_gateway_requests_total");
+    }
+
+    @Test
+    void a_clock_that_is_set_back_counts_no_request_twice_also_if_it_was_far_ahead() throws Exception {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            String query = exchange.getRequestURI().getQuery();
+            double second = Double.parseDouble(query.substring(query.lastIndexOf('=') + 1));
+            String series = query.contains("requests") && second < 5_000
+                    ? "{'metric':{},'value':[1,'" + second + "']}"
+                    : "";
+            byte[] body = ("{'data':{'resultType':'vector','result':[" + series + "]}}").replace('\'', '"')
+                    .getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().set("Connection", "close");
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        server.start();
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            var second = new AtomicInteger();
+            var source = new PrometheusSource(
+                    PrometheusSource.Settings
+                            .ofGateway(URI.create("http://127.0.0.1:" + server.getAddress().getPort())),
+                    http, () -> Instant.ofEpochSecond(second.get()));
+            long counted = 0;
+            for (int shown : List.of(1_000, 1_100, 9_000, 1_010, 1_020, 1_030, 1_130)) {
+                second.set(shown);
+                counted += source.drainStable(MODEL).requests();
+            }
+
+            assertThat(counted).isEqualTo(130);
+        } finally {
+            server.stop(0);
+        }
     }
 
     @Test
