@@ -71,10 +71,12 @@ public final class Words {
         return version.map(VersionId::value).orElse("nothing");
     }
 
-    /** A sentence for each event that has one; a reason that several share stands in the first. */
+    /** A sentence for each event that has one; a reason that several share stands in the first. A vote's result is no reason. */
     public static List<String> of(List<Event> events) {
         List<String> lines = new ArrayList<>();
-        events.forEach(event -> of(event).map(words -> unsaid(words, lines)).ifPresent(lines::add));
+        events.forEach(event -> of(event)
+                .map(words -> event instanceof Event.RollbackVoteSettled ? words : unsaid(words, lines))
+                .ifPresent(lines::add));
         return lines;
     }
 

@@ -2,6 +2,7 @@ package io.althing.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
@@ -31,6 +32,19 @@ class WordsTest {
         town.confirmAll();
         town.rollout(Town.V3);
         assertThat(Words.of(town.last())).contains("ap-south: not known whether users recovered");
+    }
+
+    @Test
+    void each_of_two_votes_that_end_together_has_its_result() {
+        Town town = Town.serving();
+        RolloutId rollout = town.rollout(Town.V2);
+        town.advance(rollout, Town.AP);
+        town.does(Town.OPERATOR, new Command.CallRollbackVote(rollout, "doubts"));
+        while (town.last().stream().noneMatch(Event.RollbackVoteSettled.class::isInstance)) {
+            town.passes(500);
+        }
+        assertThat(Words.of(Stream.concat(town.last().stream(), town.last().stream()).toList()))
+                .filteredOn("rollback vote: undecided"::equals).hasSize(2);
     }
 
     @Test
