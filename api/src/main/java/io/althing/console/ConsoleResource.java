@@ -272,9 +272,11 @@ public final class ConsoleResource implements Resource {
         });
     }
 
+    /** A local read runs on the thread that asks, and the event loop also carries rollbacks and their confirmations. */
     private <T> Future<Optional<String>> made(Context loop, Draft<T> draft, Frame frame) {
-        return Future.fromCompletionStage(
-                api.store().read(new Consistency.Local(), state -> draft.state().apply(state, frame)), loop)
+        return loop.owner().executeBlocking(
+                () -> api.store().read(new Consistency.Local(), state -> draft.state().apply(state, frame)), false)
+                .compose(reading -> Future.fromCompletionStage(reading, loop))
                 .compose(read -> loop.owner().executeBlocking(() -> read.value().map(draft.rest())
                         .map(page -> Page.of("console/" + draft.template() + ".jte", page)), false));
     }

@@ -1,9 +1,7 @@
 package io.althing.console;
 
-import io.althing.registry.Region;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.history.Happened;
-import io.althing.registry.ActiveRollout;
 import io.althing.registry.Clock;
 import io.althing.registry.Leftover;
 import io.althing.registry.Model;
@@ -11,6 +9,7 @@ import io.althing.registry.ModelVersion;
 import io.althing.registry.NodeId;
 import io.althing.registry.PolicySet;
 import io.althing.registry.PolicyState;
+import io.althing.registry.Region;
 import io.althing.registry.RegionAgents;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRecord;
@@ -79,23 +78,24 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
         List<Need> needs = new ArrayList<>();
         List<Journey> journeys = new ArrayList<>();
         Clock now = StepGates.clock(state, Instant.now());
-        List<ActiveRollout> shown = Stream.concat(state.all(Table.ACTIVE_ROLLOUTS, "").stream(),
-                state.all(Table.LATEST_ROLLOUTS, "").stream()).distinct()
-                .sorted(Comparator.comparing(ActiveRollout::model)).toList();
-        for (ActiveRollout latest : shown) {
-            state.get(Table.ROLLOUTS, latest.rollout().value()).ifPresent(rollout -> {
-                need(rollout).ifPresent(needs::add);
-                atPause(state, rollout, now).ifPresent(needs::add);
-                unrecovered(state, rollout).ifPresent(needs::add);
-                if (!rollout.ended(state)) {
-                    cutShort(state, rollout).forEach(needs::add);
-                    journeys.add(Journey.of(state, rollout, now));
-                }
-            });
+        var past = new PastRollouts(state);
+        List<Rollout> shown = Stream
+                .concat(state.all(Table.ACTIVE_ROLLOUTS, "").stream(), state.all(Table.LATEST_ROLLOUTS, "").stream())
+                .distinct().flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value()).stream())
+                .flatMap(latest -> Stream.concat(Stream.of(latest), past.before(latest).stream())).distinct()
+                .sorted(Comparator.comparing(Rollout::model)).toList();
+        for (Rollout rollout : shown) {
+            need(rollout).ifPresent(needs::add);
+            atPause(state, rollout, now).ifPresent(needs::add);
+            unrecovered(state, rollout).ifPresent(needs::add);
+            if (!rollout.ended(state)) {
+                cutShort(past, rollout).forEach(needs::add);
+                journeys.add(Journey.of(state, rollout, now));
+            }
         }
         state.all(Table.TARGETS, "").stream()
                 .filter(t -> state.get(Table.REGIONS, t.region().value()).filter(r -> !r.absent()).isPresent())
-                .forEach(target -> need(state, target).ifPresent(needs::add));
+                .forEach(target -> need(state, target, past).ifPresent(needs::add));
         state.all(Table.REGIONS, "").forEach(region -> Regions.advice(state, region)
                 .ifPresent(advice -> needs.add(new Need(advice, "/console/cluster"))));
         state.all(Table.AGENTS, "")
@@ -171,9 +171,9 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
     }
 
     /** The rollout that escalated because this one began while its rollback was watched; only its reason links the two. */
-    private static Stream<Need> cutShort(RegistryState state, Rollout next) {
+    private static Stream<Need> cutShort(PastRollouts past, Rollout next) {
         String why = "rollout " + next.id() + " began before ";
-        return state.all(Table.ROLLOUTS, "").stream()
+        return past.of(next.model())
                 .filter(former -> former.state() == Rollout.State.ESCALATED && former.why().startsWith(why))
                 .flatMap(former -> need(former).stream());
     }
@@ -201,10 +201,10 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
     }
 
     /** A region whose users get what they should not, or nothing, and that no rollout looks after. */
-    private static Optional<Need> need(RegistryState state, ServingTarget target) {
+    private static Optional<Need> need(RegistryState state, ServingTarget target, PastRollouts past) {
         Optional<Rollout> latest = state.get(Table.LATEST_ROLLOUTS, target.model().value())
                 .flatMap(last -> state.get(Table.ROLLOUTS, last.rollout().value()));
-        List<VersionId> stopped = takenBack(state, target, latest);
+        List<VersionId> stopped = takenBack(state, target, latest, past);
         boolean coming = latest
                 .filter(r -> !r.ended(state) && r.state() != Rollout.State.AWAITING_APPROVAL
                         && target.stable().equals(Optional.of(r.version())))
@@ -242,7 +242,8 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
     }
 
     /** What the region may still serve and was taken back there, not merely replaced by a rollout, unless it leaves in steps. */
-    private static List<VersionId> takenBack(RegistryState state, ServingTarget target, Optional<Rollout> latest) {
+    private static List<VersionId> takenBack(RegistryState state, ServingTarget target, Optional<Rollout> latest,
+            PastRollouts past) {
         Optional<RegionRollout> part = latest.flatMap(
                 r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())));
         Optional<VersionId> inSteps = latest.filter(r -> part.filter(p -> inSteps(state, r, p)).isPresent())
@@ -253,15 +254,14 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
         return Regions.lingering(state, target).stream()
                 .filter(v -> !inSteps.equals(Optional.of(v)))
                 .filter(v -> !replaced || failed(state, target, v) || retired(state, target, v)
-                        || left(state, target, v))
+                        || left(state, target, v, past))
                 .toList();
     }
 
     /** Whether the region left the last rollout that brought it the version, and has never confirmed that version for everybody. */
-    private static boolean left(RegistryState state, ServingTarget target, VersionId version) {
+    private static boolean left(RegistryState state, ServingTarget target, VersionId version, PastRollouts past) {
         return state.get(Table.SERVED, Table.key(target.model(), target.region(), version)).isEmpty()
-                && state.all(Table.ROLLOUTS, "").stream()
-                        .filter(r -> r.model().equals(target.model()) && r.version().equals(version))
+                && past.of(target.model()).filter(r -> r.version().equals(version))
                         .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())).stream())
                         .filter(p -> p.step() >= 0).max(Comparator.comparingLong(RegionRollout::revision))
                         .filter(p -> p.phase() == RegionRollout.Phase.ROLLED_BACK).isPresent();

@@ -58,8 +58,28 @@ class OverviewTest {
         town.confirmAll();
         RolloutId next = town.rollout(Town.V3);
         assertThat(needs()).containsExactly("digits v2: rollout " + next + " began before recovery was reported");
+        town.advance(next, Town.AP);
         town.does(Town.OPERATOR, new Command.AbortRollout(next, "not now"));
         assertThat(needs()).noneMatch(need -> need.startsWith("digits v2"));
+    }
+
+    @Test
+    void users_who_did_not_recover_need_a_person_until_the_next_rollout_begins_not_until_it_is_requested() {
+        RolloutId first = town.rollout(Town.V2);
+        town.advance(first, Town.AP);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        town.confirmAll();
+        town.does(Town.agent(Town.AP), new Command.ReportRecovery(first, Town.AP, false, "", Town.signed(Town.AP)));
+        String escalated = needs().getFirst();
+        assertThat(escalated).startsWith("digits v2: users did not recover in ap-south");
+
+        var next = new RolloutId(town.ulid());
+        town.does(Town.OPERATOR, new Command.RequestRollout(next, Town.DIGITS, Town.V3, List.of(), "nightly"));
+        assertThat(needs()).containsExactly("digits v3 waits for approval", escalated);
+        town.does(Town.OPERATOR, new Command.AbortRollout(next, "not now"));
+        assertThat(needs()).containsExactly(escalated);
+        town.rollout(Town.V3);
+        assertThat(needs()).isEmpty();
     }
 
     @Test
