@@ -332,6 +332,16 @@ class ConsoleTest {
     }
 
     @Test
+    void over_plain_HTTP_the_page_says_how_else_an_entry_is_verified() throws Exception {
+        signIn(Town.OPERATOR.id());
+        open("/console/audit/0");
+        browser.value("delete Crypto.prototype.subtle");
+        browser.press("Verify here");
+        browser.await("document.querySelector('#verification .bad')");
+        assertThat(browser.text()).contains("only over HTTPS and on localhost. Use: althing audit prove 0");
+    }
+
+    @Test
     void a_link_in_a_chat_opens_the_page_for_whoever_is_signed_in() throws Exception {
         signIn(Town.OPERATOR.id());
         browser.open("data:text/html,<a href='" + region.base().resolve("/console/cluster") + "'>look</a>");
