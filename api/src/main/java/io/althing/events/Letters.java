@@ -13,6 +13,7 @@ import io.althing.events.OpenRollbacks.TakenBack;
 import io.althing.page.Words;
 import io.althing.registry.Event;
 import io.althing.registry.ModelName;
+import io.althing.registry.Region;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
@@ -65,8 +66,7 @@ final class Letters {
         this.codec = codec;
         this.subjects = subjects;
         this.present = present;
-        this.rollbacks = new OpenRollbacks(at -> log.apply(at).map(codec::read), this::takenBack, present.served(),
-                present.lingers());
+        this.rollbacks = new OpenRollbacks(at -> log.apply(at).map(codec::read), this::takenBack, present);
     }
 
     /**
@@ -238,8 +238,9 @@ final class Letters {
         return new About(Optional.of(back.model().value()), Optional.of(back.version().value()));
     }
 
-    private static boolean has(AuditEntryCodec.Entry entry, Class<? extends Event> kind) {
-        return entry.events().stream().anyMatch(kind::isInstance);
+    private static List<Region> unmoved(Event.ModelRolledBack back, AuditEntryCodec.Entry entry) {
+        return back.regions().stream().filter(region -> entry.events().stream()
+                .noneMatch(event -> event instanceof Event.TargetChanged e && e.region().equals(region))).toList();
     }
 
     /**
@@ -247,15 +248,12 @@ final class Letters {
      * changes: the region that found it may have been sent back while it was cut off.
      */
     private List<TakenBack> takenBack(AuditEntryCodec.Entry entry) {
-        if (has(entry, Event.ModelRolledBack.class) && !has(entry, Event.TargetChanged.class)) {
-            return List.of();
-        }
         Stream<TakenBack> named = entry.events().stream().filter(Event.ModelRolledBack.class::isInstance)
                 .map(Event.ModelRolledBack.class::cast)
-                .map(back -> new TakenBack(back.model(), back.version(), back.reason(), true));
+                .map(back -> new TakenBack(back.model(), back.version(), back.reason(), true, unmoved(back, entry)));
         Stream<TakenBack> failed = entry.events().stream().filter(Event.VersionQuarantined.class::isInstance)
                 .map(Event.VersionQuarantined.class::cast)
-                .map(back -> new TakenBack(back.model(), back.version(), back.why(), false));
+                .map(back -> new TakenBack(back.model(), back.version(), back.why(), false, List.of()));
         boolean voted = entry.events().stream().anyMatch(event -> event instanceof Event.RollbackVoteSettled vote
                 && vote.result() == RollbackVote.Result.ROLLBACK);
         var first = new LinkedHashMap<ModelName, TakenBack>();
@@ -266,11 +264,14 @@ final class Letters {
 
     /** A rollout that goes back has an incident of its own, but leaves the version to regions that have it from an earlier one. */
     private boolean calls(TakenBack back, AuditEntryCodec.Entry entry) {
-        return withRollout(back, entry)
-                ? present.wanted(back.model(), back.version())
-                : entry.events().stream()
-                        .anyMatch(event -> event instanceof Event.TargetChanged e && e.model().equals(back.model()))
-                        || present.served().test(back.model(), back.version());
+        if (withRollout(back, entry)) {
+            return present.wanted(back.model(), back.version());
+        }
+        boolean moves = entry.events().stream()
+                .anyMatch(event -> event instanceof Event.TargetChanged e && e.model().equals(back.model()));
+        return moves || (back.byPerson()
+                ? present.lingersIn(back.model(), back.version(), back.unmoved())
+                : present.served().test(back.model(), back.version()));
     }
 
     private boolean withRollout(TakenBack back, AuditEntryCodec.Entry entry) {

@@ -12,11 +12,12 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiPredicate;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
@@ -32,28 +33,28 @@ final class OpenRollbacks {
 
     private final LongFunction<Optional<Entry>> log;
     private final Function<Entry, List<TakenBack>> takenBack;
-    private final BiPredicate<ModelName, VersionId> served;
-    private final Predicate<RolloutId> lingers;
+    private final Present present;
     private final Map<RolloutId, Event.RolloutMoved> aborted = new LinkedHashMap<>();
     private final Map<String, Open> open = new LinkedHashMap<>();
     private long next = -1;
     private long knownFrom = Long.MAX_VALUE;
 
-    /** @param byPerson otherwise one region found the harm after the rollout, and the others still serve the version */
-    record TakenBack(ModelName model, VersionId version, String why, boolean byPerson) {}
+    /**
+     * @param byPerson otherwise one region found the harm after the rollout, and the others still serve the version
+     * @param unmoved the regions that a person's rollback names without changing their targets; they may have yet to confirm an earlier change
+     */
+    record TakenBack(ModelName model, VersionId version, String why, boolean byPerson, List<Region> unmoved) {}
 
     /**
      * @param harmful whether a region found harm, so that the version must leave all regions or be cleared
      * @param awaited the index of the log that each region has yet to report
      */
-    private record Open(TakenBack last, boolean harmful, Map<Region, Long> awaited) {}
+    private record Open(TakenBack last, boolean harmful, Map<Region, Long> awaited, Set<Region> unmoved) {}
 
-    OpenRollbacks(LongFunction<Optional<Entry>> log, Function<Entry, List<TakenBack>> takenBack,
-            BiPredicate<ModelName, VersionId> served, Predicate<RolloutId> lingers) {
-        this.lingers = lingers;
+    OpenRollbacks(LongFunction<Optional<Entry>> log, Function<Entry, List<TakenBack>> takenBack, Present present) {
         this.log = log;
         this.takenBack = takenBack;
-        this.served = served;
+        this.present = present;
     }
 
     /** The rollbacks that are over with the entry at this place of the audit log. */
@@ -66,7 +67,7 @@ final class OpenRollbacks {
         }
         // a failure in between must lead to a new beginning
         next = -1;
-        List<TakenBack> ended = follow(entry, served);
+        List<TakenBack> ended = follow(entry, this::stillServed);
         next = place + 1;
         return ended;
     }
@@ -75,7 +76,7 @@ final class OpenRollbacks {
     List<Event.RolloutMoved> abortsConfirmedBy(Entry entry) {
         List<Event.RolloutMoved> own = noteAborts(entry);
         List<Event.RolloutMoved> confirmed = (confirms(entry) ? aborted.values() : own).stream()
-                .filter(abort -> !lingers.test(abort.rollout())).toList();
+                .filter(abort -> !present.lingers().test(abort.rollout())).toList();
         confirmed.forEach(abort -> aborted.remove(abort.rollout()));
         return confirmed;
     }
@@ -114,10 +115,16 @@ final class OpenRollbacks {
             earlier.filter(found -> confirms(found) || !takenBack.apply(found).isEmpty()).ifPresent(recent::addFirst);
         }
         // what was served then is not known: ending an incident twice does no harm
-        recent.forEach(earlier -> follow(earlier, (model, version) -> true));
+        recent.forEach(earlier -> follow(earlier, each -> each.harmful() || !each.unmoved().isEmpty()));
     }
 
-    private List<TakenBack> follow(Entry entry, BiPredicate<ModelName, VersionId> stillServed) {
+    private boolean stillServed(Open rollback) {
+        TakenBack back = rollback.last();
+        return (rollback.harmful() && present.served().test(back.model(), back.version()))
+                || present.lingersIn(back.model(), back.version(), rollback.unmoved());
+    }
+
+    private List<TakenBack> follow(Entry entry, Predicate<Open> stillServed) {
         takenBack.apply(entry).forEach(back -> begin(back, entry));
         if (!confirms(entry)) {
             return List.of();
@@ -126,25 +133,25 @@ final class OpenRollbacks {
             open.values().forEach(each -> confirm(each, event));
             if (event instanceof Event.VersionCleared cleared) {
                 open.computeIfPresent(key(cleared.model(), cleared.version()),
-                        (key, each) -> new Open(each.last(), false, each.awaited()));
+                        (key, each) -> new Open(each.last(), false, each.awaited(), each.unmoved()));
             }
         }
         List<TakenBack> ended = open.values().stream()
-                .filter(each -> each.awaited().isEmpty()
-                        && !(each.harmful() && stillServed.test(each.last().model(), each.last().version())))
+                .filter(each -> each.awaited().isEmpty() && !stillServed.test(each))
                 .map(Open::last).toList();
         ended.forEach(back -> open.remove(key(back)));
         return ended;
     }
 
     private void begin(TakenBack back, Entry entry) {
-        Open before = open.getOrDefault(key(back), new Open(back, false, new HashMap<>()));
+        Open before = open.getOrDefault(key(back), new Open(back, false, new HashMap<>(), new HashSet<>()));
+        before.unmoved().addAll(back.unmoved());
         for (Event event : entry.events()) {
             if (event instanceof Event.TargetChanged target && target.model().equals(back.model())) {
                 before.awaited().put(target.region(), entry.at().index());
             }
         }
-        open.put(key(back), new Open(back, before.harmful() || !back.byPerson(), before.awaited()));
+        open.put(key(back), new Open(back, before.harmful() || !back.byPerson(), before.awaited(), before.unmoved()));
     }
 
     private static void confirm(Open rollback, Event event) {

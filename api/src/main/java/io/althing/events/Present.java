@@ -10,6 +10,7 @@ import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -45,6 +46,12 @@ record Present(Predicate<RolloutId> unwatched, BiPredicate<ModelName, Long> foll
     /** Whether any region is to serve the version. */
     boolean wanted(ModelName model, VersionId version) {
         return targets.apply(model).stream().anyMatch(target -> target.names(version));
+    }
+
+    /** Whether one of the regions last reported the version, and has yet to confirm that it no longer serves it. */
+    boolean lingersIn(ModelName model, VersionId version, Collection<Region> regions) {
+        return targets.apply(model).stream()
+                .anyMatch(target -> regions.contains(target.region()) && target.lingering().contains(version));
     }
 
     /** The regions that are to serve the version by a target from before that index of the log. */

@@ -156,6 +156,49 @@ class IncidentsTest {
         assertThat(told).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_rollback_calls_people_until_an_absent_region_has_confirmed_that_its_canary_is_gone(boolean elected) {
+        endedWithoutEu();
+        listen();
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        town.confirm(Town.AP);
+        town.confirm(Town.US);
+        assertThat(actions()).containsExactly("trigger town/digits/v2");
+
+        letters = elected ? leaderOf("town") : letters;
+        town.confirm(Town.EU);
+        assertThat(actions()).containsExactly("trigger town/digits/v2", "resolve town/digits/v2");
+    }
+
+    @Test
+    void a_rollback_that_changes_no_target_calls_people_until_the_region_has_confirmed_the_next_version() {
+        RolloutId rollout = town.rollout(Town.V2, Town.AP);
+        town.advance(rollout, Town.AP);
+        while (town.part(rollout, Town.AP).open()) {
+            town.confirm(Town.AP);
+            town.passes(2_000);
+            town.passed(rollout, Town.AP, true);
+            town.advance(rollout, Town.AP);
+        }
+        listen();
+        assertThat(town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V1), Town.AP)))
+                .noneMatch(Event.TargetChanged.class::isInstance);
+        assertThat(actions()).containsExactly("trigger town/digits/v1");
+
+        town.confirm(Town.AP);
+        assertThat(actions()).containsExactly("trigger town/digits/v1", "resolve town/digits/v1");
+    }
+
+    @Test
+    void nobody_is_called_when_a_person_rolls_back_a_version_that_every_region_has_left() {
+        town.live(Town.V2);
+        town.live(Town.V3);
+        listen();
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        assertThat(told).isEmpty();
+    }
+
     @Test
     void an_incident_about_harm_ends_when_a_new_rollout_has_cleared_the_version() {
         RolloutId ended = town.live(Town.V2);
