@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 
 /** Each model's rollouts. The state has them by id alone and keeps them for ever, so they are read once, and only if asked for. One thread. */
 final class PastRollouts {
+    /** So many requests in a row are looked past: each costs a read of its regions. */
+    private static final int REQUESTS = 20;
+
     private final RegistryState state;
     private Optional<Map<ModelName, List<Rollout>>> byModel = Optional.empty();
 
@@ -34,7 +37,7 @@ final class PastRollouts {
                 ? Optional.empty()
                 : of(rollout.model())
                         .sorted(Comparator.comparing(Rollout::requestedAt).thenComparing(Rollout::revision).reversed())
-                        .filter(this::began).findFirst().filter(last -> last.ended(state));
+                        .limit(REQUESTS).filter(this::began).findFirst().filter(last -> last.ended(state));
     }
 
     private boolean began(Rollout rollout) {
