@@ -2,6 +2,7 @@ package io.althing.serving;
 
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * An inference request or answer as it travels: JSON, then the binary tensors that it announces.
@@ -14,6 +15,7 @@ import java.util.Map;
 record OipMessage(byte[] bytes, int jsonLength, Map<String, List<String>> headers, String query) {
     /** The header that says how many bytes of a body are JSON. */
     static final String JSON_LENGTH = "inference-header-content-length";
+    private static final Pattern LENGTH = Pattern.compile("[0-9]{1,9}");
 
     OipMessage {
         headers = Map.copyOf(headers);
@@ -35,7 +37,7 @@ record OipMessage(byte[] bytes, int jsonLength, Map<String, List<String>> header
             return new OipMessage(bytes, bytes.length, headers, query);
         }
         String length = given.getFirst();
-        if (!length.matches("[0-9]{1,9}") || Integer.parseInt(length) > bytes.length) {
+        if (!LENGTH.matcher(length).matches() || Integer.parseInt(length) > bytes.length) {
             throw new InferenceException(InferenceException.Fault.REQUEST, "header Inference-Header-Content-Length is "
                     + length + "; it must be the length of the JSON, and the body has " + bytes.length + " bytes");
         }

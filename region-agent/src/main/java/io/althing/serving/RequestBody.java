@@ -67,8 +67,8 @@ final class RequestBody {
                 decode(whole);
             }
         });
-        String length = Optional.ofNullable(request.getHeader(HttpHeaders.CONTENT_LENGTH)).orElse("0")
-                .replaceFirst("^0+(?=.)", "");
+        String length = withoutLeadingZeros(
+                Optional.ofNullable(request.getHeader(HttpHeaders.CONTENT_LENGTH)).orElse("0"));
         String expected = request.getHeader(HttpHeaders.EXPECT);
         switch (coding) {
             case "identity", "gzip", "x-gzip", "deflate" -> {
@@ -85,6 +85,14 @@ final class RequestBody {
                 refuse(415, "bodies in '" + coding + "' are not read; send " + CODINGS + " or none");
             }
         }
+    }
+
+    private static String withoutLeadingZeros(String number) {
+        int first = 0;
+        while (first < number.length() - 1 && number.charAt(first) == '0') {
+            first++;
+        }
+        return number.substring(first);
     }
 
     private void take(Buffer chunk) {

@@ -194,7 +194,7 @@ public final class FeedbackJoin {
         var request = new JoinedRequest(prediction, part, moment, before == null || before.decided() ? null : before);
         byRequest.put(prediction.requestId(), request);
         latestOfName.remove(prediction.requestId());
-        request.names().forEach(name -> latestOfName.put(name, request));
+        request.forEachName(name -> latestOfName.put(name, request));
         latestOfUnit.put(prediction.unit(), request);
         undecided.addLast(request);
         judged.came(request);
@@ -391,7 +391,7 @@ public final class FeedbackJoin {
 
     private void forget(JoinedRequest request) {
         byRequest.remove(request.prediction.requestId());
-        request.names().forEach(name -> latestOfName.remove(name, request));
+        request.forEachName(name -> latestOfName.remove(name, request));
         latestOfUnit.remove(request.prediction.unit(), request);
         firstOfUnit.remove(request.prediction.unit(), request);
     }

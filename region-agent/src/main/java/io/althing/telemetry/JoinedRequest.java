@@ -5,7 +5,7 @@ import io.althing.serving.LabelMatch;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One request that {@link FeedbackJoin} remembers, and what came of it and of later requests of its unit. */
@@ -37,11 +37,13 @@ final class JoinedRequest {
         this.before = before;
     }
 
-    /** Its name, and the id that it had before it was renamed. */
-    Stream<String> names() {
+    /** Visits its name, and the id that it had before it was renamed. */
+    void forEachName(Consumer<String> visitor) {
+        prediction.name().ifPresent(visitor);
         int end = prediction.requestId().lastIndexOf('\n');
-        return Stream.concat(prediction.name().stream(),
-                end < 0 ? Stream.empty() : Stream.of(prediction.requestId().substring(0, end)));
+        if (end >= 0) {
+            visitor.accept(prediction.requestId().substring(0, end));
+        }
     }
 
     /** Whether a later request of the same id adds nothing. One by which its unit is judged is no repeat of one that did not count. */
