@@ -64,7 +64,13 @@ public final class FeatureLevel {
      */
     public static final int SERVED_BEFORE = 10;
 
-    private static final int OF_BUILD = Math.max(SERVED_BEFORE, CommandRules.newest(Command.class));
+    /**
+     * From this level on, an absence prolongs no quarantine, harm in a held region stops later waves,
+     * and an outage leaves the stable version a way back. A region has missed a version that others still monitor, and none that did harm there.
+     */
+    public static final int ABSENCES = 11;
+
+    private static final int OF_BUILD = Math.max(ABSENCES, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

@@ -137,8 +137,30 @@ final class Departure {
                 || (part.full() && RolloutEnd.unconfirmed(state, rollout).contains(part.region()));
     }
 
+    /**
+     * Ends the version's quarantine if the regions that did not finish its rollout serve it all the same, or are absent and found no harm.
+     *
+     * @param silent regions that have not confirmed the version
+     */
+    static Stream<Event> cleared(RegistryState state, Rollout rollout, List<Region> silent) {
+        boolean absences = FeatureLevel.agreed(state) >= FeatureLevel.ABSENCES;
+        boolean served = Rollbacks.parts(state, rollout).stream().filter(p -> !p.full() || silent.contains(p.region()))
+                .allMatch(p -> servesOn(state, rollout, p)
+                        || (absences && !Regions.present(state, p.region()) && !harmed(state, p)));
+        return served
+                ? RolloutEnd.cleared(state, rollout,
+                        "every region " + (absences ? "that is not absent " : "") + "serves " + rollout.version())
+                : Stream.empty();
+    }
+
+    /** Whether the version did harm in the region, however late that was heard. */
+    static boolean harmed(RegistryState state, RegionRollout part) {
+        return part.recovery() != RegionRollout.Recovery.NONE || LateVerdict.heard(state, part)
+                || state.get(Table.JOURNAL_MARKS, Table.key(part.region(), part.rollout())).isPresent();
+    }
+
     /** Whether the region left the rollout by a hold or an absence, and serves its version by an earlier one. */
-    static boolean servesOn(RegistryState state, Rollout rollout, RegionRollout part) {
+    private static boolean servesOn(RegistryState state, Rollout rollout, RegionRollout part) {
         return FeatureLevel.agreed(state) >= FeatureLevel.SERVED_BEFORE && excused(state, part)
                 && part.previous().equals(Optional.of(rollout.version()))
                 && state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))

@@ -16,9 +16,12 @@ import io.althing.registry.VersionId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,22 +31,49 @@ public final class Regions {
 
     /** For each model, the good version that most other regions serve and this one does not, unless it was taken back here. */
     public static List<Conflict> behind(RegistryState state, Region region) {
-        return state.all(Table.MODELS, "").stream().flatMap(model -> behind(state, region, model.name()).stream())
-                .toList();
+        List<Conflict> missed = state.all(Table.MODELS, "").stream()
+                .flatMap(model -> behind(state, region, model.name(), Map.of()).stream()).toList();
+        if (missed.isEmpty() || FeatureLevel.agreed(state) < FeatureLevel.ABSENCES) {
+            return missed;
+        }
+        Map<String, Rollout> tried = tried(state, region);
+        return missed.stream().flatMap(conflict -> behind(state, region, conflict.model(), tried).stream()).toList();
     }
 
-    private static Optional<Conflict> behind(RegistryState state, Region region, ModelName model) {
-        Optional<VersionId> own = state.get(Table.TARGETS, Table.key(model, region)).flatMap(ServingTarget::stable);
+    /** The region's newest rollout of each version, by model and version. This reads every rollout. */
+    private static Map<String, Rollout> tried(RegistryState state, Region region) {
+        return state.all(Table.ROLLOUTS, "").stream().filter(r -> r.scope().contains(region))
+                .collect(Collectors.toMap(r -> Table.key(r.model(), r.version()), r -> r,
+                        BinaryOperator.maxBy(Comparator.comparingLong(Rollout::revision))));
+    }
+
+    private static Optional<Conflict> behind(RegistryState state, Region region, ModelName model,
+            Map<String, Rollout> tried) {
+        Optional<ServingTarget> here = state.get(Table.TARGETS, Table.key(model, region));
+        Optional<VersionId> own = here.flatMap(ServingTarget::stable);
+        Optional<VersionId> monitored = here.flatMap(t -> monitored(state, t));
+        Predicate<VersionId> good = v -> WayBack.sound(state, model, v) && !takenBack(state, model, region, v)
+                && Optional.ofNullable(tried.get(Table.key(model, v)))
+                        .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), region)))
+                        .filter(p -> Departure.harmed(state, p)).isEmpty();
         SortedMap<VersionId, List<Region>> others = new TreeMap<>();
         for (ServingTarget target : state.all(Table.TARGETS, model + "/")) {
-            target.stable().filter(v -> !target.region().equals(region) && takesPart(state, target.region()))
-                    .filter(v -> !own.equals(Optional.of(v)) && WayBack.sound(state, model, v))
-                    .filter(v -> !takenBack(state, model, region, v))
+            monitored(state, target).filter(good).or(target::stable)
+                    .filter(v -> !target.region().equals(region) && takesPart(state, target.region()))
+                    .filter(v -> !own.equals(Optional.of(v)) && !monitored.equals(Optional.of(v))).filter(good)
                     .filter(v -> own.filter(mine -> ahead(state, region, mine, target, v)).isEmpty())
                     .ifPresent(v -> others.computeIfAbsent(v, first -> new ArrayList<>()).add(target.region()));
         }
         return others.entrySet().stream().max(Comparator.comparing(entry -> entry.getValue().size()))
                 .map(most -> new Conflict(model, own, most.getKey(), most.getValue()));
+    }
+
+    /** The version that the region has promoted and still monitors; its target names it as the canary. */
+    private static Optional<VersionId> monitored(RegistryState state, ServingTarget target) {
+        return target.canary().filter(share -> FeatureLevel.agreed(state) >= FeatureLevel.ABSENCES)
+                .filter(share -> state.get(Table.REGION_ROLLOUTS, Table.key(share.rollout(), target.region()))
+                        .filter(RegionRollout::full).isPresent())
+                .map(ServingTarget.CanaryShare::version);
     }
 
     /** Whether the version did harm in the region, or people took it back there. */

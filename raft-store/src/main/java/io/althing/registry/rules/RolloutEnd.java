@@ -272,20 +272,19 @@ public final class RolloutEnd {
         List<Region> silent = unconfirmed(state, rollout).stream()
                 .filter(r -> back.stream().noneMatch(p -> p.region().equals(r))).toList();
         if (!silent.isEmpty()) {
-            return moved(rollout,
+            return Stream.concat(moved(rollout,
                     silent.size() + back.size() < parts.size()
                             ? Rollout.State.SUCCEEDED_PARTLY
                             : Rollout.State.ESCALATED,
                     "not confirmed by " + names(silent) + ", which fell silent"
-                            + back.stream().map(p -> "; " + p.why()).collect(Collectors.joining()));
+                            + back.stream().map(p -> "; " + p.why()).collect(Collectors.joining()))
+                    .stream(), Departure.cleared(state, rollout, silent)).toList();
         }
         if (!back.isEmpty()) {
             String why = "served everywhere but in "
                     + back.stream().map(p -> p.region() + " (" + p.why() + ")").collect(Collectors.joining(", "));
             return Stream.concat(moved(rollout, Rollout.State.SUCCEEDED_PARTLY, why).stream(),
-                    cleared(state, rollout, "every region serves " + rollout.version())
-                            .filter(event -> back.stream().allMatch(p -> Departure.servesOn(state, rollout, p))))
-                    .toList();
+                    Departure.cleared(state, rollout, List.of())).toList();
         }
         List<Region> held = Regions.all(state).stream()
                 .filter(r -> !rollout.scope().contains(r) && !Regions.takesPart(state, r)).toList();

@@ -209,7 +209,9 @@ final class RolloutEvolution {
     static void unservable(Draft draft, Event.RegionCannotServe e, Applied at) {
         String key = Table.key(e.model(), e.region());
         draft.update(Table.TARGETS, key, t -> t.failing(new ServingTarget.Fault(e.version(), e.why())));
-        retired(draft, e.model(), e.version(), List.of(e.region()));
+        if (!outage(draft, e)) {
+            retired(draft, e.model(), e.version(), List.of(e.region()));
+        }
         boolean served = draft.get(Table.TARGETS, key).flatMap(ServingTarget::actual)
                 .filter(actual -> actual.answersWith(e.version())).isPresent();
         if (!served && FeatureLevel.agreed(draft) >= FeatureLevel.RULES) {
@@ -218,6 +220,16 @@ final class RolloutEvolution {
                             ? p
                             : p.found(Finding.INVALID, at.index())));
         }
+    }
+
+    /** Whether the region has confirmed the version as its stable one, and no running rollout brought it there. */
+    private static boolean outage(Draft draft, Event.RegionCannotServe e) {
+        Optional<VersionId> version = Optional.of(e.version());
+        return FeatureLevel.agreed(draft) >= FeatureLevel.ABSENCES
+                && draft.get(Table.TARGETS, Table.key(e.model(), e.region())).filter(t -> t.stable().equals(version))
+                        .flatMap(ServingTarget::actual).flatMap(ServingTarget.Actual::stable).equals(version)
+                && Rollbacks.running(draft, e.model()).filter(r -> r.version().equals(e.version()))
+                        .filter(r -> !Rollbacks.hasFromEarlier(draft, r, e.region())).isEmpty();
     }
 
     static void actual(Draft draft, Event.ActualReported e, Applied at) {

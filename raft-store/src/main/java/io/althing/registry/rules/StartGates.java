@@ -101,7 +101,10 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
         int wave = PolicyRules.wave(global, part.region());
         return Rollbacks.parts(state, rollout).stream().filter(p -> global.barrier() != GlobalPolicy.Barrier.FREE)
                 .filter(p -> PolicyRules.wave(global, p.region()) < wave && !later(state, rollout, p, part))
-                .filter(p -> p.full() || !Departure.excused(state, p)).toList();
+                .filter(p -> p.full() || !Departure.excused(state, p)
+                        || (FeatureLevel.agreed(state) >= FeatureLevel.ABSENCES
+                                && p.recovery() != RegionRollout.Recovery.NONE))
+                .toList();
     }
 
     /** Why the region's wave never starts: every region of one before it rolled the version back. */

@@ -152,6 +152,8 @@ final class Succession {
                 everywhere ? Rollout.State.SUCCEEDED : Rollout.State.SUCCEEDED_PARTLY, why));
         if (everywhere && asked.follows(FeatureLevel.RULES)) {
             story.addAll(RolloutEnd.cleared(story.state(), former, why).toList());
+        } else if (asked.follows(FeatureLevel.ABSENCES)) {
+            story.addAll(Departure.cleared(story.state(), former, List.of()).toList());
         }
     }
 
