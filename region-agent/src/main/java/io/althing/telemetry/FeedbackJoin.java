@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Joins labels with the predictions of one model. Every request is judged at the same age, the window after it was
@@ -100,15 +99,15 @@ public final class FeedbackJoin {
 
     private final Settings settings;
     private final long window;
-    private final Map<String, JoinedRequest> byRequest = new HashMap<>();
-    private final Map<String, JoinedRequest> latestOfName = new HashMap<>();
-    private final Map<String, JoinedRequest> latestOfUnit = new HashMap<>();
+    private final RequestIndex index = new RequestIndex();
     private final Map<String, JoinedRequest> firstOfUnit = new HashMap<>();
     private final Deque<JoinedRequest> undecided = new ArrayDeque<>();
     private final Deque<JoinedRequest> decided = new ArrayDeque<>();
     private final JudgedRequests judged;
     private final Map<Fate, Long> fates = new EnumMap<>(Fate.class);
     private UnitSample sample = UnitSample.ALL;
+    /** This model's part of the capacity. Only the undecided requests of a rollout may be more. */
+    private int room;
     private long sampledAt;
     private long requests;
     private int split;
@@ -122,10 +121,24 @@ public final class FeedbackJoin {
         this.settings = settings;
         this.window = TimeUnit.NANOSECONDS.convert(settings.window());
         this.judged = new JudgedRequests(window);
+        this.room = settings.capacity();
     }
 
     Settings settings() {
         return settings;
+    }
+
+    /** So many models divide the capacity among them from now on. */
+    synchronized void shareWith(int models) {
+        room = Math.max(1, settings.capacity() / models);
+        shrink();
+    }
+
+    private void shrink() {
+        while (index.size() > room && !decided.isEmpty()) {
+            forget(decided.removeFirst());
+        }
+        leaveOut(request -> !request.comparing() && request.number < requests - room);
     }
 
     /** Of business metrics, only these are judged. */
@@ -144,7 +157,8 @@ public final class FeedbackJoin {
             sample(sample.twice(), now);
         }
         boolean fits = sampled(prediction);
-        while (fits && byRequest.size() >= settings.capacity()) {
+        int most = prediction.rollout().isPresent() ? settings.capacity() : room;
+        while (fits && index.size() >= (decided.isEmpty() ? most : room)) {
             if (!decided.isEmpty()) {
                 forget(decided.removeFirst());
             } else if (prediction.rollout().isEmpty()) {
@@ -158,7 +172,7 @@ public final class FeedbackJoin {
             leftOut++;
             return;
         }
-        boolean known = byRequest.containsKey(prediction.requestId());
+        boolean known = index.has(prediction.requestId());
         if (!known || !sentTwice(prediction, part)) {
             note(known ? renamed(prediction) : prediction, part, new Moment(requests++, now, split));
         }
@@ -178,7 +192,7 @@ public final class FeedbackJoin {
     }
 
     private boolean sentTwice(Prediction prediction, Part part) {
-        JoinedRequest last = find(new FeedbackSink.Key.ByRequest(prediction.requestId()));
+        JoinedRequest last = index.find(new FeedbackSink.Key.ByRequest(prediction.requestId()));
         return last != null && !last.decided() && last.split == split && last.standsFor(prediction, part);
     }
 
@@ -192,10 +206,7 @@ public final class FeedbackJoin {
         boolean first = part.first() && prediction.rollout().isPresent();
         JoinedRequest before = first ? firstOfUnit.get(prediction.unit()) : null;
         var request = new JoinedRequest(prediction, part, moment, before == null || before.decided() ? null : before);
-        byRequest.put(prediction.requestId(), request);
-        latestOfName.remove(prediction.requestId());
-        request.forEachName(name -> latestOfName.put(name, request));
-        latestOfUnit.put(prediction.unit(), request);
+        index.add(request);
         undecided.addLast(request);
         judged.came(request);
         if (first) {
@@ -243,7 +254,8 @@ public final class FeedbackJoin {
         judgeOld(now);
         newSplit();
         if (share.live() > 0 && share.live() < Bucketing.BUCKETS) {
-            withdraw(share.rollout(), request -> request.arm() != arm(share, request.unit()));
+            withdraw(share.rollout(), request -> (request.arm() == Arm.CANARY) != (Bucketing.bucket(share.salt(),
+                    request.unit()) < share.live()));
         }
     }
 
@@ -265,10 +277,6 @@ public final class FeedbackJoin {
         }
     }
 
-    private static Arm arm(CanaryShare share, String unit) {
-        return Bucketing.bucket(share.salt(), unit) < share.live() ? Arm.CANARY : Arm.STABLE;
-    }
-
     /** Another version is the stable one: undecided requests outside rollouts count for nobody any more. */
     synchronized void newStable() {
         undecided.stream().filter(request -> request.prediction.rollout().isEmpty()).forEach(JoinedRequest::drop);
@@ -277,7 +285,7 @@ public final class FeedbackJoin {
     /** Takes a label. */
     public synchronized Fate label(FeedbackSink.Key key, String label, long now) {
         judgeOld(now);
-        JoinedRequest request = find(key);
+        JoinedRequest request = index.find(key);
         if (request != null && request.predicted().isEmpty()) {
             counting(request).forEach(JoinedRequest::labelRefused);
         }
@@ -310,21 +318,13 @@ public final class FeedbackJoin {
     /** Takes business metrics that came of a request. A metric given again for its unit is ignored. */
     public synchronized Fate outcome(FeedbackSink.Key key, Map<String, Double> values, long now) {
         judgeOld(now);
-        JoinedRequest request = find(key);
+        JoinedRequest request = index.find(key);
         if (request == null) {
             return Fate.UNKNOWN;
         }
         List<JoinedRequest> counting = counting(request);
         long news = counting.stream().filter(first -> first.take(values)).count();
         return counting.isEmpty() ? Fate.LATE : news > 0 ? Fate.JOINED : Fate.DUPLICATE;
-    }
-
-    private @Nullable JoinedRequest find(FeedbackSink.Key key) {
-        return switch (key) {
-            case FeedbackSink.Key.ByRequest request ->
-                latestOfName.getOrDefault(request.requestId(), byRequest.get(request.requestId()));
-            case FeedbackSink.Key.ByUnit unit -> latestOfUnit.get(unit.unit());
-        };
     }
 
     /** The undecided requests by which the unit of this one is judged. */
@@ -357,12 +357,13 @@ public final class FeedbackJoin {
                 .map(request -> request.prediction.unit()).toList();
     }
 
-    /** A rollout ended: its requests count for nobody any more, though their labels still find them. The next one begins with all units. */
+    /** A rollout ended: its requests count for nobody any more, though labels still find the latest. The next one begins with all units. */
     synchronized void forget(RolloutId rollout) {
         judged.forget(rollout);
         sample = UnitSample.ALL;
         undecided.stream().filter(request -> request.prediction.rollout().equals(Optional.of(rollout)))
                 .forEach(JoinedRequest::drop);
+        shrink();
     }
 
     /** What labels amounted to, since the start. */
@@ -373,7 +374,7 @@ public final class FeedbackJoin {
 
     /** How many requests are remembered. */
     public synchronized int size() {
-        return byRequest.size();
+        return index.size();
     }
 
     private void judgeOld(long now) {
@@ -390,9 +391,7 @@ public final class FeedbackJoin {
     }
 
     private void forget(JoinedRequest request) {
-        byRequest.remove(request.prediction.requestId());
-        request.forEachName(name -> latestOfName.remove(name, request));
-        latestOfUnit.remove(request.prediction.unit(), request);
+        index.remove(request);
         firstOfUnit.remove(request.prediction.unit(), request);
     }
 }

@@ -60,6 +60,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
         joins.compute(model, (name, join) -> join != null && join.settings().equals(settings)
                 ? join
                 : new FeedbackJoin(settings));
+        divideCapacity();
     }
 
     /** Of a model's business metrics, only these are counted from now on. */
@@ -305,7 +306,16 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
     }
 
     FeedbackJoin join(ModelName model) {
-        return joins.computeIfAbsent(model, name -> new FeedbackJoin(standard));
+        FeedbackJoin join = joins.get(model);
+        if (join == null) {
+            join = joins.computeIfAbsent(model, name -> new FeedbackJoin(standard));
+            divideCapacity();
+        }
+        return join;
+    }
+
+    private synchronized void divideCapacity() {
+        joins.values().forEach(join -> join.shareWith(joins.size()));
     }
 
     EarlyFeedback early(ModelName model) {
