@@ -264,6 +264,7 @@ public final class FeedbackJoin {
         judgeOld(now);
         newSplit();
         stepBegan = split;
+        unequal = Optional.empty();
         withdraw(rollout, request -> drawnAnew.test(request.unit()));
     }
 
@@ -310,7 +311,7 @@ public final class FeedbackJoin {
         return fate == Fate.JOINED && counting.isEmpty() ? Fate.LATE : fate;
     }
 
-    /** A label that was not its prediction, for people; one that could not be compared if there was any. */
+    /** A label of this step that was not its prediction, for people; one that could not be compared if there was any. */
     public synchronized Optional<String> unequal() {
         return unequal;
     }

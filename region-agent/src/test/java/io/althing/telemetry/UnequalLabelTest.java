@@ -1,0 +1,41 @@
+package io.althing.telemetry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.canary.Arm;
+import io.althing.registry.ModelName;
+import io.althing.registry.RolloutId;
+import io.althing.registry.VersionId;
+import io.althing.serving.Answered;
+import io.althing.serving.ArmKey;
+import io.althing.serving.FeedbackSink;
+import io.althing.serving.TrafficSplit;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class UnequalLabelTest {
+    private static final ModelName PETS = new ModelName("pets");
+    private static final VersionId V1 = new VersionId("v1");
+    private static final RolloutId ROLLOUT = new RolloutId("01JAAAAAAAAAAAAAAAAAAAAAAA");
+
+    private final Telemetry telemetry = new Telemetry(new FeedbackJoin.Settings(Duration.ofMinutes(1), 100), () -> 0);
+
+    private void labelled(String id, Optional<RolloutId> rollout, String label) {
+        telemetry.arm(new ArmKey(PETS, V1, rollout, Optional.of(Arm.STABLE))).answered(new Answered(id, id,
+                TrafficSplit.Cause.BUCKET, false, 1, Optional.of(V1), Optional.of("cat"), Optional.empty()));
+        telemetry.label(new FeedbackSink.Feedback(PETS, new FeedbackSink.Key.ByRequest(id), label));
+    }
+
+    @Test
+    void the_example_of_labels_that_fit_nothing_is_no_mistake_from_before_the_rollout() {
+        labelled("r1", Optional.empty(), "dog");
+        telemetry.newStep(PETS, ROLLOUT);
+        labelled("r2", Optional.of(ROLLOUT), "Cat");
+
+        assertThat(telemetry.unequal(PETS)).contains("label 'Cat' for prediction 'cat'");
+    }
+}
