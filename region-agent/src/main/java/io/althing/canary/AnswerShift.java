@@ -18,6 +18,8 @@ import java.util.regex.Pattern;
  */
 public final class AnswerShift {
     private static final int LEARNED = 100;
+    /** Sums in single precision leave the range of a probability: ten trees that agree give 1.0000001. */
+    private static final double ROUNDING = 1e-4;
     private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+(E-?\\d{1,3})?)?");
 
     private final GroupBet bySide = new GroupBet();
@@ -68,7 +70,7 @@ public final class AnswerShift {
     }
 
     private static boolean probability(double value) {
-        return value >= 0 && value <= 1;
+        return value >= -ROUNDING && value <= 1 + ROUNDING;
     }
 
     private static OptionalDouble number(String prediction) {

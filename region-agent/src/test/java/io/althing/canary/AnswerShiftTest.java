@@ -44,6 +44,12 @@ class AnswerShiftTest {
     }
 
     @Test
+    void a_less_sure_model_is_no_shift_where_rounding_gives_probabilities_above_1() {
+        assertThat(shifted(() -> random.nextInt(10) == 0 ? 1.0000001f : 0.15f * random.nextFloat(),
+                () -> random.nextInt(10) == 0 ? 1.0000001f : 0.25f * random.nextFloat())).isFalse();
+    }
+
+    @Test
     void a_rare_class_that_is_four_times_as_frequent_is_a_shift() {
         assertThat(shifted(flags(0.02), flags(0.08))).isTrue();
     }
