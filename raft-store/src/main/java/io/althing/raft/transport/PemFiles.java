@@ -5,6 +5,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -72,9 +73,18 @@ public final class PemFiles {
     private static byte[] read(Path file) throws IOException {
         try {
             return Files.readAllBytes(file);
-        } catch (NoSuchFileException e) {
-            throw new IOException("there is no file " + file, e);
+        } catch (IOException e) {
+            throw new IOException(unreadable(file, e), e);
         }
+    }
+
+    static String unreadable(Path file, IOException cause) {
+        return switch (cause) {
+            case NoSuchFileException missing -> "there is no file " + file;
+            case AccessDeniedException denied -> file + " may not be read by the user "
+                    + System.getProperty("user.name") + "; make that user the owner of the file and its directory";
+            default -> file + " cannot be read (" + cause.getMessage() + "); name a PEM file";
+        };
     }
 
     static void writeKey(Path file, PrivateKey key) throws IOException {
