@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +44,8 @@ public final class Gateway implements TrafficRouter {
     private final Map<String, ModelRoute> routes = new ConcurrentHashMap<>();
     /** What was served before the gateway was started again, unless the model was withdrawn since. */
     private final Set<String> known = ConcurrentHashMap.newKeySet();
+    /** What the region serves. It does not grow while the gateway is ready, so that one more model keeps nobody from the others. */
+    private volatile Set<String> expected = Set.of();
     private final Map<String, Supplier<String>> pages = new ConcurrentHashMap<>();
     private final Map<String, List<ArmOverride>> testers = new ConcurrentHashMap<>();
     private final List<String> deployments = new CopyOnWriteArrayList<>();
@@ -154,6 +157,13 @@ public final class Gateway implements TrafficRouter {
     }
 
     @Override
+    public void expect(Set<ModelName> models) {
+        boolean ready = ready();
+        expected = models.stream().map(ModelName::value).filter(model -> !ready || expected.contains(model))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    @Override
     public boolean place(ModelName model, List<ArmOverride> wanted) {
         testers.put(model.value(), List.copyOf(wanted));
         return true;
@@ -189,12 +199,12 @@ public final class Gateway implements TrafficRouter {
 
     /** Whether a model without a route will have one as soon as it is loaded. */
     boolean loads(String model) {
-        return known.contains(model);
+        return known.contains(model) || expected.contains(model);
     }
 
-    /** Whether it serves a model, and all that it served before a restart. */
+    /** Whether it serves a model, all that it served before a restart, and all that are expected. */
     boolean ready() {
-        return !routes.isEmpty() && (routes.keySet().containsAll(known)
+        return !routes.isEmpty() && ((routes.keySet().containsAll(known) && routes.keySet().containsAll(expected))
                 || parts.chance().nanoClock().getAsLong() - madeAt > RESTORING.toNanos());
     }
 

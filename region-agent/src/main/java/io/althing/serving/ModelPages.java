@@ -75,7 +75,7 @@ final class ModelPages {
     }
 
     static String loading(OipPath path) {
-        return "model '" + path.model() + "' is loaded again after a restart; try again";
+        return "model '" + path.model() + "' is not loaded yet after the agent's start; try again";
     }
 
     static String notServed(OipPath path) {

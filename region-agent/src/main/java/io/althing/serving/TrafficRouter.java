@@ -3,6 +3,7 @@ package io.althing.serving;
 import io.althing.registry.ModelName;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Whatever divides a region's traffic between versions. Called by the region's agent, from any thread; calls may block.
@@ -41,6 +42,9 @@ public interface TrafficRouter extends AutoCloseable {
     default boolean place(ModelName model, List<ArmOverride> testers) {
         return testers.isEmpty();
     }
+
+    /** Names the models that the region serves, before they are loaded here; replaces the earlier set. */
+    default void expect(Set<ModelName> models) {}
 
     /** What this router can do. */
     RouterCapabilities capabilities();

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ReadinessTest {
     private static final ModelName LETTERS = new ModelName("letters");
+    private static final ModelName WORDS = new ModelName("words");
 
     @TempDir
     Path directory = Path.of("");
@@ -93,6 +95,32 @@ class ReadinessTest {
     @Test
     void a_model_that_does_not_load_keeps_callers_away_for_five_minutes_only() throws Exception {
         now.set(Duration.ofMinutes(5).toNanos() + 1);
+        assertThat(status("/v2/health/ready")).isEqualTo(200);
+    }
+
+    @Test
+    void it_waits_for_a_model_of_the_region_that_it_has_never_served() throws Exception {
+        gateway.expect(Set.of(DIGITS, LETTERS, WORDS));
+        serve(LETTERS);
+        assertThat(status("/v2/health/ready")).isEqualTo(503);
+        assertThat(status("/v2/models/words")).isEqualTo(503);
+        serve(WORDS);
+        assertThat(status("/v2/health/ready")).isEqualTo(200);
+    }
+
+    @Test
+    void it_does_not_wait_for_a_model_that_the_region_stops_meanwhile() throws Exception {
+        gateway.expect(Set.of(DIGITS, LETTERS, WORDS));
+        serve(LETTERS);
+        gateway.expect(Set.of(DIGITS, LETTERS));
+        assertThat(status("/v2/health/ready")).isEqualTo(200);
+        assertThat(status("/v2/models/words")).isEqualTo(404);
+    }
+
+    @Test
+    void it_stays_ready_when_the_region_gets_one_more_model() throws Exception {
+        serve(LETTERS);
+        gateway.expect(Set.of(DIGITS, LETTERS, WORDS));
         assertThat(status("/v2/health/ready")).isEqualTo(200);
     }
 
