@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
 
 /**
- * How much one caller may have going on at a node at the same time, so that nobody takes it from the others. Agents and nodes are not counted:
+ * How much one caller may have going on at a node at the same time, so that nobody takes it from the others. Agents are not counted:
  * they keep regions safe. Any thread.
  */
 final class CallerLimits {
