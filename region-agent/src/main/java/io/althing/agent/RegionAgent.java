@@ -215,6 +215,10 @@ public final class RegionAgent implements AutoCloseable {
     }
 
     private void learnTraffic(RegionView view, AgentTime now) {
+        parts.router().expect(view.targets().stream()
+                .filter(target -> target.stable().isPresent()
+                        && target.actual().flatMap(ServingTarget.Actual::stable).isPresent())
+                .map(ServingTarget::model).collect(Collectors.toSet()));
         for (ServingTarget target : view.targets()) {
             if (!doing.placed().containsKey(target.model())) {
                 troubles.attempt("learning the traffic of model " + target.model(), now,

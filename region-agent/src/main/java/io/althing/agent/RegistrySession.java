@@ -7,6 +7,7 @@ import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.LocalState;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.rules.RegionView;
+import io.althing.web.Rarely;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -32,6 +33,7 @@ final class RegistrySession {
     private final RegistryLink link;
     private final Inbox inbox;
     private final Duration refresh;
+    private final Rarely warnings = new Rarely(System::nanoTime);
     private Optional<RegionView> view = Optional.empty();
     private LocalState.Contact contact;
     /** When the questions were asked whose answers are due; one of each kind at a time. */
@@ -119,6 +121,9 @@ final class RegistrySession {
         } else if (linearizable) {
             lost(answer.words());
             ask(Freshness.LOCAL, since);
+        } else if (view.isEmpty() && warnings.says("no view")) {
+            LOG.warn("no model is loaded until this agent's node answers ({}); start the node, or check api,"
+                    + " authorities and token in the agent's configuration", answer.words());
         }
     }
 

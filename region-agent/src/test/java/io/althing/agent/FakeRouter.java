@@ -21,6 +21,7 @@ final class FakeRouter implements TrafficRouter {
     private final Map<ModelName, ActualWeights> routes = new HashMap<>();
     private final List<ActualWeights> history = new ArrayList<>();
     private final Map<ModelName, FenceStore.Fence> fences = new HashMap<>();
+    Set<ModelName> expected = Set.of();
     private boolean broken;
     private boolean stuck;
     private Set<ModelName> hanging = Set.of();
@@ -43,6 +44,11 @@ final class FakeRouter implements TrafficRouter {
     @Override
     public Optional<FenceStore.Fence> fence(ModelName model) {
         return Optional.ofNullable(fences.get(model));
+    }
+
+    @Override
+    public void expect(Set<ModelName> models) {
+        expected = models;
     }
 
     void breaks(boolean now) {

@@ -1,0 +1,47 @@
+package io.althing.agent;
+
+import static io.althing.agent.World.DIGITS;
+import static io.althing.agent.World.EU;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import java.nio.file.Path;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class StartingAgentTest {
+    @Test
+    void a_new_agents_gateway_expects_a_model_of_the_region_that_it_has_not_loaded(@TempDir Path directory) {
+        try (World world = new World(directory)) {
+            world.serving();
+            world.away.add(World.V1);
+            World.Station second = world.second(EU, new FakeRouter());
+            world.passes(1_000);
+
+            assertThat(second.router.actual(DIGITS).stable()).isEmpty();
+            assertThat(second.router.expected).containsExactly(DIGITS);
+        }
+    }
+
+    @Test
+    void an_agent_whose_node_does_not_answer_says_once_that_it_loads_no_model(@TempDir Path directory) {
+        var lines = new ListAppender<ILoggingEvent>();
+        var log = (Logger) LoggerFactory.getLogger(RegistrySession.class);
+        lines.start();
+        log.addAppender(lines);
+        try (World world = new World(directory)) {
+            world.station(EU).link.now(FakeLink.Trouble.DOWN);
+            world.passes(10_000);
+        } finally {
+            log.detachAppender(lines);
+        }
+        assertThat(lines.list).map(ILoggingEvent::getFormattedMessage)
+                .filteredOn(line -> line.startsWith("no model is loaded until")).hasSize(1);
+    }
+}
