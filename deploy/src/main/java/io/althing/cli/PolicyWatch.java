@@ -50,7 +50,7 @@ final class PolicyWatch {
     /** The newest of each, by its gist, whichever file asked: a file that is renamed or copied asks for nothing new. */
     private final Map<RequestedRollout, Wish> wishes = new HashMap<>();
     /** The quarantine that the version had when a file first gave the reason: the only one that the reason can be meant for. */
-    private final Map<Reason, Optional<String>> overruled = new HashMap<>();
+    private final Map<Reason, Optional<Quarantine>> overruled = new HashMap<>();
     /** The same for the regions in which the model was stopped. */
     private final Map<Reason, Map<String, Long>> knownStops = new HashMap<>();
     /** For each model, the first file that met a shared hold-up at this look, which may end before the next file is tried. */
@@ -84,11 +84,14 @@ final class PolicyWatch {
         }
     }
 
-    private record Reason(ModelName model, VersionId version, String text) {
+    /** A reason is as old as its text, whichever version the file names by now. */
+    private record Reason(ModelName model, String text) {
         static Reason of(RequestedRollout asked) {
-            return new Reason(asked.model(), asked.version(), asked.reason());
+            return new Reason(asked.model(), asked.gist().reason());
         }
     }
+
+    private record Quarantine(VersionId version, String why) {}
 
     /** One file. */
     private static final class Watched {
@@ -264,7 +267,8 @@ final class PolicyWatch {
                     // overrules nothing if the cluster cannot be asked now, or if its age is unknown
                     overruled.put(reason, Optional.empty());
                     if (wish.news != News.NONE) {
-                        overruled.put(reason, wanted.quarantine(client));
+                        overruled.put(reason,
+                                wanted.quarantine(client).map(why -> new Quarantine(wish.asked.version(), why)));
                         knownStops.put(reason, wanted.stopped(client));
                     }
                 }
@@ -324,8 +328,8 @@ final class PolicyWatch {
         return other.map(id -> "starts nothing, since " + file.asked().version() + " had rollout " + id
                 + "; to start another: " + file.command())
                 .or(() -> file.quarantine(client)
-                        .filter(why -> !Optional.of(why).equals(overruled.get(Reason.of(file.asked())))
-                                || file.reasonIsUsed(client))
+                        .filter(why -> !Optional.of(new Quarantine(file.asked().version(), why))
+                                .equals(overruled.get(Reason.of(file.asked()))) || file.reasonIsUsed(client))
                         .map(file::heldBy))
                 .or(() -> file.heldByStop(client, knownStops.getOrDefault(Reason.of(file.asked()), Map.of())))
                 .orElseGet(() -> {
