@@ -107,7 +107,8 @@ abstract class JoiningCommand extends GuidedCommand {
         List<Genesis.Member> running = members.all().stream().filter(members::runs).toList();
         if (running.isEmpty()) {
             throw new UserError(ExitCode.UNREACHABLE,
-                    "no member's API answers on the port after its own; run this command where the machines' addresses can be reached");
+                    "no member's API answers on the port after its own; run this command where the machines' addresses can be reached."
+                            + " If the nodes have an api.certificate, it must name the host of each member's address, too");
         }
         return running;
     }
