@@ -7,6 +7,7 @@
 <label>${field} <input name="${field}" value="${page.wanted().getOrDefault(field, "")}"></label>
 @endfor
 <button>Search</button></form>
-<section>@template.console.story(entries = page.entries())
+<section>@if(page.entries().isEmpty() && page.next().isPresent())<p class="empty">None among the entries searched so far.</p>@else
+@template.console.story(entries = page.entries())@endif
 @if(page.next().isPresent())<p><a href="${page.next().get()}">Older entries</a></p>@endif</section>
 `)

@@ -7,8 +7,6 @@ import io.althing.registry.Leftover;
 import io.althing.registry.Model;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.NodeId;
-import io.althing.registry.PolicySet;
-import io.althing.registry.PolicyState;
 import io.althing.registry.Region;
 import io.althing.registry.RegionAgents;
 import io.althing.registry.RegionPolicy;
@@ -100,7 +98,7 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
                 .ifPresent(advice -> needs.add(new Need(advice, "/console/cluster"))));
         state.all(Table.AGENTS, "")
                 .forEach(agents -> agents.advice().forEach(advice -> needs.add(new Need(advice, "/console/cluster"))));
-        rejected(state).ifPresent(needs::add);
+        PoliciesPage.troubles(state).forEach(words -> needs.add(new Need(words, "/console/policies")));
         return new Overview(frame, needs, lanes, journeys, !models.isEmpty(), List.of());
     }
 
@@ -298,12 +296,5 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
     private static boolean failed(RegistryState state, ServingTarget target, VersionId version) {
         return state.get(Table.VERSIONS, Table.key(target.model(), version)).flatMap(ModelVersion::quarantine)
                 .isPresent();
-    }
-
-    private static Optional<Need> rejected(RegistryState state) {
-        long next = state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial).active() + 1;
-        return state.get(Table.POLICY_SETS, Table.ordinal(next))
-                .filter(set -> set.state() == PolicySet.State.REJECTED)
-                .map(set -> new Need("the regions do not agree on their policies", "/console/policies"));
     }
 }

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,6 +16,8 @@ import java.util.stream.Stream;
 final class PastRollouts {
     /** So many requests in a row are looked past: each costs a read of its regions. */
     private static final int REQUESTS = 20;
+    private static final Set<Rollout.State> TAKEN_BACK = Set.of(Rollout.State.ABORTED, Rollout.State.ROLLING_BACK,
+            Rollout.State.ROLLED_BACK);
 
     private final RegistryState state;
     private Optional<Map<ModelName, List<Rollout>>> byModel = Optional.empty();
@@ -31,7 +34,7 @@ final class PastRollouts {
         return byModel.orElseThrow().getOrDefault(model, List.of()).stream();
     }
 
-    /** The model's rollout that ended last, if this one is only a request: it waits for approval, or was aborted before any step. */
+    /** The model's rollout that ended last, if this one is only a request: it waits for approval, or was taken back before any step. */
     Optional<Rollout> before(Rollout rollout) {
         return began(rollout)
                 ? Optional.empty()
@@ -41,7 +44,7 @@ final class PastRollouts {
     }
 
     private boolean began(Rollout rollout) {
-        return rollout.state() == Rollout.State.ABORTED
+        return TAKEN_BACK.contains(rollout.state())
                 ? state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream().anyMatch(part -> part.step() >= 0)
                 : rollout.state() != Rollout.State.AWAITING_APPROVAL;
     }

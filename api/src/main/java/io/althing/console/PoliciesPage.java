@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the regions agreed on, what is proposed, and who objects. */
 public record PoliciesPage(Frame frame, long active, Optional<PolicySet> candidate, List<File> files) {
@@ -56,8 +57,42 @@ public record PoliciesPage(Frame frame, long active, Optional<PolicySet> candida
                                 Policies.region(state, now.active(), file.policy().region()),
                                 file.policy()),
                 text(state, file.file()))));
-        return new PoliciesPage(frame, now.active(), state.get(Table.POLICY_SETS, Table.ordinal(now.active() + 1)),
-                files);
+        return new PoliciesPage(frame, now.active(), candidate(state), files);
+    }
+
+    /** What keeps proposed files from becoming active. */
+    static List<String> troubles(RegistryState state) {
+        return Stream.concat(
+                candidate(state).filter(set -> set.state() == PolicySet.State.REJECTED)
+                        .map(set -> "the regions do not agree on their policies").stream(),
+                proposals(state).flatMap(file -> file.leftOut().map(
+                        out -> "the policy file of " + file.of() + " does not count: " + out.why()).stream()))
+                .toList();
+    }
+
+    /** The set after the active one; a rejected one only until its files are taken back. */
+    private static Optional<PolicySet> candidate(RegistryState state) {
+        return state.get(Table.POLICY_SETS, Table.ordinal(active(state) + 1))
+                .filter(set -> set.state() != PolicySet.State.REJECTED || proposals(state).findAny().isPresent());
+    }
+
+    private record Proposal(String of, Optional<LeftOut> leftOut) {}
+
+    /** The files that differ from the active ones. */
+    private static Stream<Proposal> proposals(RegistryState state) {
+        Optional<PolicySet> active = state.get(Table.POLICY_SETS, Table.ordinal(active(state)));
+        return Stream.concat(
+                state.all(Table.GLOBAL_POLICIES, "").stream()
+                        .filter(file -> active.filter(set -> set.global().equals(file.digest())).isEmpty())
+                        .map(file -> new Proposal("all regions", file.leftOut())),
+                state.all(Table.REGION_POLICIES, "").stream()
+                        .filter(file -> active
+                                .filter(set -> file.digest().equals(set.files().get(file.policy().region()))).isEmpty())
+                        .map(file -> new Proposal(file.policy().region().value(), file.leftOut())));
+    }
+
+    private static long active(RegistryState state) {
+        return state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial).active();
     }
 
     private static String word(Optional<Boolean> active, Optional<LeftOut> leftOut) {

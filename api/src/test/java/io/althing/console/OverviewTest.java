@@ -78,6 +78,11 @@ class OverviewTest {
         assertThat(needs()).containsExactly("digits v3 waits for approval", escalated);
         town.does(Town.OPERATOR, new Command.AbortRollout(next, "not now"));
         assertThat(needs()).containsExactly(escalated);
+        town.does(Town.OPERATOR,
+                new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, Town.V3, List.of(), "again"));
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V3)));
+        town.confirmAll();
+        assertThat(needs()).containsExactly(escalated);
         town.rollout(Town.V3);
         assertThat(needs()).isEmpty();
     }

@@ -42,6 +42,13 @@ class RolloutPageTest {
         assertThat(buttons(Actor.Role.APPROVER, Town.OPERATOR)).containsExactly("Abort");
     }
 
+    @Test
+    void whoever_requested_a_rollout_has_no_button_to_approve_it() {
+        var requester = new Actor(Town.OPERATOR.id(), Actor.Kind.PERSON, Optional.empty(), List.of(Actor.Role.APPROVER),
+                "token", Optional.empty(), Optional.empty());
+        assertThat(buttons(Actor.Role.APPROVER, requester)).containsExactly("Reject");
+    }
+
     private static List<String> promotions(Town town, RolloutId rollout) {
         var frame = new Frame("Rollout", "overview", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
         return RolloutPage.of(town.state(), rollout, frame).orElseThrow().actions().stream()

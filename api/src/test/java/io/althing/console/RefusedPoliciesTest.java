@@ -1,0 +1,56 @@
+package io.althing.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.Actor;
+import io.althing.registry.Command;
+import io.althing.registry.Papers;
+import io.althing.registry.PolicySet;
+import io.althing.registry.Region;
+import io.althing.registry.RegionPolicy;
+import io.althing.registry.Town;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+/** The overview tells of a policy file that does not count, for as long as it is the region's file. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class RefusedPoliciesTest {
+    private final Town town = Town.serving();
+    private final Frame frame = new Frame("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true,
+            Optional.empty());
+
+    private List<String> needs() {
+        return Overview.of(town.state(), Optional.empty(), frame).needs().stream().map(Overview.Need::words).toList();
+    }
+
+    @Test
+    void a_rejected_file_needs_a_person_until_the_former_one_is_saved_again() {
+        town.proposes(Papers.regionPolicy(Town.AP, RegionPolicy.Strategy.ALL_AT_ONCE));
+        town.does(Town.CONTROLLER, new Command.AssembleCandidate(2, 600_000));
+        for (Region region : List.of(Town.EU, Town.US)) {
+            town.does(Town.agent(region), new Command.VoteOnCandidate(2, 2, region, false,
+                    List.of(new PolicySet.Objection(Town.AP, "strategy", "allAtOnce", "forbidden")),
+                    Town.signed(region)));
+        }
+        assertThat(needs()).contains("the regions do not agree on their policies");
+        assertThat(PoliciesPage.of(town.state(), frame).candidate()).isPresent();
+
+        town.proposes(Papers.regionPolicy(Town.AP));
+
+        assertThat(needs()).isEmpty();
+        assertThat(PoliciesPage.of(town.state(), frame).candidate()).isEmpty();
+    }
+
+    @Test
+    void a_file_that_does_not_fit_the_others_is_named_with_its_fault() {
+        town.proposes(Papers.regionPolicy(Town.AP).with(new RegionPolicy.Gates(0, 70_000, List.of(),
+                Actor.Role.APPROVER, List.of(Town.EU), Optional.empty(), List.of())));
+        town.does(Town.CONTROLLER, new Command.AssembleCandidate(2, 600_000));
+
+        assertThat(needs()).singleElement().asString().startsWith("the policy file of ap-south does not count: ")
+                .contains("requires eu-west");
+    }
+}
