@@ -99,7 +99,12 @@ public final class ApiServer implements AutoCloseable {
     }
 
     private Optional<KeyCertOptions> certificate() {
-        return settings.certificate().map(files -> new OwnCertificate(vertx, files.chain(), files.key()).read());
+        return settings.certificate().map(own -> own.ofNode().map(node -> files(own).readBeside(files(node)))
+                .orElseGet(() -> files(own).read()));
+    }
+
+    private OwnCertificate files(Settings.Certificate certificate) {
+        return new OwnCertificate(vertx, certificate.chain(), certificate.key());
     }
 
     @Override

@@ -25,8 +25,17 @@ public record Settings(String host, int port, int eventLoops, int maxBodyBytes, 
     /** A second one only where it has a processor of its own beside those of Raft. */
     private static final int EVENT_LOOPS = Runtime.getRuntime().availableProcessors() < 4 ? 1 : 2;
 
-    /** PEM files: a certificate with any intermediate ones, and its unencrypted PKCS#8 key. */
-    public record Certificate(Path chain, Path key) {}
+    /**
+     * PEM files: a certificate with any intermediate ones, and its unencrypted PKCS#8 key.
+     *
+     * @param ofNode for callers who ask for a host that this one does not name
+     */
+    public record Certificate(Path chain, Path key, Optional<Certificate> ofNode) {
+        /** The one for every caller. */
+        public Certificate(Path chain, Path key) {
+            this(chain, key, Optional.empty());
+        }
+    }
 
     /** What fits most: 1 or 2 event loops, bodies up to 1 MiB, 10 s, plain HTTP, nothing without a token. */
     public static Settings on(String host, int port) {

@@ -230,12 +230,11 @@ public final class NodeMain implements AutoCloseable {
         if (api.plaintext().orElse(false)) {
             return plain;
         }
+        Optional<Settings.Certificate> ofNode = config.toPeers().files()
+                .map(files -> new Settings.Certificate(files.certificate(), files.key()));
         Optional<Settings.Certificate> own = api.certificate()
-                .flatMap(chain -> api.key().map(key -> new Settings.Certificate(chain, key)));
-        return plain.with(own.or(() -> config.toPeers().plaintext()
-                ? Optional.empty()
-                : Optional.of(new Settings.Certificate(config.toPeers().certificate().orElseThrow(),
-                        config.toPeers().key().orElseThrow())))
+                .flatMap(chain -> api.key().map(key -> new Settings.Certificate(chain, key, ofNode)));
+        return plain.with(own.or(() -> ofNode)
                 .orElseThrow(
                         () -> new ConfigException("the API has no certificate: name one in api.certificate and api.key,"
                                 + " or set api.plaintext to true if a proxy of your own speaks TLS before it")));

@@ -20,10 +20,10 @@ import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.X509KeyManager;
 
@@ -58,6 +58,24 @@ public final class OwnCertificate {
     }
 
     /**
+     * The same, with the node's certificate for callers who ask for a host that this one does not name.
+     *
+     * @throws IllegalStateException as {@link #read} does, for either
+     */
+    public KeyCertOptions readBeside(OwnCertificate ofNode) {
+        KeyCertOptions own = read();
+        KeyCertOptions node = ofNode.read();
+        try {
+            X509KeyManager keys = manager(own.getKeyManagerFactory(vertx));
+            return KeyCertOptions
+                    .wrap(new CertificateChoice(keys, keys.getCertificateChain(alias(keys).orElseThrow())[0],
+                            manager(node.getKeyManagerFactory(vertx))));
+        } catch (Exception e) {
+            throw new IllegalStateException("certificate " + chain + " cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    /**
      * What the files hold, if that is not what was given out last.
      *
      * @throws IllegalStateException as {@link #read} does, but only once while the reason stays the same
@@ -86,12 +104,10 @@ public final class OwnCertificate {
 
     private KeyCertOptions taken(List<Buffer> files) {
         KeyManagerFactory keys;
-        boolean fits = true;
+        boolean fits;
         try {
             keys = keys(files.getFirst(), files.getLast());
-            for (KeyManager manager : keys.getKeyManagers()) {
-                fits &= !(manager instanceof X509KeyManager own) || fits(own);
-            }
+            fits = fits(manager(keys));
         } catch (Exception e) {
             throw new IllegalStateException(
                     "certificate " + chain + " and key " + key + " cannot be used: " + e.getMessage(), e);
@@ -137,13 +153,17 @@ public final class OwnCertificate {
     }
 
     private static boolean fits(X509KeyManager keys) throws GeneralSecurityException {
-        for (String kind : KINDS) {
-            String alias = keys.chooseServerAlias(kind, null, null);
-            if (alias != null) {
-                return fits(keys.getPrivateKey(alias), keys.getCertificateChain(alias)[0]);
-            }
-        }
-        return true;
+        Optional<String> alias = alias(keys);
+        return alias.isEmpty() || fits(keys.getPrivateKey(alias.get()), keys.getCertificateChain(alias.get())[0]);
+    }
+
+    private static X509KeyManager manager(KeyManagerFactory keys) {
+        return (X509KeyManager) keys.getKeyManagers()[0];
+    }
+
+    private static Optional<String> alias(X509KeyManager keys) {
+        return KINDS.stream().map(kind -> keys.chooseServerAlias(kind, null, null)).filter(Objects::nonNull)
+                .findFirst();
     }
 
     /** Whether the key is that of the certificate. */
