@@ -132,6 +132,24 @@
               <goal>generate</goal>
               <goal>generate-test</goal>
             </goals>
+            <configuration>
+              <excludes>
+                <exclude>commands.proto</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>descriptors</id>
+            <goals>
+              <goal>generate</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>commands.proto</include>
+              </includes>
+              <javaEnabled>false</javaEnabled>
+              <outputDescriptorFile>${project.build.outputDirectory}/io/althing/codec/commands.binpb</outputDescriptorFile>
+            </configuration>
           </execution>
         </executions>
       </plugin>

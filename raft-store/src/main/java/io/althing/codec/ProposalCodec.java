@@ -10,10 +10,8 @@ import java.util.Optional;
 
 /** Proposals as the bytes of the log, see {@code commands.proto}. Deterministic, strict, safe for any thread. */
 public class ProposalCodec {
-    private final ProtoMapper<Envelope> envelopes = new ProtoMapper<>(Envelope.class,
-            io.althing.codec.proto.Envelope.getDescriptor());
-    private final ProtoMapper<Command> commands = new ProtoMapper<>(Command.class,
-            io.althing.codec.proto.Command.getDescriptor());
+    private final ProtoMapper<Envelope> envelopes = new ProtoMapper<>(Envelope.class, CommandSchema.ENVELOPE);
+    private final ProtoMapper<Command> commands = new ProtoMapper<>(Command.class, CommandSchema.COMMAND);
 
     /**
      * A proposal and what identifies its content.

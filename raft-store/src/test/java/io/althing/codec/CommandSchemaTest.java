@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 class CommandSchemaTest {
     @Test
     void every_command_has_its_message_and_every_message_its_command() {
-        assertThat(ProtoMapper.mismatches(Command.class, io.althing.codec.proto.Command.getDescriptor())).isEmpty();
-        assertThat(ProtoMapper.mismatches(Envelope.class, io.althing.codec.proto.Envelope.getDescriptor())).isEmpty();
+        assertThat(ProtoMapper.mismatches(Command.class, CommandSchema.COMMAND)).isEmpty();
+        assertThat(ProtoMapper.mismatches(Envelope.class, CommandSchema.ENVELOPE)).isEmpty();
     }
 
     @Test

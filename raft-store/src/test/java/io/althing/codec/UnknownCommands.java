@@ -2,6 +2,7 @@ package io.althing.codec;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.DynamicMessage;
 import io.althing.registry.Proposal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,8 +17,8 @@ public final class UnknownCommands {
     public static byte[] insteadOf(Proposal proposal) {
         byte[] known = new ProposalCodec().encode(proposal);
         try {
-            return io.althing.codec.proto.Envelope.parseFrom(known).toBuilder()
-                    .setCommand(ByteString.copyFrom(ProtoBody.bytes(UnknownCommands::unknown))).build().toByteArray();
+            return DynamicMessage.parseFrom(CommandSchema.ENVELOPE, known).toBuilder()
+                    .setField(CommandSchema.ENVELOPE.findFieldByName("command"), ByteString.copyFrom(ProtoBody.bytes(UnknownCommands::unknown))).build().toByteArray();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
