@@ -83,6 +83,7 @@ final class ContainerArena implements Arena, Links {
         var container = new GenericContainer<>(DockerImageName.parse(IMAGE)).withImagePullPolicy(image -> false)
                 .withFileSystemBind(home.toString(), "/cluster", BindMode.READ_WRITE)
                 .withStartupCheckStrategy(new IsRunningStartupCheckStrategy())
+                .withEnv("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1")
                 .withCommand("node", "--config", "/cluster/" + place.name() + "/node.json")
                 // the files belong to whoever runs the tests
                 .withCreateContainerCmdModifier(command -> command.withUser(owner(home))
