@@ -70,7 +70,13 @@ public final class FeatureLevel {
      */
     public static final int ABSENCES = 11;
 
-    private static final int OF_BUILD = Math.max(ABSENCES, CommandRules.newest(Command.class));
+    /**
+     * From this level on, a rollback promotes no version that has yet to reach users, a hold does not undo an absence in a rollout, an absent
+     * region's abstention does not count, and the advice to take a region out says if others leave with it.
+     */
+    public static final int LEAVING = 12;
+
+    private static final int OF_BUILD = Math.max(LEAVING, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 
