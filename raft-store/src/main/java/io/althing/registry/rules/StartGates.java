@@ -121,6 +121,19 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
                         + rollout.version() + " --regions " + part.region());
     }
 
+    /** Whether a region that has not begun requires this one, or waits for a wave of which only this one is left. */
+    static boolean needed(RegistryState state, Rollout rollout, Region region) {
+        GlobalPolicy global = Policies.global(state, rollout.policySet());
+        return Rollbacks.parts(state, rollout).stream().filter(p -> p.phase() == RegionRollout.Phase.WAITING)
+                .anyMatch(p -> (ModelPolicies.of(state, rollout, p).gates().requires().contains(region)
+                        && !Departure.waived(state, rollout.id(), region))
+                        || (hold(state, rollout, p) && before(state, rollout, p).stream()
+                                .filter(other -> other.phase() != RegionRollout.Phase.ROLLED_BACK)
+                                .map(RegionRollout::region)
+                                .filter(other -> PolicyRules.wave(global, other) == PolicyRules.wave(global, region))
+                                .toList().equals(List.of(region))));
+    }
+
     /** Why the region never starts: one that it requires had the version from an earlier rollout, and has gone back. */
     static Optional<String> withdrawn(RegistryState state, Rollout rollout, RegionRollout part, List<Region> required) {
         if (FeatureLevel.agreed(state) < FeatureLevel.REGIONAL_ROLLBACK

@@ -110,7 +110,7 @@ public final class StepGates {
         }
         if (!part.open() && !confirmed(state, place)) {
             return wait("unconfirmed", part.full()
-                    ? silent(place)
+                    ? silent(state, place)
                     : part.region() + " has not confirmed yet that it rolled " + rollout.version() + " back");
         }
         if (part.phase() == RegionRollout.Phase.MONITORING) {
@@ -183,15 +183,18 @@ public final class StepGates {
                 .filter(target -> !target.confirmed()).isEmpty();
     }
 
-    private static String silent(RolloutSteps.Place place) {
+    private static String silent(RegistryState state, RolloutSteps.Place place) {
         Rollout rollout = place.rollout();
         return place.part().region() + " has not confirmed yet that it serves " + rollout.version() + " at "
                 + PolicyRules.percent(place.part().weightBasisPoints())
-                + "; if its agent stays away, go on without it: " + leave(place);
+                + "; if its agent stays away, " + leave(state, place);
     }
 
-    private static String leave(RolloutSteps.Place place) {
-        return "althing rollback " + place.rollout().model() + " " + place.rollout().version() + " --regions "
+    private static String leave(RegistryState state, RolloutSteps.Place place) {
+        boolean needed = FeatureLevel.agreed(state) >= FeatureLevel.LEAVING
+                && StartGates.needed(state, place.rollout(), place.part().region());
+        return (needed ? "end the rollout there and in the regions that wait for it" : "go on without it")
+                + ": althing rollback " + place.rollout().model() + " " + place.rollout().version() + " --regions "
                 + place.part().region() + " --reason TEXT";
     }
 
@@ -199,7 +202,7 @@ public final class StepGates {
     private static String orLeave(RegistryState state, RolloutSteps.Place place) {
         return FeatureLevel.agreed(state) >= FeatureLevel.RULES
                 && Rollbacks.parts(state, place.rollout()).stream().anyMatch(RegionRollout::full)
-                        ? "; to go on without it: " + leave(place)
+                        ? "; to " + leave(state, place)
                         : orAbort(place);
     }
 
@@ -224,7 +227,7 @@ public final class StepGates {
                     + (person ? ", then a person decides" : ""));
         }
         if (part.passed() < part.step() && !confirmed(state, place)) {
-            return wait("unconfirmed", silent(place));
+            return wait("unconfirmed", silent(state, place));
         }
         if (part.passed() < part.step()) {
             return wait("evidence", at + " waits for enough samples and no sign of harm"
