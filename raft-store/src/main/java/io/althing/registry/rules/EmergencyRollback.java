@@ -190,8 +190,17 @@ final class EmergencyRollback {
     /** Regions in which a newer version has all traffic but the holdback, which is on the version taken back: they go on to the newer one. */
     static List<RegionRollout> ahead(RegistryState state, Command.RollbackModel command, VersionId version,
             List<ServingTarget> concerned) {
-        return monitoring(state, command, version, concerned,
+        return monitoring(state, command, version, concerned.stream().filter(t -> !loading(state, t, version)).toList(),
                 r -> command.to().isEmpty() && StepGates.halted(state, r).isEmpty());
+    }
+
+    /** Whether the region has answered nobody with its canary yet, and has another way back. */
+    private static boolean loading(RegistryState state, ServingTarget target, VersionId version) {
+        return FeatureLevel.agreed(state) >= FeatureLevel.LEAVING && target.canary()
+                .map(ServingTarget.CanaryShare::version)
+                .filter(next -> target.actual().filter(actual -> actual.answersWith(next)).isEmpty())
+                .flatMap(next -> WayBack.orCanary(state, target, version).filter(back -> !back.equals(next)))
+                .isPresent();
     }
 
     private static List<RegionRollout> monitoring(RegistryState state, Command.RollbackModel command,
@@ -204,7 +213,7 @@ final class EmergencyRollback {
                 .toList();
     }
 
-    /** The same while the newer version's rollout is paused, or a person names the way back: the holdback goes back alone. */
+    /** The same while the newer version's rollout is paused or it still loads, or a person names the way back: the holdback goes back alone. */
     private static boolean holdback(RegistryState state, Command.RollbackModel command, VersionId version,
             ServingTarget target, Optional<VersionId> goal) {
         return goal.isPresent() && !target.canary().map(ServingTarget.CanaryShare::version).equals(goal)
