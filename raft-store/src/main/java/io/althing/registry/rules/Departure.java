@@ -35,7 +35,9 @@ final class Departure {
         }
         for (Rollout rollout : rollouts) {
             state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), region)).ifPresent(part -> {
-                story.add(new Event.RegionExcused(rollout.id(), region, absent));
+                story.add(new Event.RegionExcused(rollout.id(), region, absent
+                        || (FeatureLevel.agreed(state) >= FeatureLevel.LEAVING
+                                && waived(state, rollout.id(), region))));
                 leave(story, rollout, part, why);
             });
         }

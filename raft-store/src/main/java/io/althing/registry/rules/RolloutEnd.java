@@ -299,12 +299,15 @@ public final class RolloutEnd {
         List<RegionRollout> judges = parts.stream().filter(p -> !p.unjudged(rollout.version())).toList();
         List<Region> back = back(parts).stream().map(RegionRollout::region).toList();
         boolean refused = !judges.isEmpty() && judges.stream().allMatch(p -> back.contains(p.region()));
+        String left = FeatureLevel.agreed(state) >= FeatureLevel.LEAVING
+                ? "left the rollout"
+                : "rolled the version back";
         for (RegionRollout part : parts) {
             RegionPolicy.Gates gates = ModelPolicies.of(state, rollout, part).gates();
             boolean alone = refused || gates.requires().stream()
                     .anyMatch(r -> back.contains(r) && !Departure.waived(state, rollout.id(), r));
             Optional<String> why = alone
-                    ? Optional.of("waited for " + names(back) + ", which rolled the version back")
+                    ? Optional.of("waited for " + names(back) + ", which " + left)
                     : StartGates.skew(state, rollout, gates.maxVersionSkew(), part.region())
                             .or(() -> StartGates.unproven(state, rollout, part).filter(wave -> today(state)))
                             .filter(cause -> StartGates.hold(state, rollout, part))

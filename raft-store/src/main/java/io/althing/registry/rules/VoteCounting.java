@@ -54,8 +54,9 @@ public final class VoteCounting {
     }
 
     private static Count count(int level, GlobalPolicy.RollbackVoteRules rules, RollbackVote rollbackVote,
-            List<Vote> votes,
-            GlobalPolicy.OnSilence silence, boolean last) {
+            List<Vote> cast, GlobalPolicy.OnSilence silence, boolean last) {
+        List<Vote> votes = cast.stream()
+                .filter(v -> level < FeatureLevel.LEAVING || rollbackVote.voters().contains(v.region())).toList();
         List<Region> silent = rollbackVote.voters().stream()
                 .filter(r -> votes.stream().noneMatch(v -> v.region().equals(r))).toList();
         int silentVotes = weight(rules, silent);

@@ -1,0 +1,111 @@
+package io.althing.registry;
+
+import static io.althing.registry.Town.ADMIN;
+import static io.althing.registry.Town.AP;
+import static io.althing.registry.Town.EU;
+import static io.althing.registry.Town.OPERATOR;
+import static io.althing.registry.Town.US;
+import static io.althing.registry.Town.V2;
+import static io.althing.registry.Town.V3;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.rules.StepGates;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+/** What follows for the others when a region or a version leaves. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class LeavingStoryTest {
+    private Town town = Town.serving();
+
+    @Test
+    void the_advice_to_take_out_the_last_region_of_a_wave_says_that_later_waves_leave_too() {
+        RolloutId id = town.rollout(V2);
+        town.advance(id, AP);
+        town.passes(2_000);
+        assertThat(waitsFor(id, AP)).contains("go on without it");
+        town.does(OPERATOR, town.rollback(Optional.of(V2), US));
+        assertThat(waitsFor(id, AP)).doesNotContain("go on without it").contains("the regions that wait for it");
+        town.does(OPERATOR, town.rollback(Optional.of(V2), AP));
+        assertThat(town.part(id, EU).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
+    }
+
+    @Test
+    void so_does_the_advice_to_take_out_a_required_region_without_users() {
+        RolloutId id = europeRequiresAsia();
+        town.promote(id, US);
+        town.advance(id, AP);
+        town.confirm(AP);
+        town.passes(2_000);
+        assertThat(waitsFor(id, AP)).doesNotContain("go on without it").contains("the regions that wait for it");
+    }
+
+    @Test
+    void a_region_that_was_absent_holds_up_nobody_when_it_is_put_on_hold_later() {
+        RolloutId id = europeRequiresAsia();
+        town.absent(AP);
+        town.does(ADMIN, new Command.ReturnRegion(AP, ""));
+        town.does(OPERATOR, new Command.ReleaseRegion(AP, ""));
+        town.does(OPERATOR, new Command.HoldRegion(AP, "repair"));
+        assertThat(town.part(id, EU).phase()).isEqualTo(RegionRollout.Phase.WAITING);
+    }
+
+    @Test
+    void a_required_region_on_hold_is_not_said_to_have_rolled_back() {
+        RolloutId id = europeRequiresAsia();
+        town.does(OPERATOR, new Command.HoldRegion(AP, "repair"));
+        assertThat(town.part(id, EU).why()).isEqualTo("waited for ap-south, which left the rollout");
+    }
+
+    @Test
+    void a_vote_is_counted_without_the_abstention_of_an_absent_region() {
+        RolloutId id = town.rollout(V2);
+        town.does(OPERATOR, new Command.CallRollbackVote(id, "doubts"));
+        RollbackVoteId vote = town.rollout(id).rollbackVote().orElseThrow();
+        town.does(Town.agent(AP), Papers.vote(vote, AP, Vote.Choice.ABSTAIN, Papers.evidence(1, -6)));
+        town.absent(AP);
+        town.does(Town.agent(US), Papers.vote(vote, US, Vote.Choice.ROLLBACK, Papers.evidence(1, 9)));
+        assertThat(town.rollbackVote(vote).result()).isEqualTo(RollbackVote.Result.ROLLBACK);
+        assertThat(town.rollbackVote(vote).counts().orElseThrow().abstain()).isZero();
+    }
+
+    @Test
+    void a_rollback_of_the_stable_version_does_not_promote_one_that_is_still_loading() {
+        RolloutId id = loading();
+        town.does(OPERATOR, town.rollback(Optional.of(V2)));
+        assertThat(town.target(AP).words()).isEqualTo("v1 and v3 at 98 %");
+        assertThat(town.part(id, AP).phase()).isEqualTo(RegionRollout.Phase.MONITORING);
+    }
+
+    @Test
+    void it_does_where_the_region_has_no_other_way() {
+        loading();
+        town.does(OPERATOR, town.rollback(Optional.of(Town.V1)));
+        town.does(OPERATOR, town.rollback(Optional.of(V2)));
+        assertThat(town.target(AP).words()).isEqualTo("v3");
+    }
+
+    /** v3 is to replace v2 all at once, but for a holdback. */
+    private RolloutId loading() {
+        town = Town.serving(p -> p.withSteps(List.of(new RegionPolicy.Step.SetWeight(10_000)))
+                .with(new RegionPolicy.Monitoring(200, 60_000)), g -> g);
+        town.promote(town.rollout(V2, AP), AP);
+        RolloutId id = town.rollout(V3, AP);
+        town.confirm(AP);
+        town.advance(id, AP);
+        return id;
+    }
+
+    private RolloutId europeRequiresAsia() {
+        town = Town.serving(p -> p.region().equals(EU) ? p.with(new RegionPolicy.Gates(1, 60_000, List.of(AP))) : p,
+                g -> g);
+        return town.rollout(V2);
+    }
+
+    private String waitsFor(RolloutId id, Region region) {
+        return StepGates.next(town.state(), id, region, town.agreed()).orElseThrow().detail();
+    }
+}
