@@ -152,7 +152,8 @@ abstract class Values {
         void add(JsonParser parser, JsonToken token) throws IOException, InferenceException {
             float value = Float.NaN;
             if (token.isNumeric()) {
-                value = parser.getFloatValue();
+                // rounded twice, as NumPy does
+                value = (float) parser.getDoubleValue();
             } else if (token != JsonToken.VALUE_NULL) {
                 throw wrong(parser);
             }

@@ -49,6 +49,14 @@ class OipReaderTest {
     }
 
     @Test
+    void a_fraction_midway_between_two_of_32_bits_is_rounded_as_by_numpy() throws InferenceException {
+        InferRequest request = read("{'inputs':[{'name':'x','shape':[1],'datatype':'FP32','data':[%s]}]}"
+                .formatted((1.0 + Math.nextUp(1f)) / 2));
+
+        assertThat(((Tensor.Floats) request.inputs().getFirst()).values()).containsExactly(1f);
+    }
+
+    @Test
     void a_missing_fraction_is_written_as_null_or_nan_and_reaches_the_model_as_nan() throws InferenceException {
         for (String json : List.of("{'inputs':[{'name':'x','shape':[3],'datatype':'%s','data':[null,1,NaN]}]}",
                 "{'inputs':[{'name':'x','data':[[null],[1],[NaN]],'shape':[3],'datatype':'%s'}]}")) {
