@@ -81,3 +81,5 @@ counter("words-any-script", ["schön"], tokenexp=r"[\pL\pN_]{2,}")
 counter("words-pairs", ["buy", "car"], length=2)
 counter("words-stopped", ["good"], stop=["the"])
 counter("words-stopped-alone", ["good"], stop=["the"], rows=1)
+write("merged", [node("Reshape", ["x", "one_row"], ["row"]), node("ReduceMean", ["row"], ["y"], axes=[1])],
+      [tensor("x", T.FLOAT, ["n", "length"])], tensor("y", T.FLOAT, ["n", 1]), one_row=np.array([1, -1]))

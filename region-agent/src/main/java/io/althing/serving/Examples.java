@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 
 /**
  * Inputs of a model with the answers of the library that trained it. JSON: {@code {"inputs": …, "outputs": …}}, each an array with a row an
@@ -168,6 +169,28 @@ public final class Examples {
                         + " examples hold NaN or an infinite number, first that to example " + failing.getFirst()
                         + ", and callers would get 500 for them; mask scores with a large number, and export the model again")
                 : Optional.empty();
+    }
+
+    /**
+     * Why callers who send several rows would not get an answer for each, a clause; empty if they would, or if the model refuses such a request. The comparison
+     * does not show this: it asks such a model row by row.
+     */
+    static Optional<String> merged(LoadedModel model, Path file) throws IOException {
+        Examples examples = read(file, model.schema());
+        List<String> wanted = List.copyOf(examples.outputs.keySet());
+        try {
+            List<Tensor> row = examples.question(0, 1).inputs();
+            List<Tensor> once = model.infer(new InferRequest(Optional.empty(), row, wanted));
+            List<Tensor> twice = model.infer(new InferRequest(Optional.empty(),
+                    row.stream().map(input -> Rows.pick(input, 0, 0)).toList(), wanted));
+            return IntStream.range(0, wanted.size()).filter(i -> twice.get(i).size() < 2 * once.get(i).size())
+                    .mapToObj(i -> "output '" + wanted.get(i) + "' does not have an answer for each of two rows, so"
+                            + " callers who send several would get wrong ones; export it with a fixed batch of one row,"
+                            + " or so that the number of rows stays open (in PyTorch x.shape[0], not len(x))")
+                    .findFirst();
+        } catch (InferenceException e) {
+            return Optional.empty();
+        }
     }
 
     private boolean expectsNoNumber(int row) throws IOException {

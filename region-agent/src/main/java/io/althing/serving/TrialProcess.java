@@ -117,10 +117,10 @@ final class TrialProcess {
     static ModelSchema here(Hosting.Wanted wanted, Optional<Path> examples) throws ModelLoadException {
         try (var runtime = new OnnxRuntimeModels(GatewaySettings.Patience.USUAL, examples);
                 LoadedModel loaded = Hosting.ready(runtime, wanted, examples, GatewaySettings.Patience.USUAL)) {
-            if (examples.isPresent()) {
-                requireAnswerable(wanted, examples.get(), loaded.schema());
-            }
             requireTextsRead(wanted, loaded, examples.isPresent());
+            if (examples.isPresent()) {
+                requireAnswerable(wanted, examples.get(), loaded);
+            }
             return loaded.schema();
         }
     }
@@ -143,12 +143,13 @@ final class TrialProcess {
     }
 
     /** Agents do not ask this: a version that answers some of its users must load again after an upgrade. */
-    private static void requireAnswerable(Hosting.Wanted wanted, Path examples, ModelSchema schema)
+    private static void requireAnswerable(Hosting.Wanted wanted, Path examples, LoadedModel loaded)
             throws ModelLoadException {
         try {
-            Optional<String> failures = Examples.failures(examples, schema);
-            if (failures.isPresent()) {
-                throw new ModelLoadException(wanted.model(), wanted.version(), failures.get());
+            Optional<String> failures = Examples.failures(examples, loaded.schema());
+            Optional<String> fault = failures.isPresent() ? failures : Examples.merged(loaded, examples);
+            if (fault.isPresent()) {
+                throw new ModelLoadException(wanted.model(), wanted.version(), fault.get());
             }
         } catch (IOException e) {
             throw ModelLoadException.forNow(wanted.model(), wanted.version(), "its examples cannot be read: " + e, e);

@@ -148,6 +148,25 @@ class SmallGraphsTest {
     }
 
     @Test
+    void an_export_that_gives_several_rows_one_answer_is_not_registered_though_it_answers_each_example_alone(
+            @TempDir Path directory) {
+        for (String inputs : List.of("[[1, 3], [4, 6]]", "[[1, 3], [5]]")) {
+            assertThatThrownBy(() -> register("merged", directory, inputs, "[2, 5]"))
+                    .isInstanceOf(ModelLoadException.class).hasMessageContainingAll("'y'", "x.shape[0]");
+        }
+    }
+
+    @Test
+    void a_registered_version_loads_though_it_gives_several_rows_one_answer(@TempDir Path directory) throws Exception {
+        Path examples = Files.writeString(directory.resolve(Examples.NAME),
+                "{\"inputs\": [[1, 3], [4, 6]], \"outputs\": [2, 5]}");
+        try (var runtime = new OnnxRuntimeModels()) {
+            Hosting.ready(runtime, new Hosting.Wanted(DIGITS, V1, file("merged"), ModelSchema.UNKNOWN),
+                    Optional.of(examples), GatewaySettings.Patience.USUAL).close();
+        }
+    }
+
+    @Test
     void examples_may_differ_in_length(@TempDir Path directory) throws Exception {
         register("traced", directory, "[[1, 2], [3], [4, 5, 6]]", "[[1, 2], [3], [4, 5, 6]]");
     }
