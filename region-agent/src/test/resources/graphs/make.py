@@ -83,3 +83,5 @@ counter("words-stopped", ["good"], stop=["the"])
 counter("words-stopped-alone", ["good"], stop=["the"], rows=1)
 write("merged", [node("Reshape", ["x", "one_row"], ["row"]), node("ReduceMean", ["row"], ["y"], axes=[1])],
       [tensor("x", T.FLOAT, ["n", "length"])], tensor("y", T.FLOAT, ["n", 1]), one_row=np.array([1, -1]))
+write("masked", [node("Mul", ["x", "z"], ["y"])], [tensor(name, T.FLOAT, ["n", "length"]) for name in "xz"],
+      tensor("y", T.FLOAT, ["n", "length"]))

@@ -5,6 +5,7 @@ import ai.onnxruntime.OnnxTensor;
 import ai.onnxruntime.OrtEnvironment;
 import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtSession;
+import ai.onnxruntime.TensorInfo;
 import io.althing.serving.InferenceException.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,20 +28,28 @@ final class OnnxModel implements LoadedModel {
     private final ModelSchema schema;
     private final InputCheck check;
     private final Set<String> allOutputs;
+    /** By input; a name is empty where the file gives none. */
+    private final Map<String, List<String>> dimensions = new HashMap<>();
     private final AtomicBoolean closed = new AtomicBoolean();
     private final Optional<InferRequest> answered;
 
-    OnnxModel(Shared shared, OrtSession session, ModelSchema schema) {
+    OnnxModel(Shared shared, OrtSession session, ModelSchema schema) throws OrtException {
         this(shared, session, schema, Optional.empty());
     }
 
-    private OnnxModel(Shared shared, OrtSession session, ModelSchema schema, Optional<InferRequest> answered) {
+    private OnnxModel(Shared shared, OrtSession session, ModelSchema schema, Optional<InferRequest> answered)
+            throws OrtException {
         this.answered = answered;
         this.shared = shared;
         this.session = session;
         this.schema = schema;
         this.check = new InputCheck(schema);
         this.allOutputs = new LinkedHashSet<>(schema.outputs().stream().map(TensorSpec::name).toList());
+        session.getInputInfo().forEach((name, input) -> {
+            if (input.getInfo() instanceof TensorInfo tensor) {
+                dimensions.put(name, List.of(tensor.getDimensionNames()));
+            }
+        });
     }
 
     /** The same session, about which more is known. */
@@ -83,12 +92,31 @@ final class OnnxModel implements LoadedModel {
                     patience);
         } catch (OrtException e) {
             throw OnnxReason.ofRequest(request, e)
-                    .or(() -> check.unequalRows(request).map(rows -> rows + "; the model says: " + OnnxReason.of(e)))
+                    .or(() -> check.unequalRows(request).or(() -> unequalLengths(request))
+                            .map(unequal -> unequal + "; the model says: " + OnnxReason.of(e)))
                     .map(refused -> new InferenceException(Fault.REQUEST, refused, e))
                     .orElseGet(() -> new InferenceException(Fault.MODEL, "the model failed: " + OnnxReason.of(e), e));
         } finally {
             inputs.values().forEach(OnnxTensor::close);
         }
+    }
+
+    /** A likely cause where the model fails: lengths differ that its file calls by one name. */
+    private Optional<String> unequalLengths(InferRequest request) {
+        record Length(String input, long value) {}
+        Map<String, Length> first = new HashMap<>();
+        for (Tensor input : request.inputs()) {
+            List<String> names = dimensions.getOrDefault(input.name(), List.of());
+            for (int i = 0; i < names.size(); i++) {
+                var length = new Length(input.name(), input.shape()[i]);
+                Length other = first.computeIfAbsent(names.get(i), name -> length);
+                if (!names.get(i).isEmpty() && other.value() != length.value()) {
+                    return Optional.of("the dimension '" + names.get(i) + "' is " + other.value() + " in "
+                            + other.input() + " and " + length.value() + " in " + length.input());
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** @param missing if present, the outputs that are not wanted are computed too: they show whether the model reads missing values */

@@ -106,6 +106,11 @@ class SmallGraphsTest {
     }
 
     @Test
+    void a_mask_of_another_length_than_its_words_is_the_callers_fault() {
+        assertRefused("'length' is 3 in x and 2 in z", "masked", rows("x", 3, 1, 2, 3), rows("z", 2, 1, 1));
+    }
+
+    @Test
     void a_column_without_rows_beside_one_with_rows_is_the_callers_fault() throws Exception {
         assertRefused("input 'x' has no rows", "columns", rows("x", 1), rows("z", 1, 1));
         assertThat(answer("columns", rows("x", 1), rows("z", 1)).size()).isZero();
