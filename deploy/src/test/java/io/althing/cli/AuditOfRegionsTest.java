@@ -135,4 +135,42 @@ class AuditOfRegionsTest {
         assertThat(audit("watch", "--once", "--state", at("kept"))).isEqualTo(ExitCode.UNREACHABLE);
         assertThat(said.toString()).doesNotContain("ALARM");
     }
+
+    @Test
+    void a_good_copy_is_not_overwritten_by_a_region_whose_entries_were_changed_under_the_same_tiles()
+            throws IOException {
+        region("us-east", entries(3, "digits"));
+        String bundle = "tile/entries/000.p/3";
+        Files.write(home.resolve("us-east").resolve(bundle),
+                Files.readAllBytes(Path.of(published("other", entries(3, "others")), bundle)));
+        String copy = published("copy", entries(3, "digits"));
+
+        assertThat(audit("fetch", copy)).isEqualTo(ExitCode.REFUSED);
+        assertThat(audit("verify", "--dir", copy)).as(said.toString()).isZero();
+        assertThat(audit("fetch", at("new"))).as("the damaged log can be kept as evidence").isZero();
+    }
+
+    @Test
+    void a_bundle_that_macOS_has_opened_or_packed_is_as_good_as_before() throws IOException {
+        String log = published("log", entries(2, "digits"));
+        assertThat(audit("export", "--format", "bundle", "--dir", log, "--out", at("bundle"))).isZero();
+        byte[] binary = {0, 0, 0, 1, -1};
+        for (String file : List.of("keys/.DS_Store", "proofs/.DS_Store", "proofs/._1.tlog-proof")) {
+            Files.write(home.resolve("bundle").resolve(file), binary);
+        }
+        assertThat(audit("verify", "--dir", at("bundle"))).as(said.toString()).isZero();
+
+        Files.write(home.resolve("bundle/keys/log.vkey"), binary);
+        assertThat(audit("verify", "--dir", at("bundle"))).isEqualTo(ExitCode.REFUSED);
+        assertThat(said.toString()).contains("keys/log.vkey is no key");
+    }
+
+    @Test
+    void a_receipt_that_was_saved_on_Windows_still_proves_its_entry() throws IOException {
+        assertThat(audit("prove", "1", "--dir", published("log", entries(2, "digits")), "--out", at("."))).isZero();
+        Path receipt = home.resolve("1.tlog-proof");
+        Files.writeString(receipt, "\ufeff" + Files.readString(receipt).replace("\n", "\r\n"));
+
+        assertThat(audit("verify", "--receipt", receipt.toString())).as(said.toString()).isZero();
+    }
 }

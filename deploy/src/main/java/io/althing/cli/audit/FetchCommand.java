@@ -25,7 +25,7 @@ final class FetchCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
-    @Parameters(paramLabel = "DIR", description = "a new or older copy; one that the log does not continue stays as it is, with exit code 1")
+    @Parameters(paramLabel = "DIR", description = "a new or older copy; an older one stays as it is, with exit code 1, if the log is damaged or does not continue it")
     private Path directory = Path.of("");
 
     @Override
@@ -33,9 +33,10 @@ final class FetchCommand implements Callable<Integer> {
         ApiClient client = cluster.reader();
         Log log = LogOptions.longest(client.places().stream()
                 .map(place -> LogOptions.region(client, place, Optional.empty())).toList());
-        Failing.at(directory.toString(), this::kept).ifPresent(kept -> requireContinued(kept, log));
-        int files = Failing.at(log.name(),
-                () -> DirectoryTiles.copy(log.tiles(), CheckpointReader.unsigned(), directory));
+        int files = Failing.at(directory.toString(), this::kept).map(kept -> log.whenVerified(whole -> {
+            requireContinued(kept, whole);
+            return copy(whole);
+        })).orElseGet(() -> copy(log));
         if (cluster.json()) {
             cluster.write(
                     JsonNodes.object().put("log", log.name()).put("out", directory.toString()).put("files", files));
@@ -45,6 +46,10 @@ final class FetchCommand implements Callable<Integer> {
         }
         cluster.out().flush();
         return ExitCode.OK;
+    }
+
+    private int copy(Log log) {
+        return Failing.at(log.name(), () -> DirectoryTiles.copy(log.tiles(), CheckpointReader.unsigned(), directory));
     }
 
     /** Empty for a new copy, and for one that was broken off before its checkpoint was whole. */

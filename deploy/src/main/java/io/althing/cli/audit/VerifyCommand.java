@@ -13,6 +13,8 @@ import io.althing.cli.ClusterOptions;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
+import io.althing.files.EditedText;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -146,7 +148,8 @@ final class VerifyCommand implements Callable<Integer> {
             throw UserError.usage(
                     "--unsigned does not go with --receipt: a receipt is worth what the signatures below it are");
         }
-        TlogProof proof = Failing.at(file.toString(), () -> TlogProof.parse(Files.readAllBytes(file)));
+        TlogProof proof = Failing.at(file.toString(), () -> TlogProof.parse(
+                EditedText.lenient(Files.readAllBytes(file)).replace("\r\n", "\n").getBytes(StandardCharsets.UTF_8)));
         Path bytes = entry.orElseGet(() -> beside(file));
         byte[] exact = Failing.at(bytes.toString(), () -> Files.readAllBytes(bytes));
         String reason = "";

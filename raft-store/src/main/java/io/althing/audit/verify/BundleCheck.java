@@ -80,13 +80,18 @@ public final class BundleCheck {
             return List.of();
         }
         try (Stream<Path> files = Files.list(directory)) {
-            return files.sorted().toList();
+            return files.filter(file -> !isOfMacOs(file.getFileName().toString())).sorted().toList();
         }
+    }
+
+    /** The Finder leaves the one in folders that it shows; archives and other file systems get the other beside each file. */
+    private static boolean isOfMacOs(String name) {
+        return name.equals(".DS_Store") || name.startsWith("._");
     }
 
     private void keys(Path directory, List<String> faults) throws IOException {
         for (Path file : files(directory)) {
-            String vkey = Files.readString(file, StandardCharsets.UTF_8).strip();
+            String vkey = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
             boolean known = policy.text().lines().anyMatch(line -> List.of(line.split(" ", -1)).contains(vkey));
             if (!known) {
                 faults.add("keys/" + file.getFileName() + " is no key of the policy");
