@@ -143,9 +143,9 @@ final class RolloutWatch {
         try {
             return client.events(lastSeen);
         } catch (UserError none) {
-            // a refused stream does not say why; a refused read does
+            // a refused stream does not say why; a refused read does. After a good one the failure may have passed
             read(client);
-            throw none;
+            return client.events(lastSeen);
         }
     }
 

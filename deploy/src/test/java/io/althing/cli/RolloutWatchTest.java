@@ -42,4 +42,20 @@ class RolloutWatchTest {
             }
         }
     }
+
+    @Test
+    void a_first_stream_that_fails_while_reads_work_does_not_end_the_watch(@TempDir Path dir) throws Exception {
+        try (var us = new FakeRegion("us-east")) {
+            us.answerOnce(EVENTS, 503, "{}").answer(EVENTS, 200, "").answer("GET /v1/rollouts/" + ID, 200,
+                    "{\"rollout\": {\"state\": \"aborted\"}}");
+            Path file = dir.resolve("endpoints.json");
+            new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty()).write(file);
+            var said = new StringWriter();
+
+            Althing.commandLine(List.of(), "rollout").setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
+                    .execute("rollout", "watch", ID, "--target", file.toString());
+
+            assertThat(said.toString()).contains("was aborted");
+        }
+    }
 }

@@ -9,9 +9,11 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -20,15 +22,26 @@ import org.junit.jupiter.api.Test;
 class SlowHandshakeTest {
     @Test
     void a_first_handshake_that_takes_too_long_is_tried_once_more() throws Exception {
+        assertConnectsTwice(Duration.ofSeconds(1),
+                client -> assertThatThrownBy(() -> client.send(ApiRequest.get("/v1/models"))).hasMessageEndingWith(
+                        "running?\n  eu-west at " + client.places().getFirst().api() + ": no answer in time"));
+    }
+
+    @Test
+    void a_slow_first_handshake_for_the_audit_log_is_tried_once_more() throws Exception {
+        assertConnectsTwice(Duration.ofMillis(700),
+                client -> assertThatThrownBy(client.log(client.places().getFirst())::checkpoint)
+                        .isInstanceOf(HttpConnectTimeoutException.class));
+    }
+
+    private static void assertConnectsTwice(Duration connecting, Consumer<ApiClient> ask) throws Exception {
         try (var silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-                HttpClient http = Http.client(Duration.ofSeconds(1))) {
+                HttpClient http = Http.client(connecting)) {
             URI api = URI.create("https://127.0.0.1:" + silent.getLocalPort());
             var region = new Endpoints.RegionEndpoint("eu-west", api, api, Optional.empty(), 0, 0);
-            ApiClient client = ApiClient.of(new Endpoints("test", List.of(region), Optional.empty(), Optional.empty()),
-                    http, Optional.empty());
 
-            assertThatThrownBy(() -> client.send(ApiRequest.get("/v1/models")))
-                    .hasMessageEndingWith("running?\n  eu-west at " + api + ": no answer in time");
+            ask.accept(ApiClient.of(new Endpoints("test", List.of(region), Optional.empty(), Optional.empty()), http,
+                    Optional.empty()));
 
             silent.setSoTimeout(1_000);
             try (Socket first = silent.accept(); Socket second = silent.accept()) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -48,7 +49,12 @@ public final class HttpTiles implements TileSource {
 
     @Override
     public Optional<byte[]> checkpoint() throws IOException {
-        return get("checkpoint");
+        try {
+            return get("checkpoint");
+        } catch (HttpConnectTimeoutException slow) {
+            // readers begin here, and on a busy machine a process needs longer for its first TLS handshake
+            return get("checkpoint");
+        }
     }
 
     @Override
