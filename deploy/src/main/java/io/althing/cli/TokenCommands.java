@@ -60,7 +60,7 @@ final class TokenCommands {
         ObjectNode body = JsonNodes.object().put("holder", name).put("kind", service ? "service" : "person")
                 .put("expires", end.toString());
         all(roles).forEach(role -> body.withArray("roles").add(role.name()));
-        all(models).forEach(body.withArray("models")::add);
+        all(models).stream().map(String::strip).forEach(body.withArray("models")::add);
         all(regions).forEach(body.withArray("regions")::add);
         JsonNode issued = cluster.client("admin").need(ApiRequest.put(PATH + "/" + Sha256.of(token), body)
                 .withKey(UUID.randomUUID().toString())).json();

@@ -90,4 +90,12 @@ class TokenCommandsTest {
         assertThat(run("token", "revoke", "0123")).isEqualTo(ExitCode.USAGE);
         assertThat(us.asked).extracting(FakeRegion.Asked::line).doesNotContain("DELETE /v1/tokens/bbb");
     }
+
+    @Test
+    void a_blank_after_a_comma_is_no_part_of_a_models_name() {
+        run("token", "issue", "ben", "--role=operator", "--models=digits, fraud-*");
+
+        assertThat(us.asked).singleElement().extracting(FakeRegion.Asked::body).asString()
+                .contains("\"models\":[\"digits\",\"fraud-*\"]");
+    }
 }
