@@ -15,6 +15,7 @@ import java.util.Map;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -59,7 +60,8 @@ final class YamlDocument {
                     .refused("is longer than a policy file may be, " + MOST_BYTES + " bytes"));
         }
         try {
-            compose(file, YamlText.untabbed(EditedText.of(bytes)), documents);
+            // each document may begin with a byte order mark, as where files were joined
+            compose(file, YamlText.untabbed(EditedText.of(bytes).replace("\n\ufeff", "\n")), documents);
         } catch (CharacterCodingException e) {
             return List.of(new YamlDocument(file).refused("is not UTF-8 text; save it as UTF-8"));
         }
@@ -91,6 +93,11 @@ final class YamlDocument {
             broken.fault(e.getProblemMark().map(m -> m.getLine() + 1).orElse(0), "", "",
                     "is not well-formed YAML: " + e.getProblem() + e.getProblemMark()
                             .map(m -> " in column " + (m.getColumn() + 1)).orElse("") + YamlText.hint(text, e));
+            documents.add(0, broken);
+        } catch (ReaderException e) {
+            broken.fault(text.substring(0, text.indexOf(e.getCodePoint()) + 1).split("\r\n?|\n", -1).length, "", "",
+                    "has the invisible character U+%04X, which YAML does not allow; remove it"
+                            .formatted(e.getCodePoint()));
             documents.add(0, broken);
         } catch (YamlEngineException e) {
             documents.add(0, broken.refused("cannot be read: " + e.getMessage()));

@@ -91,10 +91,15 @@ public final class YamlText {
         }
     }
 
-    /** What is likely wrong in the line at which the reader stopped, or the one before, and what to do about it; else nothing. */
+    /** What is likely wrong with the text, mostly in the line at which the reader stopped or the one before, and what to do about it; else nothing. */
     public static String hint(String text, MarkedYamlEngineException stopped) {
         int line = stopped.getProblemMark().map(mark -> mark.getLine() + 1).orElse(0);
         List<String> lines = text.lines().toList();
+        for (int at = 1; at <= lines.size(); at++) {
+            if (lines.get(at - 1).startsWith("<<<<<<< ")) {
+                return "; line " + at + " begins a merge conflict; resolve it";
+            }
+        }
         for (int at = line; at >= Math.max(1, line - 1); at--) {
             String seen = at <= lines.size() ? lines.get(at - 1) : "";
             if (seen.indexOf('\t') >= 0) {

@@ -31,4 +31,24 @@ class YamlDocumentTest {
                     PolicyFile.Result.Faulty.class, faulty -> assertThat(faulty.text()).startsWith("eu.yaml:5: spec."));
         }
     }
+
+    @Test
+    void files_from_Windows_may_be_joined_with_their_byte_order_marks() {
+        byte[] joined = "\ufeffkind: a\r\n---\r\n\ufeffkind: b\r\n".getBytes(StandardCharsets.UTF_8);
+
+        assertThat(YamlDocument.parseAll("policy.yaml", joined))
+                .extracting(document -> document.tree().path("kind").asText()).containsExactly("a", "b");
+    }
+
+    @Test
+    void a_control_character_is_named_with_its_line() {
+        assertThat(faults("kind: \ud83d\ude00\r\nspec: {}\r\n\u001a")).singleElement().asString()
+                .startsWith("policy.yaml:3: ").contains("U+001A");
+    }
+
+    @Test
+    void a_merge_conflict_is_named() {
+        assertThat(faults("spec:\n<<<<<<< HEAD\n  profile: standard\n=======\n  profile: pattern\n>>>>>>> main\n"))
+                .singleElement().asString().contains("line 2 begins a merge conflict");
+    }
 }
