@@ -121,7 +121,9 @@ final class PolicyCommands {
         PolicyDiff diff = PolicyDiff.of(now, given);
         Stream.concat(diff.faults().stream(), diff.ofOthers().stream()).forEach(warner(cluster));
         now.idleAmong(orEmpty(regions)).forEach(warner(cluster));
-        RolloutPreview.Situation situation = new PolicyPreview(client, model, version).situation(
+        var preview = new PolicyPreview(client, model, version);
+        preview.quarantine().ifPresent(warner(cluster));
+        RolloutPreview.Situation situation = preview.situation(
                 given.over(now.active()), orEmpty(regions), now.idle(), rps, clock.instant());
         RolloutPreview.unmet(situation, now.absent()).forEach(warner(cluster));
         return PreviewView.of(situation).print(cluster);

@@ -23,10 +23,16 @@ import java.util.stream.Collectors;
 
 /** Finds out on what a rollout of a version depends now. */
 record PolicyPreview(ApiClient client, ModelName model, VersionId version) {
+    /** A warning if the version is quarantined; fails if there is no such version. */
+    Optional<String> quarantine() {
+        JsonNode found = client.need(ApiRequest.get("/v1/models/" + model + "/versions/" + version)).json();
+        return Optional.ofNullable(found.path("quarantine").textValue())
+                .map(why -> version + " is quarantined (" + why + "), so this rollout is refused without --reason");
+    }
+
     /** @param regions empty for every region but the idle ones */
     RolloutPreview.Situation situation(ActivePolicies policies, List<Region> regions, List<Region> idle,
             Optional<Double> usersPerSecond, Instant now) {
-        client.need(ApiRequest.get("/v1/models/" + model + "/versions/" + version));
         List<Region> known = policies.regions().stream().map(RegionPolicy::region).toList();
         regions.stream().filter(region -> !known.contains(region)).findFirst().ifPresent(region -> {
             throw UserError.usage("there is no region '" + region + "'; there are " + known);

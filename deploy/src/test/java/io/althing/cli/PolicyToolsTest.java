@@ -346,4 +346,12 @@ class PolicyToolsTest {
         assertThat(ask("policy", "preview", "digits", "v2", closed)).as(err.toString()).isEqualTo(ExitCode.OK);
         assertThat(out.toString()).contains("us-east takes no steps now until further notice");
     }
+
+    @Test
+    void a_preview_warns_that_the_version_is_quarantined() {
+        us.answer("GET /v1/models/digits/versions/v2", 200, "{\"quarantine\": \"wrong answers\"}");
+
+        assertThat(ask("policy", "preview", "digits", "v2")).isZero();
+        assertThat(err.toString()).contains("warning: v2 is quarantined (wrong answers)");
+    }
 }
