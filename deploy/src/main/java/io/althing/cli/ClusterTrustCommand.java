@@ -82,10 +82,12 @@ final class ClusterTrustCommand implements Callable<Integer> {
 
                                 wrote %1$s/trust/%2$d.tlog-policy. Now, in this order:
                                   1. copy it to whoever verifies or watches the log, beside the versions they have
-                                  2. give the new key, if there is one, to the nodes that sign with it
+                                  2. give the new key, if there is one, to the nodes that sign with it;
+                                     after --remove, take audit.cosigner out of that region's node.json and restart the node
                                   3. copy it beside the others on every node; a node needs all earlier versions, too
+                                Do not restart a node between its new key and step 3: it would end with exit code 15.
                                 Each node takes it into force within seconds, once its own keys fit; its log says so, and
-                                /audit/policy answers with the active version. No restart is needed.
+                                /audit/policy answers with the active version. A new key needs no restart.
                                 Receipts and copies made before are checked by the version they were made under; it stays where it is.
                                 """,
                         directory, trust.newest());

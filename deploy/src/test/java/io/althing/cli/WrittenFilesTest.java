@@ -38,4 +38,11 @@ class WrittenFilesTest {
         assertThat(run("policy", "validate", town.resolve("global.yaml").toString(),
                 town.resolve("machines/a/policy.yaml").toString())).isEqualTo(ExitCode.OK);
     }
+
+    @Test
+    void the_steps_after_a_new_trust_policy_warn_of_a_restart_between_them() {
+        assertThat(run("cluster", "trust", town.toString(), "--replace-log")).isEqualTo(ExitCode.OK);
+        assertThat(said.toString()).contains("Do not restart a node between its new key and step 3",
+                "take audit.cosigner out");
+    }
 }
