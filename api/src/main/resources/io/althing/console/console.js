@@ -23,16 +23,27 @@ function identity(element) {
   return element.id || element.getAttribute('href') || element.name || [element.dataset.post, element.dataset.body, element.textContent].join(' ');
 }
 
+// What has not changed stays, and with it the text that is selected and how far a table is scrolled.
+function patch(old, fresh) {
+  const parts = [...fresh.childNodes];
+  if (parts.length !== old.childNodes.length) { old.replaceChildren(...parts); return; }
+  [...old.childNodes].forEach((part, i) => {
+    if (part.isEqualNode(parts[i])) return;
+    if (part.cloneNode().isEqualNode(parts[i].cloneNode()) && !part.matches('a, button')) patch(part, parts[i]);
+    else part.replaceWith(parts[i]);
+  });
+}
+
 function replace(fresh) {
   const row = details => details.closest('tr')?.querySelector('b')?.textContent;
   const opened = [...content.querySelectorAll('details[open]')].map(row);
   for (const details of fresh.querySelectorAll('details')) details.open = opened.includes(row(details));
-  if (fresh.innerHTML === content.innerHTML) return;
   const typed = new Map([...content.querySelectorAll('input')].map(input => [input.name, input.value]));
-  const at = content.contains(document.activeElement) && identity(document.activeElement);
-  content.replaceChildren(...fresh.childNodes);
+  const focused = document.activeElement;
+  patch(content, fresh);
   for (const input of content.querySelectorAll('input')) input.value = typed.get(input.name) ?? input.value;
-  [...content.querySelectorAll('[id], a, button, input')].find(each => identity(each) === at)?.focus({preventScroll: true});
+  if (focused.isConnected) return;
+  [...content.querySelectorAll('[id], a, button, input')].find(each => identity(each) === identity(focused))?.focus({preventScroll: true});
 }
 
 // Tabs share the session, so a sign-in in another one changes in whose name these buttons act.

@@ -265,10 +265,20 @@ class ConsoleTest {
         signIn(Town.OPERATOR.id());
         open("/console/audit");
         browser.type("input[name=model]", "digits");
-        browser.value("document.querySelector('.search button').focus(); document.querySelector('h1').id = 'old';"
+        browser.value("document.querySelector('.search button').focus(); document.querySelector('.search').id = 'old';"
                 + " document.dispatchEvent(new Event('visibilitychange'))");
         browser.await("!document.querySelector('#old')");
         assertThat(browser.value("document.activeElement.form?.model.value").asText()).isEqualTo("digits");
+    }
+
+    @Test
+    void selected_text_stays_selected_when_another_part_of_the_page_changes() throws Exception {
+        signIn(Town.OPERATOR.id());
+        open("/console/cluster");
+        browser.value("getSelection().selectAllChildren(document.querySelector('#nodes'));"
+                + " document.querySelector('h1').id = 'old'; document.dispatchEvent(new Event('visibilitychange'))");
+        browser.await("!document.querySelector('#old')");
+        assertThat(browser.value("getSelection().anchorNode.id").asText()).isEqualTo("nodes");
     }
 
     @Test
