@@ -10,7 +10,7 @@
 <a href="/console/rollouts/${rollout.id().value()}/postmortem">Postmortem</a></p>
 <div class="actions">
 @for(var action : page.actions())
-<button type="button" class="${action.style()}" data-post="${action.path()}" data-field="${action.field()}" data-body="${action.body()}" data-seen="${page.seen(action)}" disabled="${!action.allowed()}" title="${action.allowed() ? "" : "your roles do not allow this"}">${action.name()}</button>
+<button type="button" class="${action.style()}" data-post="${action.path()}" data-field="${action.field()}" data-body="${action.body()}" data-seen="${page.seen(action)}" disabled="${!action.allowed()}" title="${action.allowed() ? "" : "you may not do this"}">${action.name()}</button>
 @endfor
 <button type="button" class="stop" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.back()}" data-what="Every region stops serving ${rollout.version().value()} at once and returns to the version it served before. ${rollout.version().value()} is quarantined." disabled="${!page.frame().operates()}">Emergency rollback</button>
 </div>

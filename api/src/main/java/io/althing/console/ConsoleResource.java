@@ -252,7 +252,9 @@ public final class ConsoleResource implements Resource {
         context.response().putHeader("Althing-Reader", URLEncoder.encode(actor.id(), StandardCharsets.UTF_8))
                 .putHeader("Althing-Reader-Roles", frame.roles());
         Context loop = context.vertx().getOrCreateContext();
-        String key = context.request().uri() + " " + actor.roles() + actor.limits()
+        // nobody approves their own request, or twice
+        boolean personal = draft.template().equals("rollout") && frame.has(Actor.Role.APPROVER);
+        String key = context.request().uri() + " " + actor.roles() + actor.limits() + (personal ? actor.people() : "")
                 + frame.silent().map(Duration::toSeconds) + " " + api.store().audit().size() + " "
                 + api.clock().instant().getEpochSecond() / RENEWED;
         String tag = '"' + Sha256.of(key.getBytes(StandardCharsets.UTF_8)).value().substring(0, 32) + '"';

@@ -60,7 +60,7 @@ public record Frame(String title, String section, Region region, Actor actor, Op
                 .allMatch(limits -> limits.include(rollout.model()) && limits.include(rollout.scope()));
     }
 
-    private boolean has(Actor.Role role) {
+    boolean has(Actor.Role role) {
         return actor.has(role) || actor.has(Actor.Role.ADMIN);
     }
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /**
  * One rollout: where it stands in each region and why, what the analyses say, the votes, and its story.
  *
- * @param approvable whether it waits for the approval of people with the reader's roles, and the reader did not request it
+ * @param approvable whether it waits for the approval of people with the reader's roles, and the reader has neither requested nor approved it
  */
 public record RolloutPage(Frame frame, Journey journey, boolean approvable, Promotion promotion, List<Figures> figures,
         Optional<Ballot> ballot,
@@ -94,7 +94,9 @@ public record RolloutPage(Frame frame, Journey journey, boolean approvable, Prom
                 Journey.of(state, rollout, now), rollout.state() == Rollout.State.AWAITING_APPROVAL
                         && frame.reaches(rollout)
                         && Approvals.wanted(state, rollout).stream().anyMatch(frame.actor()::has)
-                        && rollout.requesters().stream().noneMatch(frame.actor().people()::contains),
+                        && Stream.concat(rollout.requesters().stream(),
+                                rollout.approvals().stream().flatMap(approval -> approval.people().stream()))
+                                .noneMatch(frame.actor().people()::contains),
                 Promotion.of(state, rollout, now.time()), List.of(), rollout.rollbackVote()
                         .flatMap(vote -> state.get(Table.ROLLBACK_VOTES, vote.value()))
                         .map(vote -> new Ballot(vote, state.all(Table.VOTES, vote.id() + "/"))),

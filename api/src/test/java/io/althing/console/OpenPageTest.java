@@ -60,6 +60,26 @@ class OpenPageTest {
     }
 
     @Test
+    void an_approver_has_the_button_while_the_requester_with_the_same_roles_has_the_page_open(@TempDir Path data) {
+        try (TestRegion region = TestRegion.start(data)) {
+            region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
+            Moves.register(region, Town.V1);
+            Moves.agreeOnPoliciesThatAskForApproval(region);
+            List<Ask> tabs = Stream.of("ben", "cleo").map(holder -> {
+                region.as(Town.ADMIN).put("/v1/tokens/" + Sha256.of(holder),
+                        "{\"holder\": \"" + holder + "\", \"roles\": [\"operator\", \"approver\"]}");
+                return region.anyone().with("Authorization", "Bearer " + holder).with("Althing-Part", "content");
+            }).toList();
+            String page = "/console/rollouts/" + tabs.getFirst()
+                    .post("/v1/rollouts", "{\"model\": \"digits\", \"version\": \"v1\"}").json().getString("id");
+            Reply requesters = tabs.getFirst().get(page);
+            assertThat(requesters.body()).containsPattern(" disabled[^>]*>Approve<");
+            assertThat(tabs.getLast().with("If-None-Match", requesters.header("ETag").orElseThrow()).get(page).body())
+                    .contains(">Approve<").doesNotContain(" disabled");
+        }
+    }
+
+    @Test
     void the_page_of_a_rollout_that_succeeded_tells_that_its_version_was_taken_away_later(@TempDir Path data) {
         try (TestRegion region = TestRegion.start(data)) {
             region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));

@@ -25,6 +25,10 @@ class RolloutPageTest {
                 Optional.empty(), List.of())));
         var rollout = new RolloutId(town.ulid());
         town.does(Town.OPERATOR, new Command.RequestRollout(rollout, Town.DIGITS, Town.V2, List.of(), "better"));
+        return buttons(town, rollout, reader);
+    }
+
+    private static List<String> buttons(Town town, RolloutId rollout, Actor reader) {
         var frame = new Frame("Rollout", "overview", Town.AP, reader, Optional.empty(), true, Optional.empty());
         return RolloutPage.of(town.state(), rollout, frame).orElseThrow().actions().stream()
                 .filter(RolloutPage.Action::allowed).map(RolloutPage.Action::name).toList();
@@ -47,6 +51,17 @@ class RolloutPageTest {
         var requester = new Actor(Town.OPERATOR.id(), Actor.Kind.PERSON, Optional.empty(), List.of(Actor.Role.APPROVER),
                 "token", Optional.empty(), Optional.empty());
         assertThat(buttons(Actor.Role.APPROVER, requester)).containsExactly("Reject");
+    }
+
+    @Test
+    void whoever_has_approved_a_rollout_has_no_button_to_approve_it_again() {
+        Town town = Town.serving(2);
+        var rollout = new RolloutId(town.ulid());
+        town.does(Town.OPERATOR, new Command.RequestRollout(rollout, Town.DIGITS, Town.V2, List.of(), "better"));
+        town.doesAt(Town.APPROVER, town.rollout(rollout).revision(),
+                new Command.ApproveRollout(rollout, Command.ApprovalMeaning.APPROVE, "go"));
+        assertThat(buttons(town, rollout, Town.APPROVER)).containsExactly("Reject");
+        assertThat(buttons(town, rollout, Town.person("ben", Actor.Role.APPROVER))).contains("Approve");
     }
 
     private static List<String> promotions(Town town, RolloutId rollout) {
