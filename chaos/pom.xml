@@ -11,7 +11,8 @@
   <description>Simulation, process drills, faults, histories, checkers, load</description>
 
   <properties>
-    <althing.test.jvm>-Xmx1g -XX:+UseSerialGC</althing.test.jvm>
+    <!-- the second compiler pays here only for the hottest methods, and with little inlining -->
+    <althing.test.jvm>-Xmx1g -XX:+UseSerialGC -XX:MaxInlineLevel=4 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800 -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=4000 -XX:Tier4CompileThreshold=90000 -XX:Tier4BackEdgeThreshold=200000</althing.test.jvm>
   </properties>
 
   <dependencies>
