@@ -6,6 +6,10 @@ import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Reads the answer to an instant query: the value of each series by its labels, without the metric's name, which some functions drop. Edges
@@ -41,9 +45,26 @@ final class PrometheusAnswer {
                 raw.merge(unnamed(metric), value(series), Double::sum);
             }
         }
+        keepOneJob(raw.keySet());
         Map<JsonNode, Double> values = new HashMap<>();
         raw.forEach((labels, value) -> values.merge(plain(labels), value, Math::max));
         return values;
+    }
+
+    /** An agent that several jobs scrape would have each request count several times. Other services may share the label {@code instance}. */
+    private static void keepOneJob(Set<JsonNode> series) {
+        Predicate<JsonNode> ofAgent = labels -> labels.has(TrafficMeters.REGION) && labels.has("instance");
+        Map<List<JsonNode>, String> first = series.stream().filter(ofAgent).collect(Collectors
+                .toMap(PrometheusAnswer::agent, PrometheusAnswer::job, BinaryOperator.minBy(String::compareTo)));
+        series.removeIf(ofAgent.and(labels -> !job(labels).equals(first.get(agent(labels)))));
+    }
+
+    private static List<JsonNode> agent(JsonNode labels) {
+        return List.of(labels.path(TrafficMeters.REGION), labels.path("instance"));
+    }
+
+    private static String job(JsonNode labels) {
+        return labels.path("job").asText();
     }
 
     /** The same of a histogram's buckets; each series must say up to which latency it counts. */

@@ -1,0 +1,34 @@
+package io.althing.telemetry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class PrometheusAnswerTest {
+    private static Collection<Double> counted(String... series) throws IOException {
+        String answer = Stream.of(series).map(labels -> "{'metric':{" + labels + "},'value':[1,'250']}")
+                .collect(Collectors.joining(",", "{'data':{'resultType':'vector','result':[", "]}}"));
+        return PrometheusAnswer.counters(new ObjectMapper().readTree(answer.replace('\'', '"'))).values();
+    }
+
+    @Test
+    void an_agent_that_two_jobs_scrape_counts_once() throws IOException {
+        assertThat(counted("'althing_region':'eu','instance':'a:7703','job':'pods','pod':'eu-1'",
+                "'althing_region':'eu','instance':'a:7703','job':'althing','service':'agent'")).containsExactly(250.0);
+    }
+
+    @Test
+    void other_agents_and_other_services_of_one_machine_all_count() throws IOException {
+        assertThat(counted("'althing_region':'eu','instance':'a:7703','job':'pods'",
+                "'althing_region':'eu','instance':'b:7703','job':'althing'")).hasSize(2);
+        assertThat(counted("'instance':'a','job':'web'", "'instance':'a','job':'app'")).hasSize(2);
+    }
+}
