@@ -124,6 +124,12 @@ final class Signals {
     }
 
     private static double allowed(AgentStatus.Metric metric, Boundary margin) {
+        double written = written(metric, margin);
+        double negligible = AnalysisSettings.negligible(metric.rule());
+        return written > 0 && negligible > 0 ? Math.max(written, negligible / level(metric)) : written;
+    }
+
+    private static double written(AgentStatus.Metric metric, Boundary margin) {
         MetricRule rule = metric.rule();
         int worse = rule.bad() == MetricRule.Bad.INCREASE ? 1 : -1;
         return switch (margin) {
@@ -144,8 +150,12 @@ final class Signals {
         if (rule.kind() == MetricRule.Kind.QUANTILE) {
             return 1;
         }
-        double level = Level.of(AnalysisSettings.metric(rule).kind(), metric.counts().stable()).orElse(0);
+        double level = level(metric);
         return rule.kind() == MetricRule.Kind.RATE && rule.bad() == MetricRule.Bad.DECREASE ? 1 - level : level;
+    }
+
+    private static double level(AgentStatus.Metric metric) {
+        return Level.of(AnalysisSettings.metric(metric.rule()).kind(), metric.counts().stable()).orElse(0);
     }
 
     private static String words(String format, Object... values) {

@@ -13,8 +13,15 @@ public sealed interface MetricKind {
      *
      * @param quantile
      *            strictly between 0 and 1
+     * @param negligible
+     *            a ratio above 1 allows at least so much more than stable's, in the metric's unit
      */
-    record Quantile(BigDecimal quantile) implements MetricKind {
+    record Quantile(BigDecimal quantile, double negligible) implements MetricKind {
+        /** One that is judged by its ratio alone. */
+        public Quantile(BigDecimal quantile) {
+            this(quantile, 0);
+        }
+
         public Quantile {
             if (quantile.signum() <= 0 || quantile.compareTo(BigDecimal.ONE) >= 0) {
                 throw new IllegalArgumentException(

@@ -45,12 +45,12 @@ final class MixtureProcesses {
         return switch (metric.kind()) {
             case MetricKind.Rate r -> new ContrastBetProcess(bet(metric, boundary, tuning, aim), onset);
             case MetricKind.Mean m -> new ContrastBetProcess(bet(metric, boundary, tuning, aim), onset);
-            case MetricKind.Quantile q -> quantile(metric, boundary, q.quantile().doubleValue(), aim, onset);
+            case MetricKind.Quantile q -> quantile(metric, boundary, q, aim, onset);
             case MetricKind.Distribution d -> WitnessBetProcess.changed(scale(d), onset);
         };
     }
 
-    private static BetProcess quantile(MetricSettings metric, Threshold boundary, double quantile, Aim aim,
+    private static BetProcess quantile(MetricSettings metric, Threshold boundary, MetricKind.Quantile quantile, Aim aim,
             Onset onset) {
         Scale scale = scale(metric.kind());
         Margin margin = Margin.of(boundary, metric.bad(), 1);

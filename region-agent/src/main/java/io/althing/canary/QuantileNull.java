@@ -4,7 +4,8 @@ package io.althing.canary;
  * Tests a ratio of two quantiles, whatever the shapes: if q_c ≤ r·q_b there is a point x where the canary's share above
  * x is at most 1 − q and stable's share above x/r at least that; so the least product over x of a bet against the one and a
  * bet against the other is a fair bet. Values are taken as spread evenly inside their cell; counts at points inside a cell
- * are then conditional means, and by Jensen's inequality evidence at these is no larger than the fair one.
+ * are then conditional means, and by Jensen's inequality evidence at these is no larger than the fair one. The same holds for any
+ * other limit that rises with stable's quantile, such as max(r·q_b, q_b + d) for a negligible difference d.
  */
 final class QuantileNull {
 
@@ -21,12 +22,14 @@ final class QuantileNull {
     private final QuantileBets bets;
     private final Scale scale;
     private final double ratio;
+    private final double negligible;
     private final Side side;
 
-    QuantileNull(double quantile, Scale scale, double ratio, Side side) {
-        this.bets = new QuantileBets(quantile);
+    QuantileNull(MetricKind.Quantile kind, Scale scale, double ratio, Side side) {
+        this.bets = new QuantileBets(kind.quantile().doubleValue());
         this.scale = scale;
         this.ratio = ratio;
+        this.negligible = kind.negligible();
         this.side = side;
     }
 
@@ -42,8 +45,8 @@ final class QuantileNull {
         }
         Above canary = new Above(cells, Arm.CANARY, scale);
         Above stable = new Above(cells, Arm.STABLE, scale);
-        int from = Math.min(canary.first(), scale.cell(scale.value(stable.first()) * ratio));
-        int to = Math.max(canary.last(), scale.cell(scale.value(stable.last()) * ratio) + 1) + 1;
+        int from = Math.min(canary.first(), scale.cell(limit(scale.value(stable.first()))));
+        int to = Math.max(canary.last(), scale.cell(limit(scale.value(stable.last()))) + 1) + 1;
         double least = Double.POSITIVE_INFINITY;
         int at = from;
         for (int i = Math.max(from, 0); i <= Math.min(to, scale.cells()); i++) {
@@ -63,9 +66,13 @@ final class QuantileNull {
         return least;
     }
 
+    private double limit(double stable) {
+        return ratio > 1 ? Math.max(stable * ratio, stable + negligible) : stable * ratio;
+    }
+
     private double product(Above canary, Above stable, double x) {
         double overCanary = canary.count(x);
-        double overStable = stable.count(x / ratio);
+        double overStable = stable.count(ratio > 1 ? Math.min(x / ratio, x - negligible) : x / ratio);
         return switch (side) {
             case ABOVE -> bets.more(overCanary, canary.n()) + bets.less(overStable, stable.n());
             case BELOW -> bets.less(overCanary, canary.n()) + bets.more(overStable, stable.n());

@@ -10,6 +10,7 @@ import io.althing.canary.Standing;
 import io.althing.canary.Threshold;
 import io.althing.canary.Tuning;
 import io.althing.registry.Boundary;
+import io.althing.registry.MetricNames;
 import io.althing.registry.MetricRule;
 import io.althing.registry.RegionPolicy;
 import java.math.BigDecimal;
@@ -18,6 +19,7 @@ import java.time.Duration;
 /** What a policy's analysis means to the canary engine. */
 public final class AnalysisSettings {
     private static final Duration FOR_EVER = Duration.ofDays(36_500);
+    private static final double NEGLIGIBLE_MILLIS = 5;
 
     private AnalysisSettings() {}
 
@@ -59,11 +61,21 @@ public final class AnalysisSettings {
                 new Standing(rule.share(), role));
     }
 
+    /**
+     * By so many milliseconds a quantile of latency may always rise; 0 for other metrics. A process that is new and seldom asked, as a canary's is, takes
+     * one to three milliseconds longer than a busy one with the same model.
+     */
+    public static double negligible(MetricRule rule) {
+        return rule.kind() == MetricRule.Kind.QUANTILE && rule.bad() == MetricRule.Bad.INCREASE
+                && MetricNames.source(rule) == MetricNames.Source.LATENCIES ? NEGLIGIBLE_MILLIS : 0;
+    }
+
     private static MetricKind kind(MetricRule rule) {
         return switch (rule.kind()) {
             case RATE -> new MetricKind.Rate();
             case QUANTILE -> new MetricKind.Quantile(rule.quantile().orElseThrow(
-                    () -> new IllegalArgumentException("metric " + rule.name() + ": quantile is missing; add it")));
+                    () -> new IllegalArgumentException("metric " + rule.name() + ": quantile is missing; add it")),
+                    negligible(rule));
             case MEAN -> new MetricKind.Mean(rule.cap().orElseThrow(() -> new IllegalArgumentException(
                     "metric " + rule.name() + ": cap is missing; add it, larger values count as it")));
         };

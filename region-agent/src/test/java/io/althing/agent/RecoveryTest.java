@@ -150,6 +150,18 @@ class RecoveryTest {
         });
     }
 
+    @Test
+    void a_millisecond_more_than_before_calls_no_person() {
+        RegionPolicy policy = JudgedUsers.matter("{abTest: {}}",
+                "{name: latency_p95, kind: quantile, quantile: 0.95, bad: increase}", "30s").policy();
+        var analysis = new CanaryAnalysis(AnalysisSettings.settings(policy));
+        Feed.all(analysis, policy, new ArmWindows(waited(300), waited(300)));
+        List<MetricCounts> before = analysis.closeCheck(Instant.EPOCH).totals().cumulative();
+
+        assertThat(new Recovery(0, before, waited(1_500)).finding(policy).orElseThrow().recovered()).isTrue();
+        assertThat(new Recovery(0, before, waited(7_000)).finding(policy).orElseThrow().recovered()).isFalse();
+    }
+
     @ParameterizedTest
     @CsvSource({"'name: value, kind: mean, cap: 100, bad: decrease, promoteWithin: {relative: 0.02}', 0.5",
             "'name: value, kind: quantile, quantile: 0.99, bad: increase, promoteWithin: {ratio: 1.1}', 4"})

@@ -167,7 +167,10 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
         double level = Level.of(kind, now).orElseThrow();
         double before = Level.of(kind, before(rule).get()).orElseThrow();
         boolean more = rule.bad() == MetricRule.Bad.INCREASE;
-        double limit = limit(rule, before, more) + (more ? 1 : -1) * StrictMath
+        double margin = more
+                ? Math.max(limit(rule, before, true), before + AnalysisSettings.negligible(rule))
+                : limit(rule, before, false);
+        double limit = margin + (more ? 1 : -1) * StrictMath
                 .hypot(chance(kind, before(rule).get(), more), chance(kind, now, !more));
         return Optional.of(new Figure(more ? level <= limit : level >= limit,
                 String.format(Locale.ROOT, "%s: %.4g, %.4g before, at %s %.4g is well", rule.name(), level, before,

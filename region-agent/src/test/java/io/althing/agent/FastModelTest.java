@@ -1,0 +1,33 @@
+package io.althing.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.agent.plan.AnalysisState.Finding;
+import java.util.Random;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A new process that is seldom asked takes one to three milliseconds longer than a busy one with the same model. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class FastModelTest {
+    @ParameterizedTest
+    @CsvSource({"0.3, 3, PROMOTE", "0.3, 7, ROLLBACK", "30, 39, ROLLBACK"})
+    void a_few_milliseconds_more_are_no_harm_however_fast_the_stable_version_is(double stable, double canary,
+            Finding expected) {
+        var users = new JudgedUsers("{canary: {steps: [{setWeight: 25}, {setWeight: 100}]}}",
+                "{name: latency_p95, kind: quantile, quantile: 0.95, bad: increase, rollbackBeyond: {ratio: 1.2},"
+                        + " promoteWithin: {ratio: 1.5}}");
+        users.step(0, 2_500);
+        var random = new Random(1);
+        Finding found = Finding.NONE;
+        for (int user = 1; user <= 6_000; user++) {
+            String name = "user-" + user;
+            users.ask(name, (users.onCanary(name) ? canary : stable) * (1 + random.nextDouble() / 10), true);
+            found = user % 2_000 == 0 ? users.check().finding() : found;
+        }
+
+        assertThat(found).isEqualTo(expected);
+    }
+}
