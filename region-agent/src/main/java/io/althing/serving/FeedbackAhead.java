@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -47,13 +48,20 @@ final class FeedbackAhead implements FeedbackSink {
     private synchronized Fate labelOrKeep(Feedback feedback) {
         Fate fate = sink.label(feedback);
         if (fate == Fate.UNKNOWN) {
-            var waiting = new Waiting(new Name(feedback.model(), feedback.key()), nanoClock.getAsLong(), feedback);
-            byName.computeIfAbsent(waiting.name, name -> new ArrayDeque<>(1)).addLast(waiting);
-            byAge.addLast(waiting);
-            bytes += size(feedback);
-            forgetOld();
+            keep(feedback);
+        } else if (!feedback.values().isEmpty() && (fate != Fate.JOINED || feedback.key() instanceof Key.ByUnit)) {
+            // they may have met an earlier request of the user or the session; a value that is given twice counts once
+            keep(new Feedback(feedback.model(), feedback.key(), Optional.empty(), feedback.values()));
         }
         return fate;
+    }
+
+    private void keep(Feedback feedback) {
+        var waiting = new Waiting(new Name(feedback.model(), feedback.key()), nanoClock.getAsLong(), feedback);
+        byName.computeIfAbsent(waiting.name, name -> new ArrayDeque<>(1)).addLast(waiting);
+        byAge.addLast(waiting);
+        bytes += size(feedback);
+        forgetOld();
     }
 
     private static long size(Feedback feedback) {

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A real model behind a real gateway, with everything that listens to it. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -195,6 +196,26 @@ class FeedbackOverHttpTest {
             assertThat(seen.canary().values()).isEqualTo(both);
             assertThat(seen.canary().outcomes()).isEqualTo(new Outcomes(2, both));
             assertThat(seen.stable().outcomes()).isEqualTo(new Outcomes(1, List.of()));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 2_000_000_000})
+    void a_purchase_that_overtakes_the_observation_of_a_known_user_counts(long sinceLastVisit) throws Exception {
+        served((http, url) -> {
+            post(http, url + "/v1/telemetry",
+                    telemetry("{'requestId':'old','unit':'u-a','version':'v1','arm':'stable','millis':1,'prediction':3}")
+                            .replace('\'', '"'));
+            now.addAndGet(sinceLastVisit);
+            post(http, url + "/v1/feedback",
+                    "{'model':'digits','unit':'u-a','label':3,'values':{'revenue':40}}".replace('\'', '"'));
+            post(http, url + "/v1/telemetry", telemetry(observation("a", "canary", false)).replace('\'', '"'));
+            now.addAndGet(2_000_000_000);
+
+            ArmWindow canary = telemetry.drain(DIGITS, new RolloutId(ROLLOUT)).canary();
+            assertThat(canary.labels().labelled()).isZero();
+            assertThat(canary.outcomes()).isEqualTo(
+                    new Outcomes(1, List.of(new Measured("revenue", List.of(new Measured.ValueCount(40, 1))))));
         });
     }
 
