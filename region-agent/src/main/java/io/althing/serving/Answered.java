@@ -2,6 +2,7 @@ package io.althing.serving;
 
 import io.althing.registry.VersionId;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * One request that was answered, or failed by the gateway's or the model's fault; mistakes of the caller are not reported.
@@ -29,10 +30,16 @@ public record Answered(String requestId, String unit, TrafficSplit.Cause cause, 
      * @param waited nanoseconds that it waited for the requests of others, or for stable's answer in the candidate's place: neither says how fast the version is
      * @param share by which it was placed; the traffic may be split otherwise by now
      * @param refused whether it does not count because stable refused it
+     * @param age how many nanoseconds ago it came, where another serving stack reports it and says so
      */
-    public record Part(boolean counts, long waited, Optional<CanaryShare> share, boolean refused) {
+    public record Part(boolean counts, long waited, Optional<CanaryShare> share, boolean refused, OptionalLong age) {
         /** Of a request that was asked at once, under the present split. */
         public static final Part NONE = new Part(true, 0, Optional.empty());
+
+        /** Of a request that the gateway saw itself. */
+        public Part(boolean counts, long waited, Optional<CanaryShare> share, boolean refused) {
+            this(counts, waited, share, refused, OptionalLong.empty());
+        }
 
         /** Of a request that was not refused. */
         public Part(boolean counts, long waited, Optional<CanaryShare> share) {

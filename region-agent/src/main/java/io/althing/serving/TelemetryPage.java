@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -23,7 +24,7 @@ import java.util.function.Consumer;
  * <pre>{@code
  * {"model": …, "observations": [
  *   {"requestId": …, "unit"?: …, "version": …, "arm": "canary" | "stable", "rollout"?: …,
- *    "failed"?: false, "millis": 12.5, "prediction"?: "7",
+ *    "failed"?: false, "millis": 12.5, "ageMillis"?: 4000, "prediction"?: "7",
  *    "values"?: {"revenue": 12.5, "converted": 1}}]}
  * }</pre>
  *
@@ -34,7 +35,7 @@ import java.util.function.Consumer;
 final class TelemetryPage {
     private static final Set<String> FIELDS = Set.of("model", "observations");
     private static final Set<String> OBSERVED = Set.of("requestId", "unit", "version", "arm", "rollout", "failed",
-            "millis", "prediction", "values");
+            "millis", "ageMillis", "prediction", "values");
     /** Sides of versions of rollouts that may be named within an hour; bounds the memory a mistaken sender can take. */
     private static final int MOST_ARMS = 1024;
     private static final long HOUR = TimeUnit.HOURS.toNanos(1);
@@ -148,7 +149,7 @@ final class TelemetryPage {
 
     private static Seen observation(ModelName model, JsonNode json) {
         known(json, OBSERVED,
-                "an observation has requestId, unit, version, arm, rollout, failed, millis, prediction and values");
+                "an observation has requestId, unit, version, arm, rollout, failed, millis, ageMillis, prediction and values");
         Arm arm = switch (text(json, "arm")) {
             case "canary" -> Arm.CANARY;
             case "stable" -> Arm.STABLE;
@@ -158,10 +159,8 @@ final class TelemetryPage {
         if (arm == Arm.CANARY && rollout.isEmpty()) {
             throw new IllegalArgumentException("a canary's observation needs rollout, as the traffic target named it");
         }
-        double millis = json.path("millis").asDouble(-1);
-        if (!json.path("millis").isNumber() || !(millis >= 0 && millis <= LONGEST_MILLIS)) {
-            throw new IllegalArgumentException("millis must be a number from 0 to an hour's");
-        }
+        long took = nanos(json, "millis");
+        OptionalLong age = json.has("ageMillis") ? OptionalLong.of(nanos(json, "ageMillis")) : OptionalLong.empty();
         if (json.has("failed") && !json.get("failed").isBoolean()) {
             throw new IllegalArgumentException("failed must be true or false");
         }
@@ -172,10 +171,19 @@ final class TelemetryPage {
         // one session id for both: a request whose id is its unit would name nobody, so labels find it by a name
         Optional<String> session = Optional.of(id).filter(unit::equals);
         var request = new Answered(session.isPresent() ? "session " + id : id, unit, TrafficSplit.Cause.BUCKET, failed,
-                Math.round(millis * NANOS), failed ? Optional.empty() : Optional.of(version),
+                took, failed ? Optional.empty() : Optional.of(version),
                 optional(json, "prediction"), session,
-                new Measures(BusinessValues.of(json.path("values")), Optional.empty()));
+                new Measures(BusinessValues.of(json.path("values")), Optional.empty()),
+                new Answered.Part(true, 0, Optional.empty(), false, age));
         return new Seen(new ArmKey(model, version, rollout, Optional.of(arm)), request);
+    }
+
+    private static long nanos(JsonNode json, String field) {
+        double millis = json.path(field).asDouble(-1);
+        if (!json.path(field).isNumber() || !(millis >= 0 && millis <= LONGEST_MILLIS)) {
+            throw new IllegalArgumentException(field + " must be a number from 0 to an hour's");
+        }
+        return Math.round(millis * NANOS);
     }
 
     private static void known(JsonNode json, Set<String> fields, String remedy) {

@@ -7,6 +7,7 @@ import io.althing.serving.TrafficObserver;
 import io.althing.serving.TrafficSplit.Cause;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Counts the requests of one arm. */
@@ -76,7 +77,11 @@ final class Counting implements TrafficObserver.ArmObserver {
 
     @Override
     public void answered(Answered request) {
-        answered(request, cohorts.open().counters());
+        OptionalLong age = request.part().age();
+        answered(request, key.rollout().filter(rollout -> age.isPresent() && telemetry.runs(key.model(), rollout))
+                .map(rollout -> telemetry.units(key.model(), rollout).dated.of(key.arm().orElseThrow(),
+                        telemetry.now() - age.getAsLong()))
+                .orElseGet(() -> cohorts.open().counters()));
     }
 
     private void answered(Answered request, ArmCounters counters) {

@@ -69,6 +69,7 @@ final class StepUnits {
     final Thinning unnamed = new Thinning();
     final QuickFailures quick = new QuickFailures();
     final StepVisits visits = new StepVisits();
+    final DatedReports dated = new DatedReports();
     private final Returns returns = new Returns();
     private UnitSample sample = UnitSample.ALL;
     /** When the step began, until its first check. */
@@ -240,6 +241,7 @@ final class StepUnits {
         Stream.of(step, unlabelled, turnedAway, delayed, early).forEach(LongSet::clear);
         delays.clear();
         returns.clear();
+        dated.clear();
         visits.newStep();
     }
 

@@ -237,9 +237,11 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
         return arms(model, rollout).map(arm -> arm.cohorts.close(now)).reduce(true, Boolean::logicalAnd);
     }
 
-    /** As {@link #drain}, without the requests that came after the check was {@link #due}. */
+    /** As {@link #drain}, without the requests that came after the check was {@link #due}, and with the {@link DatedReports}. */
     public ArmWindows drainDue(ModelName model, RolloutId rollout) {
-        return drain(model, Optional.of(rollout), Cohorts::drainClosed);
+        ArmWindows seen = drain(model, Optional.of(rollout), Cohorts::drainClosed);
+        ArmWindows dated = units(model, rollout).dated.check(now());
+        return new ArmWindows(seen.stable().plus(dated.stable()), seen.canary().plus(dated.canary()));
     }
 
     /** What the versions were shown in a rollout since the last call for it, a unit once a step; a bounded number of units. */
@@ -324,6 +326,12 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
 
     Set<String> judged(ModelName model) {
         return judged.getOrDefault(model, Set.of());
+    }
+
+    /** Whether the model's canary is that of this rollout. */
+    boolean runs(ModelName model, RolloutId rollout) {
+        ActualWeights actual = served.get(model);
+        return actual != null && actual.canary().filter(share -> share.rollout().equals(rollout)).isPresent();
     }
 
     /** Whether the model's candidate gets copies only. */

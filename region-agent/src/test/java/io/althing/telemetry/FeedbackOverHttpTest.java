@@ -6,6 +6,8 @@ import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
+import io.althing.serving.ActualWeights;
+import io.althing.serving.CanaryShare;
 import io.althing.serving.FileFenceStore;
 import io.althing.serving.Gateway;
 import io.althing.serving.GatewayParts;
@@ -199,12 +201,49 @@ class FeedbackOverHttpTest {
         });
     }
 
+    @Test
+    void an_outage_of_both_versions_is_in_one_check_although_each_reports_it_in_a_batch_of_its_own() throws Exception {
+        var rollout = new RolloutId(ROLLOUT);
+        served((http, url) -> {
+            telemetry.serves(new ActualWeights(DIGITS, 2, Optional.of(V1),
+                    Optional.of(new CanaryShare(rollout, new VersionId("v2"), 2_500, "salt")), Optional.empty()));
+            reportAt(25, http, url, aged("a", "canary", 5));
+            assertThat(errorsAt(30, rollout)).containsExactly(0L, 0L);
+            reportAt(35, http, url, aged("b", "stable", 15), aged("c", "stable", 1));
+            assertThat(errorsAt(60, rollout)).containsExactly(1L, 1L);
+            assertThat(errorsAt(90, rollout)).containsExactly(0L, 1L);
+
+            reportAt(95, http, url, aged("d", "canary", 10), aged("e", "canary", 1));
+            telemetry.newStep(DIGITS, rollout);
+            assertThat(List.of(errorsAt(120, rollout), errorsAt(150, rollout))).as("those of the weight before")
+                    .containsOnly(List.of(0L, 0L));
+        });
+    }
+
+    private static String aged(String id, String arm, int seconds) {
+        return observation(id, arm, true).replace("}", ",'ageMillis':" + seconds * 1_000 + "}");
+    }
+
+    private void reportAt(int second, HttpClient http, String url, String... observations) throws Exception {
+        now.set(Duration.ofSeconds(second).toNanos());
+        assertThat(post(http, url + "/v1/telemetry", telemetry(observations).replace('\'', '"')).statusCode())
+                .isEqualTo(202);
+    }
+
+    /** Of the canary and of stable. */
+    private List<Long> errorsAt(int second, RolloutId rollout) {
+        now.set(Duration.ofSeconds(second).toNanos());
+        ArmWindows check = telemetry.drainDue(DIGITS, rollout);
+        return List.of(check.canary().errors(), check.stable().errors());
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {0, 2_000_000_000})
     void a_purchase_that_overtakes_the_observation_of_a_known_user_counts(long sinceLastVisit) throws Exception {
         served((http, url) -> {
             post(http, url + "/v1/telemetry",
-                    telemetry("{'requestId':'old','unit':'u-a','version':'v1','arm':'stable','millis':1,'prediction':3}")
+                    telemetry(
+                            "{'requestId':'old','unit':'u-a','version':'v1','arm':'stable','millis':1,'prediction':3}")
                             .replace('\'', '"'));
             now.addAndGet(sinceLastVisit);
             post(http, url + "/v1/feedback",
@@ -225,6 +264,7 @@ class FeedbackOverHttpTest {
             "{'model':'digits','observations':[{'requestId':'a','version':'v1','arm':'canary','millis':1}]} | needs rollout",
             "{'model':'digits','observations':[{'version':'v1','arm':'stable','millis':1}]} | 'requestId' is missing",
             "{'model':'digits','observations':[{'requestId':'a','version':'v1','arm':'stable','millis':-1}]} | millis must be",
+            "{'model':'digits','observations':[{'requestId':'a','version':'v1','arm':'stable','millis':1,'ageMillis':1797538146663}]} | ageMillis must be",
             "{'model':'digits','observations':[{'requestId':'a','version':'v1','arm':'stable','millis':1,'failed':'no'}]} | failed must be true or false",
             "{'model':'digits','observations':[{'requestId':'a','version':'v1','arm':'stable','millis':1,'values':{'basket':'x'}}]} | 'values.basket' must be a number",
             "{'model':'digits','observations':[{'requestId':'a','version':'v1','arm':'stable','millis':1,'values':[1]}]} | 'values' must be an object",
