@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
  * <li>one that fell by less is seen through another replica, or is a sum of which a part went away: nothing counts until it is above where
  * it stood, or has stayed below for {@value #LOWER} readings, from which on it counts anew;
  * <li>one that rose counts from zero if all its requests have restarted;
- * <li>one that was missing goes on from where it stood, or from zero if its process restarted meanwhile;
+ * <li>one that was missing goes on from where it stood, or from zero if its process restarted meanwhile; if another job's series of its agent counted in its place, it is
+ * as never seen;
  * <li>one never seen before counts from where it is first seen, unless its requests show that it began just now.
  * </ul>
  *
@@ -81,6 +82,7 @@ record CounterGrowth(Map<JsonNode, Double> growth, Map<JsonNode, Standing> stand
     static CounterGrowth of(Map<JsonNode, Standing> before, Map<JsonNode, Double> now, CounterGrowth requests) {
         Map<JsonNode, Double> growth = new HashMap<>();
         Map<JsonNode, Standing> standing = new HashMap<>(before);
+        standing.keySet().removeIf(PrometheusAnswer.ofOtherJob(now.keySet()));
         // a counter by status code is missing after a restart until its first error
         standing.replaceAll(
                 (series, old) -> !now.containsKey(series) && requests.beganAnew(series) ? new Standing(0, 0) : old);

@@ -45,18 +45,21 @@ final class PrometheusAnswer {
                 raw.merge(unnamed(metric), value(series), Double::sum);
             }
         }
-        keepOneJob(raw.keySet());
+        raw.keySet().removeIf(ofOtherJob(raw.keySet()));
         Map<JsonNode, Double> values = new HashMap<>();
         raw.forEach((labels, value) -> values.merge(plain(labels), value, Math::max));
         return values;
     }
 
-    /** An agent that several jobs scrape would have each request count several times. Other services may share the label {@code instance}. */
-    private static void keepOneJob(Set<JsonNode> series) {
+    /**
+     * Tells the series of these series' agents that are not of the agent's first job among them. An agent that several jobs scrape would have each request count
+     * several times. Other services may share the label {@code instance}.
+     */
+    static Predicate<JsonNode> ofOtherJob(Set<JsonNode> series) {
         Predicate<JsonNode> ofAgent = labels -> labels.has(TrafficMeters.REGION) && labels.has("instance");
         Map<List<JsonNode>, String> first = series.stream().filter(ofAgent).collect(Collectors
                 .toMap(PrometheusAnswer::agent, PrometheusAnswer::job, BinaryOperator.minBy(String::compareTo)));
-        series.removeIf(ofAgent.and(labels -> !job(labels).equals(first.get(agent(labels)))));
+        return labels -> !job(labels).equals(first.getOrDefault(agent(labels), job(labels)));
     }
 
     private static List<JsonNode> agent(JsonNode labels) {

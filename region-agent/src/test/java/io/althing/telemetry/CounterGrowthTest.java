@@ -39,6 +39,23 @@ class CounterGrowthTest {
     }
 
     @Test
+    void an_agent_counts_once_although_the_first_of_its_two_jobs_misses_scrapes() {
+        Map<JsonNode, CounterGrowth.Standing> standing = Map.of();
+        double counted = 0;
+        double requests = 1_000;
+        for (String job : new String[]{"first", "second", "first", "first", "first", "second", "second"}) {
+            JsonNode series = JsonNodeFactory.instance.objectNode().put("althing_region", "eu")
+                    .put("instance", "a:7727").put("job", job);
+            requests += 100;
+            CounterGrowth growth = CounterGrowth.of(standing, Map.of(series, requests), CounterGrowth.NOTHING);
+            standing = growth.standing();
+            counted += growth.total();
+        }
+
+        assertThat(counted).as("of 600, without those of the checks in which the job changed").isEqualTo(300);
+    }
+
+    @Test
     void errors_whose_restart_has_not_arrived_yet_do_not_count_again() {
         CounterGrowth requests = requests(Map.of(A, 10_000.0), Map.of(A, 500.0));
         assertThat(errors(Map.of(A, 100.0), Map.of(A, 100.0), requests)).isZero();
