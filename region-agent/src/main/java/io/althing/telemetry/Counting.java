@@ -208,7 +208,7 @@ final class Counting implements TrafficObserver.ArmObserver {
     private boolean belated(Answered request) {
         return request.part().share().map(share -> !telemetry.units(key.model(), share.rollout()).under(share))
                 .or(() -> key.rollout().map(rollout -> telemetry.units(key.model(), rollout)
-                        .mayBeOfStepBefore(telemetry.now())))
+                        .mayBeOfStepBefore(telemetry.now() - request.part().age().orElse(0))))
                 .orElse(false);
     }
 

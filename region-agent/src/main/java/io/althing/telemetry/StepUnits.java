@@ -72,8 +72,8 @@ final class StepUnits {
     final DatedReports dated = new DatedReports();
     private final Returns returns = new Returns();
     private UnitSample sample = UnitSample.ALL;
-    /** When the step began, until its first check. */
-    private OptionalLong began = OptionalLong.empty();
+    /** Where somebody else splits the traffic, requests that came before this time count for nothing. */
+    private OptionalLong countsFrom = OptionalLong.empty();
 
     private static long id(String unit) {
         return Math.max(1, LongSet.hash(unit) >>> DROPPED_BITS);
@@ -209,22 +209,30 @@ final class StepUnits {
         return placement.under(share);
     }
 
-    /** Reports of the step before may still come from now on, until {@link #checked}. */
+    /** Before {@link #newStep}. If a step before had units, its reports may still come, until {@link #checked}. */
     synchronized void begins(long now) {
-        began = OptionalLong.of(now);
+        countsFrom = OptionalLong.of(earlier.size() + step.size() > 0 ? now + LATEST_REPORT : now);
     }
 
-    synchronized void checked() {
-        began = OptionalLong.empty();
+    /** What was reported until now is lost, so later reports of that time would stand alone. */
+    synchronized void resumes(long now) {
+        countsFrom = OptionalLong.of(now);
+    }
+
+    synchronized void checked(long now) {
+        if (countsFrom.isPresent() && now - countsFrom.getAsLong() < 0) {
+            countsFrom = OptionalLong.of(now);
+        }
     }
 
     /**
      * Whether a report may be of the step before, where somebody else splits the traffic. One check would then have users of two weights, and a fault of both
      * versions would count against the one that had the larger share at that time. Only the time decides, for both arms alike.
+     *
+     * @param came when its request came, if it says so; else when it arrived
      */
-    synchronized boolean mayBeOfStepBefore(long now) {
-        return !placement.known() && began.isPresent() && now - began.getAsLong() < LATEST_REPORT
-                && earlier.size() > 0;
+    synchronized boolean mayBeOfStepBefore(long came) {
+        return !placement.known() && countsFrom.isPresent() && came - countsFrom.getAsLong() < 0;
     }
 
     /** From now on every unit counts anew. */

@@ -200,6 +200,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
      */
     public void resume(ModelName model, RolloutId rollout, byte[] counted) {
         units(model, rollout).resume(counted);
+        units(model, rollout).resumes(now());
         arms(model, rollout).forEach(arm -> arm.cohorts.drain());
         sightings.remove(new Trial(model, rollout));
         join(model).forget(rollout);
@@ -283,7 +284,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
 
     private ArmWindows drain(ModelName model, Optional<RolloutId> rollout, Function<Cohorts, ArmWindow> requests) {
         rollout.ifPresent(id -> arms(model, id).forEach(Counting::countUnderWay));
-        rollout.map(id -> units.get(new Trial(model, id))).ifPresent(StepUnits::checked);
+        rollout.map(id -> units.get(new Trial(model, id))).ifPresent(own -> own.checked(now()));
         Map<Arm, JudgedRequests.Amount> judged = join(model).take(rollout, nanoClock.getAsLong());
         return new ArmWindows(drain(new Side(model, rollout, Arm.STABLE), judged, requests),
                 drain(new Side(model, rollout, Arm.CANARY), judged, requests));

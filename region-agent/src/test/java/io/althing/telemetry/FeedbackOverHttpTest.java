@@ -220,6 +220,29 @@ class FeedbackOverHttpTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_time_out_that_is_reported_late_is_left_out_like_the_answers_of_its_time(boolean restart) throws Exception {
+        var rollout = new RolloutId(ROLLOUT);
+        served((http, url) -> {
+            telemetry.serves(new ActualWeights(DIGITS, 2, Optional.of(V1),
+                    Optional.of(new CanaryShare(rollout, new VersionId("v2"), 2_500, "salt")), Optional.empty()));
+            reportAt(0, http, url, aged("a", "stable", 0));
+            telemetry.newStep(DIGITS, rollout);
+            reportAt(25, http, url, aged("b", "stable", 0));
+            errorsAt(30, rollout);
+            if (restart) {
+                byte[] counted = telemetry.counted(DIGITS, rollout);
+                telemetry.forget(DIGITS, rollout);
+                telemetry.resume(DIGITS, rollout, counted);
+            }
+            reportAt(35, http, url, aged("c", "canary", 10), aged("d", "canary", 1), aged("e", "stable", 1));
+
+            assertThat(List.of(errorsAt(60, rollout), errorsAt(90, rollout)))
+                    .containsExactly(List.of(0L, 0L), List.of(1L, 1L));
+        });
+    }
+
     private static String aged(String id, String arm, int seconds) {
         return observation(id, arm, true).replace("}", ",'ageMillis':" + seconds * 1_000 + "}");
     }
