@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -31,7 +32,13 @@ final class FeedbackAhead implements FeedbackSink {
 
     private record Name(ModelName model, Key key) {}
 
-    private record Waiting(Name name, long since, Feedback feedback) {}
+    /** @param doubtful whether it may be of an earlier request of the user or the session */
+    private record Waiting(Name name, long since, Feedback feedback, boolean doubtful) {
+        Feedback at(long now) {
+            return new Feedback(feedback.model(), feedback.key(), feedback.label(), feedback.values(),
+                    doubtful ? OptionalLong.of(now - since) : OptionalLong.empty());
+        }
+    }
 
     /** @param observed whether a model's requests come as observations */
     FeedbackAhead(FeedbackSink sink, Predicate<ModelName> observed, LongSupplier nanoClock) {
@@ -48,16 +55,17 @@ final class FeedbackAhead implements FeedbackSink {
     private synchronized Fate labelOrKeep(Feedback feedback) {
         Fate fate = sink.label(feedback);
         if (fate == Fate.UNKNOWN) {
-            keep(feedback);
+            keep(feedback, feedback.key() instanceof Key.ByUnit);
         } else if (!feedback.values().isEmpty() && (fate != Fate.JOINED || feedback.key() instanceof Key.ByUnit)) {
             // they may have met an earlier request of the user or the session; a value that is given twice counts once
-            keep(new Feedback(feedback.model(), feedback.key(), Optional.empty(), feedback.values()));
+            keep(new Feedback(feedback.model(), feedback.key(), Optional.empty(), feedback.values()), true);
         }
         return fate;
     }
 
-    private void keep(Feedback feedback) {
-        var waiting = new Waiting(new Name(feedback.model(), feedback.key()), nanoClock.getAsLong(), feedback);
+    private void keep(Feedback feedback, boolean doubtful) {
+        var waiting = new Waiting(new Name(feedback.model(), feedback.key()), nanoClock.getAsLong(), feedback,
+                doubtful);
         byName.computeIfAbsent(waiting.name, name -> new ArrayDeque<>(1)).addLast(waiting);
         byAge.addLast(waiting);
         bytes += size(feedback);
@@ -90,7 +98,7 @@ final class FeedbackAhead implements FeedbackSink {
         if (!byName.isEmpty()) {
             Stream.of(new Key.ByRequest(request.name().orElse(request.requestId())), new Key.ByUnit(request.unit()))
                     .flatMap(key -> Stream.ofNullable(byName.remove(new Name(model, key))))
-                    .flatMap(Deque::stream).forEach(waiting -> sink.label(waiting.feedback));
+                    .flatMap(Deque::stream).forEach(waiting -> sink.label(waiting.at(nanoClock.getAsLong())));
         }
     }
 }

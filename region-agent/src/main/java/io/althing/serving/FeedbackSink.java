@@ -3,6 +3,7 @@ package io.althing.serving;
 import io.althing.registry.ModelName;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Takes labels: what the right answer to an earlier request was. Safe for use by several threads; must not block. */
 public interface FeedbackSink {
@@ -12,11 +13,18 @@ public interface FeedbackSink {
      * @param key which request
      * @param label the right answer; numbers may be written in any way
      * @param values business metrics that came of the request, by name
+     * @param doubtfulAge how many nanoseconds ago it came, if it was kept for a request and may be of the one before
      */
-    record Feedback(ModelName model, Key key, Optional<String> label, Map<String, Double> values) {
+    record Feedback(ModelName model, Key key, Optional<String> label, Map<String, Double> values,
+            OptionalLong doubtfulAge) {
         /** Takes a copy of the map. */
         public Feedback {
             values = Map.copyOf(values);
+        }
+
+        /** As it was sent. */
+        public Feedback(ModelName model, Key key, Optional<String> label, Map<String, Double> values) {
+            this(model, key, label, values, OptionalLong.empty());
         }
 
         /** A label alone. */

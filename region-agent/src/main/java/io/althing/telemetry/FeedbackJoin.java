@@ -213,7 +213,7 @@ public final class FeedbackJoin {
             firstOfUnit.put(prediction.unit(), request);
         }
         if (!prediction.known().isEmpty()) {
-            counting(request).forEach(counts -> counts.take(prediction.known()));
+            counting(request).forEach(counts -> counts.take(prediction.known(), false));
         }
     }
 
@@ -316,15 +316,15 @@ public final class FeedbackJoin {
         return unequal;
     }
 
-    /** Takes business metrics that came of a request. A metric given again for its unit is ignored. */
-    public synchronized Fate outcome(FeedbackSink.Key key, Map<String, Double> values, long now) {
+    /** Takes business metrics that came of a request. A metric given again for its unit is ignored, unless it was doubtful. */
+    public synchronized Fate outcome(FeedbackSink.Key key, Map<String, Double> values, boolean doubtful, long now) {
         judgeOld(now);
         JoinedRequest request = index.find(key);
         if (request == null) {
             return Fate.UNKNOWN;
         }
         List<JoinedRequest> counting = counting(request);
-        long news = counting.stream().filter(first -> first.take(values)).count();
+        long news = counting.stream().filter(first -> first.take(values, doubtful)).count();
         return counting.isEmpty() ? Fate.LATE : news > 0 ? Fate.JOINED : Fate.DUPLICATE;
     }
 

@@ -22,6 +22,8 @@ final class JoinedRequest {
     private @Nullable LabelMatch label;
     private long labelOf;
     private Map<String, Double> values = Map.of();
+    /** Values that may be of the unit's request before; any other goes first. */
+    private Map<String, Double> doubted = Map.of();
     private boolean decided;
     private boolean dropped;
     private boolean withdrawn;
@@ -128,16 +130,24 @@ final class JoinedRequest {
     }
 
     /** Takes values, and says whether any is new. */
-    boolean take(Map<String, Double> given) {
-        Map<String, Double> both = new TreeMap<>(given);
-        both.putAll(values);
-        boolean news = both.size() > values.size();
-        values = both;
+    boolean take(Map<String, Double> given, boolean doubtful) {
+        boolean news = !values.keySet().containsAll(given.keySet());
+        if (news && doubtful) {
+            doubted = filled(doubted, given);
+        } else if (news) {
+            values = filled(values, given);
+        }
         return news;
     }
 
+    private static Map<String, Double> filled(Map<String, Double> first, Map<String, Double> rest) {
+        Map<String, Double> both = new TreeMap<>(rest);
+        both.putAll(first);
+        return both;
+    }
+
     Map<String, Double> values() {
-        return values;
+        return doubted.isEmpty() ? values : filled(values, doubted);
     }
 
     /** Whether the metric's value came later than the request itself. */

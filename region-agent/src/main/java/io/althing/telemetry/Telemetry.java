@@ -43,6 +43,8 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
     private final Map<ModelName, ActualWeights> served = new ConcurrentHashMap<>();
     private final Map<ModelName, RecoveryWatch> watches = new ConcurrentHashMap<>();
     private final Map<ModelName, EarlyFeedback> early = new ConcurrentHashMap<>();
+    /** When each model's latest step or recovery began. */
+    private final Map<ModelName, Long> began = new ConcurrentHashMap<>();
 
     private record Trial(ModelName model, RolloutId rollout) {}
 
@@ -128,6 +130,10 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
     }
 
     Fate take(Feedback feedback) {
+        Long since = began.get(feedback.model());
+        if (since != null && feedback.doubtfulAge().stream().anyMatch(age -> age > now() - since)) {
+            return Fate.LATE;
+        }
         watchOf(feedback.model()).ifPresent(watch -> watch.counts().label(feedback));
         FeedbackJoin join = joins.get(feedback.model());
         if (join == null) {
@@ -135,7 +141,8 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
         }
         Optional<Fate> outcome = feedback.values().isEmpty()
                 ? Optional.empty()
-                : Optional.of(join.outcome(feedback.key(), feedback.values(), nanoClock.getAsLong()));
+                : Optional
+                        .of(join.outcome(feedback.key(), feedback.values(), feedback.doubtfulAge().isPresent(), now()));
         return feedback.label().map(label -> join.label(feedback.key(), label, nanoClock.getAsLong())).or(() -> outcome)
                 .orElse(Fate.UNKNOWN);
     }
@@ -183,6 +190,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
     /** A step begins: each unit counts once more. */
     public void newStep(ModelName model, RolloutId rollout) {
         StepUnits own = units(model, rollout);
+        began.put(model, now());
         own.begins(nanoClock.getAsLong());
         own.newStep();
         join(model).newStep(rollout, own::drawnAnew, nanoClock.getAsLong());
@@ -261,6 +269,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
     public void watch(ModelName model, RolloutId rollout, Optional<VersionId> left) {
         var counts = new Telemetry(join(model).settings(), nanoClock);
         counts.judge(model, judged.getOrDefault(model, Set.of()));
+        began.put(model, now());
         watches.put(model, new RecoveryWatch(model, rollout, left, counts));
     }
 

@@ -127,7 +127,7 @@ class FeedbackJoinTest {
         for (int page = 0; page < 200; page++) {
             values.put("page_" + page, 1.0);
         }
-        join.outcome(new ByRequest("first"), values, 1);
+        join.outcome(new ByRequest("first"), values, false, 1);
 
         assertThat(requireNonNull(join.take(ROLLOUT, 101).get(Arm.CANARY)).outcomes().values())
                 .extracting(Measured::name).containsExactly("revenue");
@@ -142,8 +142,8 @@ class FeedbackJoinTest {
         request("first", FeedbackJoin.Part.EVIDENCE, 0);
         request("second", FeedbackJoin.Part.FURTHER, 50);
 
-        assertThat(join.outcome(new ByRequest("second"), Map.of("revenue", 100.0), 60)).isEqualTo(Fate.JOINED);
-        assertThat(join.outcome(new ByUnit("user"), Map.of("revenue", 100.0), 61)).isEqualTo(Fate.DUPLICATE);
+        assertThat(join.outcome(new ByRequest("second"), Map.of("revenue", 100.0), false, 60)).isEqualTo(Fate.JOINED);
+        assertThat(join.outcome(new ByUnit("user"), Map.of("revenue", 100.0), false, 61)).isEqualTo(Fate.DUPLICATE);
         assertThat(label("second", "7", 62)).isEqualTo(Fate.JOINED);
 
         JudgedRequests.Amount user = requireNonNull(join.take(ROLLOUT, 101).get(Arm.CANARY));
@@ -167,7 +167,7 @@ class FeedbackJoinTest {
         request("first", FeedbackJoin.Part.EVIDENCE, 0);
         request("second", FeedbackJoin.Part.FURTHER, 90);
 
-        assertThat(join.outcome(new ByRequest("second"), Map.of("revenue", 100.0), 150)).isEqualTo(Fate.LATE);
+        assertThat(join.outcome(new ByRequest("second"), Map.of("revenue", 100.0), false, 150)).isEqualTo(Fate.LATE);
         assertThat(label("second", "7", 150)).isEqualTo(Fate.LATE);
     }
 

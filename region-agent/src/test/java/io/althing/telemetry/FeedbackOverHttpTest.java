@@ -67,9 +67,11 @@ class FeedbackOverHttpTest {
         }
         Vertx vertx = Vertx.vertx();
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        GatewayParts.Chance system = GatewayParts.Chance.system();
         GatewayParts parts = new GatewayParts(vertx, new OnnxRuntimeModels(),
                 FileFenceStore.open(directory.resolve("fences.json")),
-                telemetry.and(new TrafficMeters(registry)), telemetry, GatewayParts.Chance.system(),
+                telemetry.and(new TrafficMeters(registry)), telemetry,
+                new GatewayParts.Chance(system.requestIds(), now::get, system.workers()),
                 Optional.of(registry::scrape));
         try (Gateway gateway = new Gateway(
                 GatewaySettings.standard(new Region("eu-west"), new GatewaySettings.Address("127.0.0.1", 0)).with(
@@ -278,6 +280,60 @@ class FeedbackOverHttpTest {
             assertThat(canary.labels().labelled()).isZero();
             assertThat(canary.outcomes()).isEqualTo(
                     new Outcomes(1, List.of(new Measured("revenue", List.of(new Measured.ValueCount(40, 1))))));
+        });
+    }
+
+    private static void bought(HttpClient http, String url, int revenue) throws Exception {
+        post(http, url + "/v1/feedback",
+                "{'model':'digits','unit':'u-a','values':{'revenue':%d}}".formatted(revenue).replace('\'', '"'));
+    }
+
+    private static String outsideRollouts(String id) {
+        return "{'requestId':'%s','unit':'u-a','version':'v1','arm':'stable','millis':1}".formatted(id);
+    }
+
+    @Test
+    void a_purchase_from_before_the_rollout_does_not_count_for_the_canary() throws Exception {
+        served((http, url) -> {
+            reportAt(0, http, url, outsideRollouts("old"));
+            bought(http, url, 40);
+            now.addAndGet(1_000_000_000);
+            telemetry.newStep(DIGITS, new RolloutId(ROLLOUT));
+            reportAt(2, http, url, observation("a", "canary", false));
+            now.addAndGet(2_000_000_000);
+
+            assertThat(telemetry.drain(DIGITS, new RolloutId(ROLLOUT)).canary().outcomes())
+                    .isEqualTo(new Outcomes(1, List.of()));
+        });
+    }
+
+    @Test
+    void a_purchase_from_before_the_rollback_does_not_count_for_the_recovery() throws Exception {
+        served((http, url) -> {
+            reportAt(0, http, url, observation("a", "canary", false));
+            bought(http, url, 40);
+            now.addAndGet(1_000_000_000);
+            telemetry.watch(DIGITS, new RolloutId(ROLLOUT), Optional.of(new VersionId("v2")));
+            reportAt(2, http, url, outsideRollouts("new"));
+            now.addAndGet(2_000_000_000);
+
+            assertThat(telemetry.drainOutsideRollouts(DIGITS).outcomes()).isEqualTo(new Outcomes(1, List.of()));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"u-a", "u-other"})
+    void the_value_of_a_request_is_not_displaced_by_that_of_the_request_before(String known) throws Exception {
+        served((http, url) -> {
+            reportAt(0, http, url, outsideRollouts("old").replace("u-a", known));
+            telemetry.newStep(DIGITS, new RolloutId(ROLLOUT));
+            bought(http, url, 40);
+            reportAt(2, http, url, observation("a", "canary", false));
+            bought(http, url, 8);
+            now.addAndGet(2_000_000_000);
+
+            assertThat(telemetry.drain(DIGITS, new RolloutId(ROLLOUT)).canary().outcomes()).isEqualTo(
+                    new Outcomes(1, List.of(new Measured("revenue", List.of(new Measured.ValueCount(8, 1))))));
         });
     }
 
