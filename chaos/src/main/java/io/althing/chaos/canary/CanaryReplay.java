@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
 public final class CanaryReplay implements java.util.concurrent.Callable<Integer> {
     private static final Set<String> YES_OR_NO = Set.of("error_rate", "accuracy");
 
-    @Parameters(paramLabel = "FILE", description = "the recording; rows whose unit is empty, NA or NULL count each by itself")
+    @Parameters(paramLabel = "FILE", description = "the recording, with latencies in milliseconds; rows whose unit is empty, NA or NULL count each by itself")
     private Path recording = Path.of("");
 
     @Option(names = "--policy", required = true, paramLabel = "FILE", description = "a region's policy file")
@@ -72,7 +72,7 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
         analysis.beginStep(new StepStart(0, 0, Instant.EPOCH));
         var checks = new Checks(analysis, settings, Duration.ofMillis(chosen.analysis().intervalMillis()));
         Optional<String> doubt = Recording.read(recording, checks::take);
-        checks.close();
+        Check last = checks.close();
         PrintWriter out = spec.commandLine().getOut();
         if (!output.json() && rule.isEmpty()) {
             end(out, analysis.evidence());
@@ -83,6 +83,9 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
                     + " arms; leave the unit empty where it is unknown");
         }
         doubt.ifPresent(output::progress);
+        if (rule.isEmpty()) {
+            SmallLatencies.warnings(chosen, last).forEach(output::progress);
+        }
         analysis.offGrid().ifPresent(output::progress);
         analysis.cutAtZero().ifPresent(output::progress);
         if (checks.rounded > 0) {
@@ -139,7 +142,7 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
             }
         }
 
-        void close() {
+        Check close() {
             long number = current.orElseThrow();
             PrintWriter out = spec.commandLine().getOut();
             units.close();
@@ -149,6 +152,7 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
                 past.add(check.counts());
                 print(out, number, usual.judge(past));
             }, () -> print(out, number, check));
+            return check;
         }
     }
 

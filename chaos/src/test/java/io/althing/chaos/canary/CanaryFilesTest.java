@@ -364,4 +364,17 @@ class CanaryFilesTest {
         assertThat(out.toString()).containsSubsequence("---\ncheck: 1\n", "---\ncheck: 2\n", "---\ncheck: 1\n")
                 .doesNotContain("\"check\"");
     }
+
+    @ParameterizedTest
+    @CsvSource({"0.05, 0.5, true", "8, 12, true", "50, 500, false", "50, 52, false", "0.5, 0.5, false"})
+    void a_slower_canary_does_not_pass_in_silence_because_its_latencies_are_in_seconds(String stable, String canary,
+            boolean warned) throws Exception {
+        String policy = file("standard.yaml",
+                "apiVersion: althing.io/v1\nkind: RegionPolicy\nmetadata: {region: eu-west}\nspec: {}\n");
+        String rows = ("C,,stable,latency_p95," + stable + "\nC,,canary,latency_p95," + canary + "\n").repeat(200);
+        String recording = file("s.csv", Recording.HEADER + "\n" + rows.replace('C', '1') + rows.replace('C', '2'));
+
+        assertThat(run(new CanaryReplay(), recording, "--policy", policy)).isZero();
+        assertThat(err.toString().contains("if they are seconds")).as(err.toString()).isEqualTo(warned);
+    }
 }
