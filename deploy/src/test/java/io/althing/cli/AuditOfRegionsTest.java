@@ -173,4 +173,39 @@ class AuditOfRegionsTest {
 
         assertThat(audit("verify", "--receipt", receipt.toString())).as(said.toString()).isZero();
     }
+
+    @Test
+    void a_fetch_writes_into_no_file_of_an_older_copy_so_that_it_may_be_broken_off() throws IOException {
+        region("us-east", entries(3, "digits"));
+        String copy = published("copy", entries(2, "digits"));
+        Path link = Files.createLink(home.resolve("older"), Path.of(copy, "checkpoint"));
+        String signed = Files.readString(link);
+
+        assertThat(audit("fetch", copy)).as(said.toString()).isZero();
+        assertThat(link).hasContent(signed);
+        assertThat(audit("verify", "--dir", copy)).isZero();
+        assertThat(said.toString()).contains("3 entries verified");
+    }
+
+    @Test
+    void a_copy_of_another_past_stays_after_Git_has_given_its_checkpoint_CRLF() throws IOException {
+        region("us-east", entries(3, "digits"));
+        String copy = published("copy", entries(3, "others"));
+        Path checkpoint = Path.of(copy, "checkpoint");
+        Files.writeString(checkpoint, Files.readString(checkpoint).replace("\n", "\r\n"));
+
+        assertThat(audit("fetch", copy)).isEqualTo(ExitCode.REFUSED);
+        assertThat(said.toString()).contains("do not continue");
+    }
+
+    @Test
+    void a_receipt_is_renewed_but_not_replaced_by_that_of_another_entry() throws IOException {
+        assertThat(audit("prove", "1", "--dir", published("log", entries(2, "digits")), "--out", at("."))).isZero();
+        assertThat(audit("prove", "1", "--dir", published("more", entries(3, "digits")), "--out", at("."))).isZero();
+
+        assertThat(audit("prove", "1", "--dir", published("other", entries(2, "others")), "--out", at(".")))
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(home.resolve("1.entry")).content().contains("digits");
+        assertThat(audit("verify", "--receipt", at("1.tlog-proof"))).isZero();
+    }
 }

@@ -11,7 +11,9 @@ import io.althing.client.ApiClient;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
+import io.althing.files.EditedText;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -55,7 +57,8 @@ final class FetchCommand implements Callable<Integer> {
     /** Empty for a new copy, and for one that was broken off before its checkpoint was whole. */
     private Optional<TreeHead> kept() throws IOException {
         try {
-            return new DirectoryTiles(directory).checkpoint().map(FetchCommand::head);
+            return new DirectoryTiles(directory).checkpoint().map(saved -> head(
+                    EditedText.lenient(saved).replace("\r\n", "\n").getBytes(StandardCharsets.UTF_8)));
         } catch (MalformedException e) {
             return Optional.empty();
         }

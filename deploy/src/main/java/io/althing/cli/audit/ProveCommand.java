@@ -16,6 +16,7 @@ import io.althing.client.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -34,7 +35,7 @@ final class ProveCommand implements Callable<Integer> {
     @Mixin
     private LogOptions logs = new LogOptions();
 
-    @Option(names = "--out", paramLabel = "DIR", defaultValue = ".", description = "where the files go (default: here)")
+    @Option(names = "--out", paramLabel = "DIR", defaultValue = ".", description = "where the files go (default: here); a receipt of another entry with the same index is not replaced")
     private Path directory = Path.of(".");
 
     @Parameters(paramLabel = "INDEX", arity = "1..*", description = "audit index of an entry")
@@ -76,8 +77,14 @@ final class ProveCommand implements Callable<Integer> {
             throw new UserError(ExitCode.REFUSED,
                     log.name() + " serves tiles that do not prove entry " + index + ": " + not.reason());
         }
+        Path file = directory.resolve(index + ".entry");
+        if (Files.exists(file) && !Arrays.equals(Files.readAllBytes(file), entry)) {
+            throw UserError.usage(file + " is not entry " + index + " of " + log.name()
+                    + ": it is damaged, or of another log or another past. It and its receipt stay as they are;"
+                    + " name another directory with --out");
+        }
         Files.createDirectories(directory);
-        Files.write(directory.resolve(index + ".entry"), entry);
+        Files.write(file, entry);
         return Files.write(directory.resolve(index + ".tlog-proof"), proof.bytes());
     }
 }

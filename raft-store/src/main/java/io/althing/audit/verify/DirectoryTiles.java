@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
 import java.util.Optional;
 
 /** A log in a directory: {@code checkpoint}, {@code tile/0/000}, {@code tile/entries/000}. Safe for use by many threads. */
@@ -45,9 +47,10 @@ public final class DirectoryTiles implements TileSource {
 
     /**
      * Copies all files that make up the tree of the given size, the checkpoint last: a directory without a checkpoint is an unfinished
-     * copy. Nothing is checked; run {@link AuditVerifier} over the result. Files already there are overwritten.
+     * copy. Nothing is checked; run {@link AuditVerifier} over the result. A file that is there already and differs is replaced in one step, so an older
+     * copy stays whole if this is broken off.
      *
-     * @return the number of files written
+     * @return the number of files that make up the copy
      * @throws IOException
      *             if something cannot be read or written, or the source lacks a file, which is named
      */
@@ -70,7 +73,12 @@ public final class DirectoryTiles implements TileSource {
 
     private static void write(Path root, String path, Optional<byte[]> bytes) throws IOException {
         Path file = root.resolve(path);
-        Files.createDirectories(file.getParent());
-        Files.write(file, bytes.orElseThrow(() -> new IOException("the log lacks " + path)));
+        byte[] content = bytes.orElseThrow(() -> new IOException("the log lacks " + path));
+        if (!Files.exists(file)) {
+            Files.createDirectories(file.getParent());
+            Files.write(file, content);
+        } else if (!Arrays.equals(Files.readAllBytes(file), content)) {
+            Files.move(Files.write(root.resolve(path + ".new"), content), file, StandardCopyOption.ATOMIC_MOVE);
+        }
     }
 }
