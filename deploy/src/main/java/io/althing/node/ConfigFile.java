@@ -20,6 +20,7 @@ import org.snakeyaml.engine.v2.api.ConstructNode;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
@@ -78,6 +79,8 @@ public final class ConfigFile {
             throw new ConfigException("there is no configuration file " + file, e);
         } catch (MarkedYamlEngineException e) {
             throw new ConfigException(file + ", line " + line(e) + ": " + e.getProblem() + YamlText.hint(text, e), e);
+        } catch (ReaderException e) {
+            throw new ConfigException(file + ", line " + YamlText.line(text, e) + " " + YamlText.problem(e), e);
         } catch (YamlEngineException e) {
             throw new ConfigException(file + ": " + e.getMessage(), e);
         } catch (RecordJson.Problem e) {

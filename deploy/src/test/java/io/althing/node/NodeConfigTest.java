@@ -134,4 +134,20 @@ class NodeConfigTest {
         Path used = Files.createDirectories(dir.resolve("~/cold"));
         assertThat(NodeConfig.read(file).audit().cold().orElseThrow().directory()).isEqualTo(used);
     }
+
+    @Test
+    void a_control_character_is_named_with_its_line() throws IOException {
+        Path file = write(GOOD + "\u001a");
+        assertThatThrownBy(() -> NodeConfig.read(file)).isInstanceOf(ConfigException.class)
+                .hasMessageContaining("line 9").hasMessageContaining("U+001A");
+    }
+
+    @Test
+    void a_comment_as_editors_write_it_into_JSON_is_named() throws IOException {
+        for (String comment : List.of("// ours", "/* ours */")) {
+            Path file = write("{\n  " + comment + "\n  \"node\": \"us-1\"\n}\n");
+            assertThatThrownBy(() -> NodeConfig.read(file)).isInstanceOf(ConfigException.class)
+                    .hasMessageContaining("begin the comment in line 2 with #");
+        }
+    }
 }

@@ -95,9 +95,7 @@ final class YamlDocument {
                             .map(m -> " in column " + (m.getColumn() + 1)).orElse("") + YamlText.hint(text, e));
             documents.add(0, broken);
         } catch (ReaderException e) {
-            broken.fault(text.substring(0, text.indexOf(e.getCodePoint()) + 1).split("\r\n?|\n", -1).length, "", "",
-                    "has the invisible character U+%04X, which YAML does not allow; remove it"
-                            .formatted(e.getCodePoint()));
+            broken.fault(YamlText.line(text, e), "", "", YamlText.problem(e));
             documents.add(0, broken);
         } catch (YamlEngineException e) {
             documents.add(0, broken.refused("cannot be read: " + e.getMessage()));

@@ -8,6 +8,7 @@ import org.snakeyaml.engine.v2.api.LoadSettingsBuilder;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /** What people write that YAML understands otherwise, and what to do about it. */
@@ -91,6 +92,17 @@ public final class YamlText {
         }
     }
 
+    /** The line of the character that the reader refused, from 1 on. */
+    public static int line(String text, ReaderException refused) {
+        return text.substring(0, text.indexOf(refused.getCodePoint()) + 1).split("\r\n?|\n", -1).length;
+    }
+
+    /** What is wrong with that line, and what to do about it. */
+    public static String problem(ReaderException refused) {
+        return "has the invisible character U+%04X, which YAML does not allow; remove it"
+                .formatted(refused.getCodePoint());
+    }
+
     /** What is likely wrong with the text, mostly in the line at which the reader stopped or the one before, and what to do about it; else nothing. */
     public static String hint(String text, MarkedYamlEngineException stopped) {
         int line = stopped.getProblemMark().map(mark -> mark.getLine() + 1).orElse(0);
@@ -98,6 +110,9 @@ public final class YamlText {
         for (int at = 1; at <= lines.size(); at++) {
             if (lines.get(at - 1).startsWith("<<<<<<< ")) {
                 return "; line " + at + " begins a merge conflict; resolve it";
+            }
+            if (at <= line && lines.get(at - 1).matches("\\s*/[/*].*")) {
+                return "; begin the comment in line " + at + " with #, or remove it";
             }
         }
         for (int at = line; at >= Math.max(1, line - 1); at--) {
