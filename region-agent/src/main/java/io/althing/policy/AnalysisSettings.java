@@ -15,6 +15,7 @@ import io.althing.registry.MetricRule;
 import io.althing.registry.RegionPolicy;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.function.Function;
 
 /** What a policy's analysis means to the canary engine. */
 public final class AnalysisSettings {
@@ -34,12 +35,21 @@ public final class AnalysisSettings {
      * @throws IllegalArgumentException if a metric's fields do not fit each other; the message names metric, field and remedy
      */
     public static CanarySettings settings(RegionPolicy policy) {
+        return settings(policy, AnalysisSettings::metric);
+    }
+
+    /** The same for latencies of an unknown unit, of which no difference is {@link #negligible}. */
+    public static CanarySettings inAnyUnit(RegionPolicy policy) {
+        return settings(policy, rule -> metric(rule, 0));
+    }
+
+    private static CanarySettings settings(RegionPolicy policy, Function<MetricRule, MetricSettings> metric) {
         RegionPolicy.Analysis analysis = policy.analysis();
         Duration most = analysis.onInconclusive() == RegionPolicy.OnInconclusive.EXTEND
                 ? FOR_EVER
                 : Duration.ofMillis(analysis.maxDurationMillis());
         return new CanarySettings(new Alpha(analysis.alphaRollback(), analysis.alphaPromote()),
-                analysis.minSampleSize(), most, analysis.metrics().stream().map(AnalysisSettings::metric).toList(),
+                analysis.minSampleSize(), most, analysis.metrics().stream().map(metric).toList(),
                 Tuning.DEFAULT);
     }
 
@@ -49,13 +59,17 @@ public final class AnalysisSettings {
      * @throws IllegalArgumentException if its fields do not fit each other; the message names metric, field and remedy
      */
     public static MetricSettings metric(MetricRule rule) {
+        return metric(rule, negligible(rule));
+    }
+
+    private static MetricSettings metric(MetricRule rule, double negligible) {
         Standing.Role role = switch (rule.mode()) {
             case CRITICAL -> Standing.Role.CRITICAL;
             case MINOR -> Standing.Role.ORDINARY;
             case DRY_RUN -> Standing.Role.DRY_RUN;
         };
         HarmDirection bad = rule.bad() == MetricRule.Bad.INCREASE ? HarmDirection.INCREASE : HarmDirection.DECREASE;
-        return new MetricSettings(rule.name(), kind(rule), bad,
+        return new MetricSettings(rule.name(), kind(rule, negligible), bad,
                 new Limits(rule.rollbackBeyond().map(AnalysisSettings::boundary).orElse(Threshold.ZERO),
                         rule.promoteWithin().map(AnalysisSettings::boundary), rule.slo()),
                 new Standing(rule.share(), role));
@@ -70,12 +84,12 @@ public final class AnalysisSettings {
                 && MetricNames.source(rule) == MetricNames.Source.LATENCIES ? NEGLIGIBLE_MILLIS : 0;
     }
 
-    private static MetricKind kind(MetricRule rule) {
+    private static MetricKind kind(MetricRule rule, double negligible) {
         return switch (rule.kind()) {
             case RATE -> new MetricKind.Rate();
             case QUANTILE -> new MetricKind.Quantile(rule.quantile().orElseThrow(
                     () -> new IllegalArgumentException("metric " + rule.name() + ": quantile is missing; add it")),
-                    negligible(rule));
+                    negligible);
             case MEAN -> new MetricKind.Mean(rule.cap().orElseThrow(() -> new IllegalArgumentException(
                     "metric " + rule.name() + ": cap is missing; add it, larger values count as it")));
         };

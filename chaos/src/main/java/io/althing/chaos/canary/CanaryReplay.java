@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
 public final class CanaryReplay implements java.util.concurrent.Callable<Integer> {
     private static final Set<String> YES_OR_NO = Set.of("error_rate", "accuracy");
 
-    @Parameters(paramLabel = "FILE", description = "the recording, with latencies in milliseconds; rows whose unit is empty, NA or NULL count each by itself")
+    @Parameters(paramLabel = "FILE", description = "the recording; rows whose unit is empty, NA or NULL count each by itself")
     private Path recording = Path.of("");
 
     @Option(names = "--policy", required = true, paramLabel = "FILE", description = "a region's policy file")
@@ -67,7 +67,7 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
     @Override
     public Integer call() {
         RegionPolicy chosen = chosen();
-        CanarySettings settings = AnalysisSettings.settings(chosen);
+        CanarySettings settings = AnalysisSettings.inAnyUnit(chosen);
         var analysis = new CanaryAnalysis(settings);
         analysis.beginStep(new StepStart(0, 0, Instant.EPOCH));
         var checks = new Checks(analysis, settings, Duration.ofMillis(chosen.analysis().intervalMillis()));

@@ -13,11 +13,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A recording does not say its unit. In seconds, a canary may be many times slower within the milliseconds that every ratio allows. */
+/** A recording does not say its unit. So a replay judges latencies by their ratio alone, where an agent allows a few milliseconds. */
 final class SmallLatencies {
     private SmallLatencies() {}
 
-    /** A sentence for each latency that is beyond a ratio of the policy, where that ratio is not what it was judged by. */
+    /** A sentence for each latency that is beyond a ratio of the policy, where an agent would allow more than that ratio. */
     static List<String> warnings(RegionPolicy policy, Check last) {
         return policy.analysis().metrics().stream().filter(rule -> AnalysisSettings.negligible(rule) > 0)
                 .flatMap(rule -> last.totals().cumulative().stream()
@@ -34,9 +34,9 @@ final class SmallLatencies {
         return Stream.of(rule.rollbackBeyond(), rule.promoteWithin()).flatMap(Optional::stream)
                 .map(margin -> stable * share(margin))
                 .filter(allowed -> allowed > 0 && allowed < Math.min(negligible, canary - stable)).findFirst()
-                .map(allowed -> String.format(Locale.ROOT, "warning: %s is %.3g on the canary and %.3g on stable. These"
-                        + " count as milliseconds, and every ratio allows %.0f more; if they are seconds, multiply them"
-                        + " by 1000", rule.name(), canary, stable, negligible));
+                .map(allowed -> String.format(Locale.ROOT, "warning: %s is %.3g on the canary and %.3g on stable, and"
+                        + " was judged by its ratio alone; if these are milliseconds, an agent allows %.0f more than"
+                        + " stable's", rule.name(), canary, stable, negligible));
     }
 
     private static double share(Boundary margin) {

@@ -366,15 +366,18 @@ class CanaryFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.05, 0.5, true", "8, 12, true", "50, 500, false", "50, 52, false", "0.5, 0.5, false"})
-    void a_slower_canary_does_not_pass_in_silence_because_its_latencies_are_in_seconds(String stable, String canary,
-            boolean warned) throws Exception {
+    @CsvSource({"0.05, 0.5, true, true", "8, 12, true, true", "50, 500, true, false", "50, 52, false, false",
+            "0.5, 0.5, false, false"})
+    void a_slower_canary_is_found_whatever_the_unit_of_its_latencies_is(String stable, String canary,
+            boolean harmful, boolean warned) throws Exception {
         String policy = file("standard.yaml",
                 "apiVersion: althing.io/v1\nkind: RegionPolicy\nmetadata: {region: eu-west}\nspec: {}\n");
         String rows = ("C,,stable,latency_p95," + stable + "\nC,,canary,latency_p95," + canary + "\n").repeat(200);
-        String recording = file("s.csv", Recording.HEADER + "\n" + rows.replace('C', '1') + rows.replace('C', '2'));
+        String recording = file("s.csv", "123456789".chars().mapToObj(check -> rows.replace('C', (char) check))
+                .reduce(Recording.HEADER + "\n", String::concat));
 
         assertThat(run(new CanaryReplay(), recording, "--policy", policy)).isZero();
-        assertThat(err.toString().contains("if they are seconds")).as(err.toString()).isEqualTo(warned);
+        assertThat(out.toString().contains("Rollback")).as(out.toString()).isEqualTo(harmful);
+        assertThat(err.toString().contains("an agent allows 5")).as(err.toString()).isEqualTo(warned);
     }
 }
