@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
@@ -26,6 +27,7 @@ public final class Examples {
     /** Rounding to single precision moves one example across a tree's threshold now and then. */
     private static final int ONE_IN = 100;
     private static final double NEAR = 0.001;
+    private static final double ROUNDING = 1e-6;
     private static final int AT_ONCE = 100;
     /** More rows than the one or two that models are exported with. */
     private static final int FEW = 3;
@@ -95,6 +97,7 @@ public final class Examples {
             throws IOException, InferenceException {
         int different = 0;
         int incomplete = 0;
+        int tied = 0;
         Optional<String> first = Optional.empty();
         int most = Math.min(limit, mostAtOnce);
         int atOnce = model instanceof UpstreamRelay ? 1 : most;
@@ -124,6 +127,7 @@ public final class Examples {
                 Optional<String> difference = difference(answer, row, row - from, to - from);
                 different += difference.isPresent() ? 1 : 0;
                 incomplete += difference.isPresent() && lacksValue(row) ? 1 : 0;
+                tied += difference.isPresent() && isTie(row) ? 1 : 0;
                 first = first.or(() -> difference);
             }
             from = to;
@@ -131,16 +135,33 @@ public final class Examples {
         return different * ONE_IN > rows
                 ? Optional.of(different + " of " + rows
                         + " examples are answered otherwise than by the library that trained it: " + first.orElse("")
-                        + ". " + remedy(different, incomplete))
+                        + ". " + remedy(different, incomplete, tied))
                 : Optional.empty();
     }
 
-    private String remedy(int different, int incomplete) {
+    private String remedy(int different, int incomplete, int tied) {
+        if ((different - tied) * ONE_IN <= rows) {
+            return "In " + tied + " of them two classes are equally probable, and the export's rounding decides: give a"
+                    + " forest of two classes an odd number of trees, or, if either class will do, write only the"
+                    + " probabilities into the examples";
+        }
         return (different - incomplete) * ONE_IN > rows
                 ? "Export the model again, and compare the exported file with the library"
                 : incomplete
                         + " of them lack a value. Exports of scikit-learn's trees and forests read missing values otherwise"
                         + " than the library: train such a model behind a SimpleImputer, and export the pipeline";
+    }
+
+    /** Whether the library's answer has probabilities of which the two largest are equal. */
+    private boolean isTie(int row) throws IOException {
+        for (ExampleRows output : outputs.values()) {
+            double[] sorted = output.values(row).stream().mapToDouble(JsonNode::doubleValue).sorted().toArray();
+            int last = sorted.length - 1;
+            if (last > 0 && near(DoubleStream.of(sorted).sum(), 1) && sorted[last] - sorted[last - 1] < ROUNDING) {
+                return outputs.size() > 1;
+            }
+        }
+        return false;
     }
 
     private boolean lacksValue(int row) throws IOException {

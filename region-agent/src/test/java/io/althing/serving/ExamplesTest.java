@@ -69,6 +69,15 @@ class ExamplesTest {
         assertThat(refusal(rows + "[7, 7, 7]}")).contains("Export the model again").doesNotContain("SimpleImputer");
     }
 
+    @Test
+    void a_forest_that_differs_only_where_its_trees_tie_is_refused_with_the_remedy_for_that() {
+        String rows = "{" + ROWS + ", \"outputs\": {\"output_label\": [1, 0], \"output_probability\": ";
+
+        assertThat(refusal(rows + "[[0.5, 0.5], [0.5, 0.5]]}}")).contains("2 of them", "odd number of trees");
+        assertThat(refusal(rows + "[[0.5, 0.5], [0.6, 0.4]]}}")).contains("Export the model again");
+        assertThat(refusal(rows + "[[0, 0], [1, 1]]}}")).contains("Export the model again");
+    }
+
     /** A server that answers its input, and whose clock moves on by the time that this takes. */
     private static final class Echo implements UpstreamRelay {
         private final long millisARequest;
