@@ -41,16 +41,33 @@ final class CertificateWatch {
      * @param files its own certificate and key, if it has others than the node
      * @param reload has it use the files as they are now
      */
-    record Api(List<Path> files, Runnable reload) {}
+    record Api(List<Path> files, Runnable reload) {
+        /** Its files by themselves, for a node that speaks to its peers without TLS. */
+        CertificateFiles alone(MeterRegistry meters) {
+            return watched(files, meters, () -> {
+                reload.run();
+                LOG.info("the API uses the new certificate");
+            });
+        }
+    }
+
+    private static CertificateFiles watched(List<Path> paths, MeterRegistry meters, CertificateFiles.Use use) {
+        var files = new CertificateFiles(paths, Clock.systemUTC(), use,
+                why -> LOG.error("the certificate files changed and cannot be used: {}; the former"
+                        + " certificate stays active until they are corrected", why));
+        Gauge.builder("althing.certificate.unfit", files, watched -> watched.unfit() ? 1 : 0)
+                .description("1 if the certificate files cannot be used, so that the former certificate stays active")
+                .register(meters);
+        return files;
+    }
 
     private CertificateWatch(RaftNode<?> node, TlsFiles tls, Clock clock, MeterRegistry meters, Api api) {
         this.node = node;
         this.api = api;
-        this.files = new CertificateFiles(
+        this.files = watched(
                 Stream.concat(Stream.of(tls.certificate(), tls.key(), tls.authorities()), api.files().stream())
                         .toList(),
-                clock, this::reload, why -> LOG.error("the certificate files changed and cannot be used: {}; the former"
-                        + " certificate stays active until they are corrected", why));
+                meters, this::reload);
         this.clock = clock;
         this.certificate = MultiGauge.builder("althing.certificate.expiry").baseUnit("timestamp_seconds")
                 .description("When the certificate shown to other nodes ends, in seconds since 1970").register(meters);
@@ -61,9 +78,6 @@ final class CertificateWatch {
         Gauge.builder("althing.certificate.authority.expiry", node,
                 n -> n.certificates().map(c -> c.authoritiesEnd().getEpochSecond()).orElse(0L))
                 .baseUnit("timestamp_seconds").description("When the first trusted authority ends").register(meters);
-        Gauge.builder("althing.certificate.unfit", files, watched -> watched.unfit() ? 1 : 0)
-                .description("1 if the certificate files cannot be used, so that the former certificate stays active")
-                .register(meters);
     }
 
     /**
@@ -81,6 +95,8 @@ final class CertificateWatch {
             watch.show();
             watch.warn();
             checks.everySecond("the certificate files", watch::look);
+        } else if (!api.files().isEmpty()) {
+            checks.everySecond("the API's certificate files", api.alone(meters)::look);
         }
     }
 

@@ -2,6 +2,7 @@ package io.althing.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,22 @@ class CertificateFilesTest {
         look(4);
         assertThat(files.unfit()).isFalse();
         assertThat(used).containsExactly("former");
+    }
+
+    @Test
+    void the_api_takes_up_a_renewed_certificate_where_nodes_speak_plaintext() throws IOException {
+        var meters = new SimpleMeterRegistry();
+        CertificateFiles ofApi = new CertificateWatch.Api(List.of(key), () -> used.add("API")).alone(meters);
+
+        Files.writeString(key, "renewed");
+        ofApi.look();
+        ofApi.look();
+        assertThat(used).containsExactly("API");
+
+        Files.delete(key);
+        ofApi.look();
+        ofApi.look();
+        assertThat(meters.get("althing.certificate.unfit").gauge().value()).isOne();
     }
 
     @Test
