@@ -127,6 +127,15 @@ class PublicCertificateTest {
         try (TestRegion region = start("EC", "SHA256withECDSA", HOST,
                 new GeneralName(GeneralName.iPAddress, "127.0.0.1"))) {
             assertThat(shownFor(region, "address.althing.invalid")).isEqualTo("CN=public");
+            assertThat(shownFor(region, "127.0.0.1")).as("a caller who sends it as a name").isEqualTo("CN=public");
+        }
+    }
+
+    @Test
+    void a_certificate_for_addresses_alone_shuts_out_nobody_who_asks_for_a_host() throws Exception {
+        try (TestRegion region = start("EC", "SHA256withECDSA", new GeneralName(GeneralName.iPAddress, "127.0.0.1"))) {
+            assertThat(shownFor(region, "eu-1.internal")).isEqualTo("CN=eu-1");
+            assertThat(shownFor(region, "PUBLIC")).as("its subject").isEqualTo("CN=public");
         }
     }
 }

@@ -8,6 +8,7 @@ import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SNIHostName;
@@ -26,19 +27,27 @@ final class CertificateChoice extends X509ExtendedKeyManager {
     private static final String OF_NODE = "of-node:";
     private static final Integer DNS_NAME = 2;
     private static final Integer IP_NAME = 7;
+    private static final Pattern COMMON_NAME = Pattern.compile("(?:^|[,+])CN=([^,+]*)");
 
     private final X509KeyManager own;
     private final X509KeyManager node;
     private final List<String> hosts;
-    private final boolean namesAddresses;
+    private final List<String> addresses;
 
     CertificateChoice(X509KeyManager own, X509Certificate leaf, X509KeyManager node)
             throws CertificateParsingException {
         this.own = own;
         this.node = node;
         Collection<List<?>> names = Optional.ofNullable(leaf.getSubjectAlternativeNames()).orElse(List.of());
-        this.hosts = ofKind(names, DNS_NAME).toList();
-        this.namesAddresses = ofKind(names, IP_NAME).findAny().isPresent();
+        List<String> named = ofKind(names, DNS_NAME).toList();
+        this.hosts = named.isEmpty() ? commonNames(leaf) : named;
+        this.addresses = ofKind(names, IP_NAME).toList();
+    }
+
+    /** A certificate without DNS names may name its host as its subject. */
+    private static List<String> commonNames(X509Certificate leaf) {
+        return COMMON_NAME.matcher(leaf.getSubjectX500Principal().getName()).results().map(found -> found.group(1))
+                .toList();
     }
 
     private static Stream<String> ofKind(Collection<List<?>> names, Integer kind) {
@@ -55,13 +64,12 @@ final class CertificateChoice extends X509ExtendedKeyManager {
         return own.chooseServerAlias(kind, issuers, null);
     }
 
-    /** A certificate without DNS names may name its host as its subject. */
     private boolean mayName(SNIHostName asked) {
         String host = asked.getAsciiName();
         String wildcard = host.replaceFirst("^[^.]*", "*");
         return asked.equals(IP_ADDRESS)
-                ? namesAddresses
-                : hosts.isEmpty() || hosts.stream()
+                ? !addresses.isEmpty()
+                : addresses.contains(host) || hosts.stream()
                         .anyMatch(name -> name.equalsIgnoreCase(host) || name.equalsIgnoreCase(wildcard));
     }
 
