@@ -99,8 +99,9 @@ public final class ApiServer implements AutoCloseable {
     }
 
     private Optional<KeyCertOptions> certificate() {
-        return settings.certificate().map(own -> own.ofNode().map(node -> files(own).readBeside(files(node)))
-                .orElseGet(() -> files(own).read()));
+        return settings.certificate()
+                .map(own -> own.only().map(only -> files(own).readFor(only.hosts(), files(only.ofNode())))
+                        .orElseGet(() -> files(own).read()));
     }
 
     private OwnCertificate files(Settings.Certificate certificate) {

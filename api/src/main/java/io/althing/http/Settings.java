@@ -2,7 +2,9 @@ package io.althing.http;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SNIHostName;
 
 /**
  * How the API of a node is set up.
@@ -28,14 +30,17 @@ public record Settings(String host, int port, int eventLoops, int maxBodyBytes, 
     /**
      * PEM files: a certificate with any intermediate ones, and its unencrypted PKCS#8 key.
      *
-     * @param ofNode for callers who ask for a host that this one does not name
+     * @param only empty if it is for every caller
      */
-    public record Certificate(Path chain, Path key, Optional<Certificate> ofNode) {
+    public record Certificate(Path chain, Path key, Optional<Only> only) {
         /** The one for every caller. */
         public Certificate(Path chain, Path key) {
             this(chain, key, Optional.empty());
         }
     }
+
+    /** A certificate is only for callers who name one of the hosts; the others get the node's. */
+    public record Only(List<SNIHostName> hosts, Certificate ofNode) {}
 
     /** What fits most: 1 or 2 event loops, bodies up to 1 MiB, 10 s, plain HTTP, nothing without a token. */
     public static Settings on(String host, int port) {

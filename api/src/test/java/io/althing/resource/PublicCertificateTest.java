@@ -45,15 +45,14 @@ import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who gets which certificate from a node with an {@code api.certificate}, as CERTIFICATES.md says. */
+/** Who gets which certificate from a node with {@code api.certificateFor}, as CERTIFICATES.md says. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class PublicCertificateTest {
-    private static final GeneralName HOST = new GeneralName(GeneralName.dNSName, "registry.example.com");
+    private static final String HOST = "registry.example.com";
 
     private final Path data;
     private final TlsFiles node;
@@ -63,18 +62,20 @@ class PublicCertificateTest {
         this.data = data;
         this.node = new TlsFiles(data.resolve("node.pem"), data.resolve("node.key"), data.resolve("authorities.pem"));
         this.own = new Settings.Certificate(data.resolve("api.pem"), data.resolve("api.key"),
-                Optional.of(new Settings.Certificate(node.certificate(), node.key())));
+                Optional.of(new Settings.Only(List.of(new SNIHostName(HOST)),
+                        new Settings.Certificate(node.certificate(), node.key()))));
         NodeCertificates.create("authority", Duration.ofHours(1), InstantSource.system(), new SecureRandom())
                 .issue(new PeerIdentity("town", "eu-west", "eu-1"), Duration.ofHours(1), node);
     }
 
-    private TestRegion start(String kind, String signature, GeneralName... names) throws Exception {
+    private TestRegion start(String kind, String signature) throws Exception {
         KeyPair pair = KeyPairGenerator.getInstance(kind).generateKeyPair();
         var subject = new X500Principal("CN=public");
         write(own.key(), new JcaPKCS8Generator(pair.getPrivate(), null));
         write(own.chain(), new JcaX509v3CertificateBuilder(subject, BigInteger.ONE, Date.from(Instant.EPOCH),
                 Date.from(Instant.now().plusSeconds(3_600)), subject, pair.getPublic())
-                .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names))
+                .addExtension(Extension.subjectAlternativeName, false,
+                        new GeneralNames(new GeneralName(GeneralName.dNSName, HOST)))
                 .build(new JcaContentSignerBuilder(signature).build(pair.getPrivate())));
         return TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0).with(own));
     }
@@ -107,7 +108,7 @@ class PublicCertificateTest {
     @ParameterizedTest
     @CsvSource({"RSA, SHA256withRSA", "Ed25519, Ed25519"})
     void a_certificate_for_a_public_name_shuts_out_no_agent_or_command(String kind, String signature) throws Exception {
-        try (TestRegion region = start(kind, signature, HOST, new GeneralName(GeneralName.dNSName, "*.eu.example.com"));
+        try (TestRegion region = start(kind, signature);
                 HttpClient client = Http.client(Duration.ofSeconds(5),
                         Optional.of(NodeTrust.context(node.authorities())))) {
             for (String member : List.of("127.0.0.1", "localhost")) {
@@ -116,26 +117,7 @@ class PublicCertificateTest {
                         .as(member).isEqualTo(200);
             }
             assertThat(shownFor(region, "Registry.example.com")).isEqualTo("CN=public");
-            assertThat(shownFor(region, "one.eu.example.com")).isEqualTo("CN=public");
-            assertThat(shownFor(region)).as("a proxy that names no host").isEqualTo("CN=public");
-            assertThat(shownFor(region, "one.two.eu.example.com")).isEqualTo("CN=eu-1");
-        }
-    }
-
-    @Test
-    void a_certificate_that_names_addresses_is_shown_to_whoever_dials_one() throws Exception {
-        try (TestRegion region = start("EC", "SHA256withECDSA", HOST,
-                new GeneralName(GeneralName.iPAddress, "127.0.0.1"))) {
-            assertThat(shownFor(region, "address.althing.invalid")).isEqualTo("CN=public");
-            assertThat(shownFor(region, "127.0.0.1")).as("a caller who sends it as a name").isEqualTo("CN=public");
-        }
-    }
-
-    @Test
-    void a_certificate_for_addresses_alone_shuts_out_nobody_who_asks_for_a_host() throws Exception {
-        try (TestRegion region = start("EC", "SHA256withECDSA", new GeneralName(GeneralName.iPAddress, "127.0.0.1"))) {
-            assertThat(shownFor(region, "eu-1.internal")).isEqualTo("CN=eu-1");
-            assertThat(shownFor(region, "PUBLIC")).as("its subject").isEqualTo("CN=public");
+            assertThat(shownFor(region)).as("a caller who names no host").isEqualTo("CN=eu-1");
         }
     }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.regex.Pattern;
 
 /**
  * What {@code althing node --config} reads. Relative paths are relative to the file.
@@ -82,15 +83,19 @@ public record NodeConfig(String node, String region,
      * @param anonymous what callers without a token may read: nothing by default, audit-log or everything
      * @param certificate its certificate and intermediate ones, PEM, if not the node's own of {@code transport}
      * @param key the certificate's key
+     * @param certificateFor the host names for which it is shown, while other callers get the node's own; empty if it is for every caller
      * @param plaintext true to speak plain HTTP, to a proxy of one's own that speaks TLS
      * @param openId an identity provider whose tokens are taken as well
      * @param loopback a port of 127.0.0.1 on which the API and its pages are to be had over plain HTTP too, for browsers on this machine
      */
     public record Api(String host, int port,
             List<URI> peers, Optional<Path> token, Optional<Anonymous> anonymous, Optional<Path> certificate,
-            Optional<Path> key,
+            Optional<Path> key, List<String> certificateFor,
             Optional<Boolean> plaintext, Optional<SignOn> openId, Optional<Integer> loopback) {
-        /** @throws IllegalArgumentException if the port is none, or certificate and key are not both there */
+        private static final Pattern HOST_NAME = Pattern
+                .compile("(?![\\d.]+$)(?:(?!-)[\\p{Alnum}-]{1,63}(?<!-)(?:\\.(?!$)|$))+");
+
+        /** @throws IllegalArgumentException if the port is none, or the fields about the certificate do not fit together */
         public Api {
             if (port < 0 || port > 65_535) {
                 throw new IllegalArgumentException("port must be 0 to 65535, not " + port);
@@ -98,11 +103,18 @@ public record NodeConfig(String node, String region,
             if (certificate.isPresent() != key.isPresent()) {
                 throw new IllegalArgumentException("certificate and key go together; give both or neither");
             }
+            if (!certificateFor.isEmpty() && (certificate.isEmpty() || plaintext.orElse(false))) {
+                throw new IllegalArgumentException("certificateFor needs certificate and key, and no plaintext");
+            }
+            certificateFor.stream().filter(name -> !HOST_NAME.matcher(name).matches()).findFirst().ifPresent(name -> {
+                throw new IllegalArgumentException("certificateFor takes whole host names, such as"
+                        + " registry.example.com, and '" + name + "' is none");
+            });
         }
 
         private Api beside(Path file) {
             return new Api(host, port, peers, token.map(file::resolveSibling), anonymous,
-                    certificate.map(file::resolveSibling), key.map(file::resolveSibling), plaintext,
+                    certificate.map(file::resolveSibling), key.map(file::resolveSibling), certificateFor, plaintext,
                     openId, loopback);
         }
     }

@@ -64,6 +64,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javax.net.ssl.SNIHostName;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -232,8 +233,15 @@ public final class NodeMain implements AutoCloseable {
         }
         Optional<Settings.Certificate> ofNode = config.toPeers().files()
                 .map(files -> new Settings.Certificate(files.certificate(), files.key()));
+        List<SNIHostName> hosts = api.certificateFor().stream().map(SNIHostName::new).toList();
+        if (!hosts.isEmpty() && ofNode.isEmpty()) {
+            throw new ConfigException("api.certificateFor leaves other callers to the node's own certificate, and a"
+                    + " node that speaks plaintext to its peers has none; take the field out");
+        }
+        Optional<Settings.Only> only = ofNode.filter(node -> !hosts.isEmpty())
+                .map(node -> new Settings.Only(hosts, node));
         Optional<Settings.Certificate> own = api.certificate()
-                .flatMap(chain -> api.key().map(key -> new Settings.Certificate(chain, key, ofNode)));
+                .flatMap(chain -> api.key().map(key -> new Settings.Certificate(chain, key, only)));
         return plain.with(own.or(() -> ofNode)
                 .orElseThrow(
                         () -> new ConfigException("the API has no certificate: name one in api.certificate and api.key,"

@@ -55,6 +55,20 @@ class NodeConfigTest {
     }
 
     @Test
+    void the_hosts_of_a_certificate_are_whole_names_and_need_the_certificate() throws Exception {
+        String hosts = GOOD.replace("port: 7700",
+                "port: 7700, certificate: a.pem, key: a.key, certificateFor: ['HOST']");
+        assertThat(NodeConfig.read(write(hosts.replace("HOST", "eu-1.example.com"))).api().certificateFor())
+                .containsExactly("eu-1.example.com");
+        for (String none : List.of("*.example.com", "10.0.0.1", "example.com:7701", "example.com.", "a..b", "")) {
+            Path file = write(hosts.replace("HOST", none));
+            assertThatThrownBy(() -> NodeConfig.read(file)).hasMessageContaining("whole host names");
+        }
+        Path alone = write(hosts.replace("certificate: a.pem, key: a.key, ", ""));
+        assertThatThrownBy(() -> NodeConfig.read(alone)).hasMessageContaining("certificateFor needs certificate");
+    }
+
+    @Test
     void a_region_in_capitals_is_a_fault_of_the_file() throws IOException {
         Path file = write(GOOD.replace("region: us-east", "region: US-East"));
         assertThatThrownBy(() -> NodeConfig.read(file)).isInstanceOf(ConfigException.class)

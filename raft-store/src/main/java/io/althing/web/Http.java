@@ -5,11 +5,9 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 
 /** The clients of this project's processes. Each keeps connections and a thread; close what is not kept for the process's life. */
 public final class Http {
@@ -32,16 +30,11 @@ public final class Http {
         return client(connecting, Optional.empty());
     }
 
-    /** The same, which believes the servers that a context of {@link NodeTrust} believes. */
+    /** The same, which believes the servers that the context believes. */
     public static HttpClient client(Duration connecting, Optional<SSLContext> tls) {
         HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(connecting);
-        tls.ifPresent(context -> {
-            SSLParameters parameters = context.getDefaultSSLParameters();
-            // the JDK puts the host in its place, unless that is an IP address
-            parameters.setServerNames(List.of(CertificateChoice.IP_ADDRESS));
-            client.sslContext(context).sslParameters(parameters);
-        });
+        tls.ifPresent(client::sslContext);
         return client.build();
     }
 

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.X509KeyManager;
 
 /**
@@ -58,18 +59,16 @@ public final class OwnCertificate {
     }
 
     /**
-     * The same, with the node's certificate for callers who ask for a host that this one does not name.
+     * The same for callers who name one of these hosts, and the node's certificate for all others.
      *
      * @throws IllegalStateException as {@link #read} does, for either
      */
-    public KeyCertOptions readBeside(OwnCertificate ofNode) {
+    public KeyCertOptions readFor(List<SNIHostName> hosts, OwnCertificate ofNode) {
         KeyCertOptions own = read();
         KeyCertOptions node = ofNode.read();
         try {
-            X509KeyManager keys = manager(own.getKeyManagerFactory(vertx));
-            return KeyCertOptions
-                    .wrap(new CertificateChoice(keys, keys.getCertificateChain(alias(keys).orElseThrow())[0],
-                            manager(node.getKeyManagerFactory(vertx))));
+            return KeyCertOptions.wrap(new CertificateChoice(manager(own.getKeyManagerFactory(vertx)), hosts,
+                    manager(node.getKeyManagerFactory(vertx))));
         } catch (Exception e) {
             throw new IllegalStateException("certificate " + chain + " cannot be used: " + e.getMessage(), e);
         }
@@ -153,17 +152,13 @@ public final class OwnCertificate {
     }
 
     private static boolean fits(X509KeyManager keys) throws GeneralSecurityException {
-        Optional<String> alias = alias(keys);
+        Optional<String> alias = KINDS.stream().map(kind -> keys.chooseServerAlias(kind, null, null))
+                .filter(Objects::nonNull).findFirst();
         return alias.isEmpty() || fits(keys.getPrivateKey(alias.get()), keys.getCertificateChain(alias.get())[0]);
     }
 
     private static X509KeyManager manager(KeyManagerFactory keys) {
         return (X509KeyManager) keys.getKeyManagers()[0];
-    }
-
-    private static Optional<String> alias(X509KeyManager keys) {
-        return KINDS.stream().map(kind -> keys.chooseServerAlias(kind, null, null)).filter(Objects::nonNull)
-                .findFirst();
     }
 
     /** Whether the key is that of the certificate. */
