@@ -72,7 +72,8 @@ public final class FeatureLevel {
 
     /**
      * From this level on, a rollback promotes no version that has yet to reach users, a hold does not undo an absence in a rollout, an absent
-     * region's abstention does not count, and the advice to take a region out says if others leave with it.
+     * region's abstention does not count, and the advice to take a region out says if others leave with it. A named way back also holds
+     * where the target has not come up, and a report that users did not recover stands.
      */
     public static final int LEAVING = 12;
 

@@ -88,6 +88,96 @@ class LeavingStoryTest {
         assertThat(town.target(AP).words()).isEqualTo("v3");
     }
 
+    @Test
+    void the_advice_to_take_out_the_last_region_that_compares_says_that_new_regions_leave_too() {
+        town = Town.serving(p -> p, g -> new GlobalPolicy(g.waves(), GlobalPolicy.Barrier.FREE, 0, 1, g.policyQuorum(),
+                g.rollbackVote()));
+        town.does(OPERATOR, new Command.StopServing(Town.DIGITS, List.of(EU), "moved"));
+        RolloutId id = town.rollout(V2, AP, EU);
+        town.advance(id, AP);
+        town.passes(2_000);
+        assertThat(waitsFor(id, AP)).contains("the regions that wait for it");
+    }
+
+    @Test
+    void evidence_decides_a_vote_whose_opener_abstained_and_is_absent() {
+        town = Town.serving(p -> new RegionPolicy(p.region(), p.owner(), p.strategy(), p.steps(), p.analysis(),
+                p.gates(), p.rollback(), p.partition(), p.accepts(), p.validation(), p.testers(), p.monitoring(),
+                p.retention(), List.of(new RegionPolicy.SignalRule(Finding.RISK, RegionPolicy.Reaction.VOTE)),
+                p.selector(), List.of()), g -> g);
+        RolloutId id = town.rollout(V2);
+        town.advance(id, AP);
+        town.does(Town.agent(AP), new Command.ReportFinding(id, AP, Finding.RISK, "losses", Town.signed(AP)));
+        RollbackVoteId vote = town.rollout(id).rollbackVote().orElseThrow();
+        town.does(Town.agent(AP), Papers.vote(vote, AP, Vote.Choice.ABSTAIN, Papers.evidence(1, 0)));
+        town.absent(AP);
+        town.does(Town.agent(US), Papers.vote(vote, US, Vote.Choice.ROLLBACK, Papers.evidence(1, 30)));
+        assertThat(town.rollbackVote(vote).result()).isEqualTo(RollbackVote.Result.ROLLBACK);
+    }
+
+    @Test
+    void users_who_did_not_recover_still_call_for_a_person_after_a_rollback_and_an_abort() {
+        town.live(V2);
+        RolloutId id = town.rollout(V3);
+        town.advance(id, AP);
+        town.does(Town.agent(AP), new Command.OpenRollbackVote(new RollbackVoteId(town.ulid()), id, AP,
+                Papers.evidence(1, 4.7), "slower", true, Blob.of(new byte[]{1}), new JournalRef("j", 1),
+                Town.signed(AP)));
+        town.confirm(AP);
+        town.does(Town.agent(AP), new Command.ReportRecovery(id, AP, false, "errors", Town.signed(AP)));
+        town.does(OPERATOR, town.rollback(Optional.of(V2), AP));
+        town.does(OPERATOR, new Command.AbortRollout(id, "enough"));
+        assertThat(town.part(id, AP).recovery()).isEqualTo(RegionRollout.Recovery.NOT_RECOVERED);
+    }
+
+    @Test
+    void a_person_names_another_way_back_for_a_region_whose_way_back_does_not_come_up() {
+        town.live(V2);
+        town.live(V3);
+        town.does(OPERATOR, town.rollback(Optional.of(V3)));
+        town.confirm(US);
+        town.does(OPERATOR, toV1(V3, AP));
+        assertThat(targets()).containsExactly("v1", "v2", "v2");
+        town.does(OPERATOR, toV1(V3));
+        assertThat(targets()).containsExactly("v1", "v1", "v2");
+        assertThat(town.refused(OPERATOR, toV1(V3)).detail()).contains("already rolled back");
+    }
+
+    @Test
+    void the_named_way_back_holds_where_users_get_the_version_until_a_newer_one_is_loaded() {
+        town = Town.serving(p -> p.withSteps(List.of(new RegionPolicy.Step.SetWeight(10_000))), g -> g);
+        town.promote(town.rollout(V2, AP), AP);
+        RolloutId id = town.rollout(V3, AP);
+        town.advance(id, AP);
+        town.does(OPERATOR, toV1(V2));
+        assertThat(town.target(AP).words()).isEqualTo("v1");
+        assertThat(town.part(id, AP).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
+    }
+
+    @Test
+    void it_takes_no_promotion_from_a_newer_version_that_has_users() {
+        town.live(V2);
+        RolloutId id = town.rollout(V3);
+        town.advance(id, AP);
+        town.confirm(AP);
+        while (town.part(id, AP).open()) {
+            town.passes(2_000);
+            town.passed(id, AP, true);
+            town.advance(id, AP);
+        }
+        town.does(OPERATOR, toV1(V2));
+        assertThat(targets()).containsExactly("v3", "v1", "v1");
+    }
+
+    private static Command toV1(VersionId version, Region... regions) {
+        return new Command.RollbackModel(Town.DIGITS, Optional.of(version), Optional.of(Town.V1), List.of(regions),
+                "harm");
+    }
+
+    private List<String> targets() {
+        return Town.REGIONS.stream().map(region -> town.target(region).words()).toList();
+    }
+
     /** v3 is to replace v2 all at once, but for a holdback. */
     private RolloutId loading() {
         town = Town.serving(p -> p.withSteps(List.of(new RegionPolicy.Step.SetWeight(10_000)))

@@ -70,7 +70,7 @@ final class EmergencyRollback {
                                         ? Optional.empty()
                                         : UnnamedVersion.onlyElsewhere(asked, command, version)))
                 .or(() -> command.to().flatMap(to -> unfitGoal(asked, model, sent, version, to)))
-                .or(() -> reach.regions().isEmpty() && !returns(asked.state(), command, version)
+                .or(() -> reach.regions().isEmpty() && sent.isEmpty() && !returns(asked.state(), command, version)
                         ? Optional.of(nowhere(asked.state(), command, version, reach.stuck()))
                         : Optional.empty())
                 .or(() -> UnnamedVersion.afterAnother(asked, command, version))
@@ -92,12 +92,23 @@ final class EmergencyRollback {
                         .map(RegionRollout::region).toList());
     }
 
-    /** Targets of regions that the version leaves in steps, for another version than the one that the person names. */
+    /** Targets of regions that the version has yet to leave, for another version than the one that the person names. */
     private static List<ServingTarget> redirected(DecisionContext asked, Command.RollbackModel command, Reach reach) {
         return served(asked.state(), command.model()).stream()
                 .filter(t -> asked.follows(FeatureLevel.NAMED_WAY_BACK) && command.to().isPresent())
-                .filter(t -> reach.leaving().contains(t.region()) && !reach.back().contains(t))
+                .filter(t -> (reach.leaving().contains(t.region()) || late(asked, command, t))
+                        && !reach.back().contains(t))
                 .filter(t -> !t.stable().equals(command.to())).toList();
+    }
+
+    /** Whether all users of a region asked for get the named version until its target comes up, and the region has served the one named instead. */
+    private static boolean late(DecisionContext asked, Command.RollbackModel command, ServingTarget target) {
+        return asked.follows(FeatureLevel.LEAVING) && !in(List.of(target), command.regions()).isEmpty()
+                && target.actual().filter(actual -> actual.weightBasisPoints() == 0)
+                        .flatMap(ServingTarget.Actual::stable).filter(target.lingering()::contains)
+                        .filter(version -> command.version().equals(Optional.of(version))).isPresent()
+                && WayBack.served(asked.state(), target).stream()
+                        .anyMatch(served -> command.to().equals(Optional.of(served.version())));
     }
 
     /** The rollouts' parts in the regions asked for that can leave the version. */

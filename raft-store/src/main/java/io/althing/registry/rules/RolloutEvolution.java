@@ -259,7 +259,7 @@ final class RolloutEvolution {
 
     static void back(Draft draft, Event.RegionRolledBack e, Applied at) {
         part(draft, e.rollout(), e.region(), p -> p.back(e.why(), e.gradual(),
-                e.watching() ? RegionRollout.Recovery.WATCHING : RegionRollout.Recovery.NONE, e.check(), at.index()));
+                e.watching() ? RegionRollout.Recovery.WATCHING : unwatched(draft, p), e.check(), at.index()));
         draft.get(Table.ROLLOUTS, e.rollout().value()).filter(r -> e.watching())
                 .ifPresent(r -> draft.update(Table.SERVED, Table.key(r.model(), e.region(), r.version()),
                         Served::retire));
@@ -267,6 +267,12 @@ final class RolloutEvolution {
                 .filter(model -> draft.get(Table.REGION_ROLLOUTS, Table.key(e.rollout(), e.region()))
                         .filter(part -> WayBack.leftWithNothing(model, part)).isPresent())
                 .ifPresent(model -> Leftovers.emptied(draft, model, e.region()));
+    }
+
+    /** Users who did not recover are no better for another word on the same rollback. */
+    private static RegionRollout.Recovery unwatched(Draft draft, RegionRollout part) {
+        return part.recovery() == RegionRollout.Recovery.NOT_RECOVERED
+                && FeatureLevel.agreed(draft) >= FeatureLevel.LEAVING ? part.recovery() : RegionRollout.Recovery.NONE;
     }
 
     static void takenBack(Draft draft, Event.ModelRolledBack e, Applied at) {

@@ -121,11 +121,15 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
                         + rollout.version() + " --regions " + part.region());
     }
 
-    /** Whether a region that has not begun requires this one, or waits for a wave of which only this one is left. */
+    /** Whether a region that has not begun requires this one, or only this one is left of a wave before it or of those that compare. */
     static boolean needed(RegistryState state, Rollout rollout, Region region) {
         GlobalPolicy global = Policies.global(state, rollout.policySet());
-        return Rollbacks.parts(state, rollout).stream().filter(p -> p.phase() == RegionRollout.Phase.WAITING)
-                .anyMatch(p -> (ModelPolicies.of(state, rollout, p).gates().requires().contains(region)
+        List<RegionRollout> parts = Rollbacks.parts(state, rollout);
+        boolean lastJudge = parts.stream()
+                .filter(p -> !p.unjudged(rollout.version()) && p.phase() != RegionRollout.Phase.ROLLED_BACK)
+                .map(RegionRollout::region).toList().equals(List.of(region));
+        return parts.stream().filter(p -> p.phase() == RegionRollout.Phase.WAITING)
+                .anyMatch(p -> lastJudge || (ModelPolicies.of(state, rollout, p).gates().requires().contains(region)
                         && !Departure.waived(state, rollout.id(), region))
                         || (hold(state, rollout, p) && before(state, rollout, p).stream()
                                 .filter(other -> other.phase() != RegionRollout.Phase.ROLLED_BACK)

@@ -28,7 +28,7 @@ import java.util.Optional;
  * is never a veto. Where {@code untrustedRegions} is f, a quorum needs the votes of more than f regions, whatever they weigh
  * and whatever silence counts as, and evidence must suffice without any f regions: f regions never decide alone, unless one
  * of them has a veto. The combination follows {@link EvidenceCombination}: per metric over the regions that judge it with the
- * same kind and boundary, then over metrics by the opener's shares, or the first region's if a person called the vote. In a cluster below {@link FeatureLevel#RULES}, a veto is a
+ * same kind and boundary, then over metrics by the opener's shares, or the first region's if a person called the vote or the opener has lost its vote. In a cluster below {@link FeatureLevel#RULES}, a veto is a
  * vote for rollback that decides alone.
  */
 public final class VoteCounting {
@@ -71,7 +71,7 @@ public final class VoteCounting {
             case MAJORITY -> total / 2 + 1;
             case ANY -> 1;
         }));
-        Optional<LogWealth> combined = combined(rules, rollbackVote, votes);
+        Optional<LogWealth> combined = combined(level, rules, rollbackVote, votes);
         String votesOf = rollback + " of " + total + " votes for rollback, " + needed + " needed";
         boolean vetoKeeps = level >= FeatureLevel.RULES;
         Optional<Region> veto = rules.veto().stream()
@@ -151,13 +151,16 @@ public final class VoteCounting {
         return regions.stream().mapToInt(rules::votesOf).sum();
     }
 
-    private static Optional<LogWealth> combined(GlobalPolicy.RollbackVoteRules rules, RollbackVote rollbackVote,
+    private static Optional<LogWealth> combined(int level, GlobalPolicy.RollbackVoteRules rules,
+            RollbackVote rollbackVote,
             List<Vote> votes) {
         List<Vote> withChecks = votes.stream().filter(v -> !v.evidence().metrics().isEmpty())
                 .sorted(Comparator.comparing(Vote::region)).toList();
+        boolean absent = level >= FeatureLevel.LEAVING
+                && rollbackVote.opener().filter(region -> !rollbackVote.voters().contains(region)).isPresent();
         Optional<Vote> opener = withChecks.stream()
                 .filter(v -> rollbackVote.opener().filter(v.region()::equals).isPresent()
-                        || rollbackVote.calledBy().isPresent())
+                        || rollbackVote.calledBy().isPresent() || absent)
                 .findFirst();
         if (opener.isEmpty()) {
             return Optional.empty();
