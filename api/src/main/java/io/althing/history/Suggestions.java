@@ -97,7 +97,7 @@ final class Suggestions {
     }
 
     private Optional<Suggestion> later(Vote vote, List<Event.RegionAdvanced> steps) {
-        if (steps.isEmpty()) {
+        if (steps.isEmpty() || !confirmed(steps.getLast())) {
             return Optional.empty();
         }
         Event.RegionAdvanced smaller = steps.get(steps.size() - 2);
@@ -115,6 +115,13 @@ final class Suggestions {
                                 + users(step.evidence()),
                         "Stay longer at the smaller share: with a longer pause there, or with spec.analysis.minSampleSize: "
                                 + users));
+    }
+
+    /** A region may find harm while it is given its next step, and then never takes that. */
+    private boolean confirmed(Event.RegionAdvanced step) {
+        return events(story, Event.ActualReported.class).filter(report -> report.region().equals(step.region()))
+                .anyMatch(report -> Periods.shares(report.actual()).getOrDefault(version, 0) >= step
+                        .weightBasisPoints());
     }
 
     private static long users(RegionEvidence evidence) {

@@ -75,6 +75,24 @@ class PostmortemTest {
         assertThat(postmortem(rollout, List.of()).suggestions()).noneMatch(told -> told.fact().contains("50 %"));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void harm_is_told_as_found_at_a_later_share_only_if_the_region_confirmed_that_share(boolean confirmed) {
+        recordAs(Town.CONTROLLER);
+        RolloutId rollout = town.rollout(Town.V2);
+        town.advance(rollout, Town.AP);
+        town.confirmAll();
+        town.passes(2_000);
+        town.passed(rollout, Town.AP, true);
+        town.advance(rollout, Town.AP);
+        if (confirmed) {
+            town.confirmAll();
+        }
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), rollout, Town.AP));
+        assertThat(postmortem(rollout, List.of()).suggestions())
+                .filteredOn(told -> told.fact().contains("found harm only at 25 %")).hasSize(confirmed ? 1 : 0);
+    }
+
     @Test
     void a_version_whose_rollout_ended_for_the_harm_of_another_has_not_failed_before() {
         town.live(Town.V2);
