@@ -52,6 +52,8 @@ public final class EventsResource implements Resource {
         Position start = asked.orElseGet(() -> new Position(size, 0));
         boolean tags = Optional.ofNullable(context.request().getParam("tags"))
                 .map(text -> Problems.parse("tags", text, EventsResource::yesOrNo)).orElse(true);
+        // nginx otherwise holds events back until its buffer is full
+        context.response().putHeader("X-Accel-Buffering", "no");
         context.response().putHeader("Content-Type", "text/event-stream").putHeader("Cache-Control", "no-store")
                 .putHeader("Althing-Region", api.region().value()).setChunked(true);
         if (context.request().method().equals(HttpMethod.HEAD)) {

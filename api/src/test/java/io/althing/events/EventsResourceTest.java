@@ -81,6 +81,15 @@ class EventsResourceTest {
     }
 
     @Test
+    void nginx_is_asked_to_hold_no_event_back() throws Exception {
+        HttpResponse<java.io.InputStream> response = region.anyone().client().send(
+                HttpRequest.newBuilder(region.base().resolve("/v1/events")).build(),
+                HttpResponse.BodyHandlers.ofInputStream());
+        response.body().close();
+        assertThat(response.headers().firstValue("X-Accel-Buffering")).contains("no");
+    }
+
+    @Test
     void what_happens_is_told_as_cloud_events() throws Exception {
         try (BufferedReader stream = open("/v1/events")) {
             tag(0, 1);
