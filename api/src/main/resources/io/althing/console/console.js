@@ -207,6 +207,11 @@ dialog?.querySelector('form').addEventListener('submit', event => { event.preven
 const form = document.querySelector('#sign-in');
 
 async function signIn(token) {
+  // a header cannot hold these, so fetch would fail as if the node were away
+  if (/[^\0-\xff]/.test(token)) {
+    document.querySelector('#sign-in-fault').textContent = 'This has a character that no token has, perhaps a curly quote or an invisible one. Copy the token again';
+    return;
+  }
   const answer = await fetch('/console/signin', {method: 'POST', headers: {Authorization: `Bearer ${token}`}}).catch(() => undefined);
   if (answer?.ok) location.replace(form.dataset.next);
   else document.querySelector('#sign-in-fault').textContent = await answer?.text() ?? 'This node does not answer; try again, or in the console of another region';

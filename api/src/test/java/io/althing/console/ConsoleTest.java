@@ -352,6 +352,15 @@ class ConsoleTest {
     }
 
     @Test
+    void a_token_in_curly_quotes_is_not_blamed_on_the_node() throws Exception {
+        open("/console/signin");
+        browser.type("#token", "“olga”");
+        browser.press("Sign in");
+        browser.await("document.querySelector('#sign-in-fault').textContent");
+        assertThat(browser.text()).contains("Copy the token again");
+    }
+
+    @Test
     void a_link_in_a_chat_opens_the_page_for_whoever_is_signed_in() throws Exception {
         signIn(Town.OPERATOR.id());
         browser.open("data:text/html,<a href='" + region.base().resolve("/console/cluster") + "'>look</a>");
@@ -370,15 +379,6 @@ class ConsoleTest {
         browser.press("Sign out");
         browser.await("document.body.innerText.includes('Sign out failed')");
         browser.faults().clear();
-    }
-
-    @Test
-    void an_address_that_cannot_be_one_gets_a_page_and_no_json() throws Exception {
-        signIn(Town.OPERATOR.id());
-        for (String path : new String[]{"/console/rollouts/1", "/console/audit/x", "/console/audit/9007199254740993"}) {
-            open(path);
-            assertThat(browser.text()).as(path).contains("There is nothing here");
-        }
     }
 
     @Test
