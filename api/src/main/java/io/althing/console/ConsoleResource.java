@@ -129,6 +129,7 @@ public final class ConsoleResource implements Resource {
                 page -> page.with(api.meters())));
         page(routes, "/console/audit", this::audit);
         page(routes, "/console/audit/:index", this::entry);
+        routes.stream(HttpMethod.GET, "/console", context -> redirect(context, "/"));
         routes.stream(HttpMethod.GET, "/console/signin", context -> send(context, 200, signIn(context)));
         routes.stream(HttpMethod.POST, "/console/signin", context -> begin(routes, context));
         routes.stream(HttpMethod.POST, "/console/signout", context -> {

@@ -39,7 +39,7 @@ final class Gate {
             return;
         }
         String path = request.path() == null ? "" : decodable(context::normalizedPath);
-        if (path.equals("/") || path.startsWith("/console/")) {
+        if (path.equals("/") || path.equals("/console") || path.startsWith("/console/")) {
             decodable(context::queryParams);
             // pages for people are not described in the document for programs
             context.next();

@@ -92,6 +92,14 @@ class OpenPageTest {
         }
     }
 
+    @Test
+    void whoever_shortens_an_address_to_the_console_comes_to_the_overview(@TempDir Path data) {
+        try (TestRegion region = TestRegion.start(data)) {
+            assertThat(Stream.of("/console", "/console/").map(path -> region.anyone().get(path).header("Location")))
+                    .allSatisfy(to -> assertThat(to).contains("/"));
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"POST, /console/signin", "GET, /console/audit"})
     void a_wrong_token_at_the_console_is_logged(String method, String path, @TempDir Path data) throws Exception {
