@@ -7,7 +7,7 @@
 @if(page.candidate().isPresent())
 !{var candidate = page.candidate().get();}
 <section aria-labelledby="candidate"><h2 id="candidate">Set ${candidate.number()} <span class="state">${Words.of(candidate.state())}</span></h2>
-<p>Changes the files of @for(var region : candidate.changed())${region.value()} @endfor</p>
+@if(!candidate.changed().isEmpty())<p>Changes the files of @for(var region : candidate.changed())${region.value()} @endfor</p>@endif
 <div class="wide"><table><thead><tr><th scope="col">Region</th><th scope="col">Says</th><th scope="col">Objects to</th></tr></thead><tbody>
 @for(var vote : candidate.votes())<tr><td>${vote.region().value()}</td><td>@if(vote.accept())<span class="good">yes</span>@else<span class="bad">no</span>@endif</td>
 <td>@for(var objection : vote.objections())<div><b>${objection.region().value()}</b> ${objection.field()} is ${objection.value()}; ${objection.bound()}</div>@endfor</td></tr>@endfor

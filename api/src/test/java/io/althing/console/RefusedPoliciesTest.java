@@ -2,12 +2,15 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.page.Page;
 import io.althing.registry.Actor;
 import io.althing.registry.Command;
+import io.althing.registry.GlobalPolicy;
 import io.althing.registry.Papers;
 import io.althing.registry.PolicySet;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
+import io.althing.registry.Table;
 import io.althing.registry.Town;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +45,16 @@ class RefusedPoliciesTest {
 
         assertThat(needs()).isEmpty();
         assertThat(PoliciesPage.of(town.state(), frame).candidate()).isEmpty();
+    }
+
+    @Test
+    void a_set_that_changes_only_the_file_of_all_regions_has_no_empty_list_of_regions() {
+        town.doesAt(Town.ADMIN, town.state().all(Table.GLOBAL_POLICIES, "").getFirst().revision(),
+                Papers.global(GlobalPolicy.OnSilence.ROLLBACK));
+        town.does(Town.CONTROLLER, new Command.AssembleCandidate(2, 600_000));
+
+        assertThat(Page.of("console/policies.jte", PoliciesPage.of(town.state(), frame))).contains("Set 2")
+                .doesNotContain("Changes the files of");
     }
 
     @Test
