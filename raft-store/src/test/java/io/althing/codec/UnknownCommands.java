@@ -18,7 +18,9 @@ public final class UnknownCommands {
         byte[] known = new ProposalCodec().encode(proposal);
         try {
             return DynamicMessage.parseFrom(CommandSchema.ENVELOPE, known).toBuilder()
-                    .setField(CommandSchema.ENVELOPE.findFieldByName("command"), ByteString.copyFrom(ProtoBody.bytes(UnknownCommands::unknown))).build().toByteArray();
+                    .setField(CommandSchema.ENVELOPE.findFieldByName("command"),
+                            ByteString.copyFrom(ProtoBody.bytes(UnknownCommands::unknown)))
+                    .build().toByteArray();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
