@@ -47,6 +47,20 @@ final class EvidenceReport {
                 promotes.stream().min(LogWealth::compareTo).orElse(LogWealth.ONE), metrics);
     }
 
+    /**
+     * What each metric shows in a check.
+     *
+     * @param ofStep counts that take the place of a quantile's cumulative ones
+     */
+    static List<AgentStatus.Metric> metrics(RegionPolicy policy, Check check, List<MetricCounts> ofStep) {
+        return check.totals().cumulative().stream().flatMap(counts -> policy.analysis().metrics().stream()
+                .filter(rule -> rule.name().equals(counts.metric()))
+                .map(rule -> new AgentStatus.Metric(rule, ofStep.stream()
+                        .filter(step -> rule.kind() == MetricRule.Kind.QUANTILE && step.metric().equals(rule.name()))
+                        .findFirst().orElse(counts), check.evidence().of(rule.name()).effect())))
+                .toList();
+    }
+
     private static Optional<LogWealth> promote(MetricRule rule, MetricEvidence its) {
         return rule.promoteWithin().isEmpty() ? Optional.empty() : its.promote().map(ComponentWealth::mixture);
     }

@@ -64,6 +64,7 @@ final class RolloutAnalysis {
     private final Absence absence = new Absence();
     private final AnalysisTime time;
     private Optional<Check> last = Optional.empty();
+    private List<MetricCounts> ofLastStep = List.of();
     /** Whether the last check was taken in this step, and since the agent started. */
     private boolean current;
     private RegionEvidence evidence = new RegionEvidence(0, LogWealth.ONE, LogWealth.ONE, List.of());
@@ -81,8 +82,7 @@ final class RolloutAnalysis {
 
     /** @param earlierChecks checks at this rollout that were reported by somebody who does not remember them */
     RolloutAnalysis(Matter matter, long earlierChecks) {
-        this(matter, new CanaryAnalysis(matter.settings()), List.of(), earlierChecks,
-                LabelTrust.NONE);
+        this(matter, new CanaryAnalysis(matter.settings()), List.of(), earlierChecks, LabelTrust.NONE);
     }
 
     private RolloutAnalysis(Matter matter, CanaryAnalysis analysis, List<CheckCounts> checks, long earlierChecks,
@@ -96,6 +96,7 @@ final class RolloutAnalysis {
 
     private void note(Check check) {
         last = Optional.of(check);
+        ofLastStep = analysis.ofStep();
         lasted = analysis.lasted(check.closedAt());
         evidence = history.evidence(check);
     }
@@ -132,8 +133,7 @@ final class RolloutAnalysis {
         CanarySettings settings = matter.settings();
         RolloutAnalysis analysis = new RolloutAnalysis(matter,
                 CanaryAnalysis.restore(settings, memory.analysis().bytes()),
-                memory.checks(),
-                memory.earlierChecks(), memory.labels());
+                memory.checks(), memory.earlierChecks(), memory.labels());
         if (!memory.checks().isEmpty()) {
             analysis.judgeAsIn(memory.checks().getLast().step());
             analysis.note(analysis.analysis.again(memory.checks().getLast(), memory.at().orElse(Instant.EPOCH)));
@@ -146,8 +146,7 @@ final class RolloutAnalysis {
 
     Memory memory(Optional<Blob> requests, Optional<Blob> counted) {
         return new Memory(3, matter.rollout(), Blob.of(analysis.snapshot()), history.checks(), history.earlier(),
-                requests, hindrances.labels(),
-                counted,
+                requests, hindrances.labels(), counted,
                 step < 0
                         ? interrupted
                         : Optional.of(new Running(step, weight, Optional.of(time.keptOfStep().toMillis()),
@@ -321,7 +320,7 @@ final class RolloutAnalysis {
                 found,
                 lacking()
                         .or(() -> finding(true) == AnalysisState.Finding.DOUBTFUL
-                                ? Signals.doubt(metrics())
+                                ? Signals.doubt(differences())
                                 : Optional.empty())
                         .map(why -> why + "; ").orElse("")
                         + last.map(check -> check.verdict().reason()).orElse("no check yet"),
@@ -349,7 +348,7 @@ final class RolloutAnalysis {
                 boolean lull = found == AnalysisState.Finding.NO_DATA && last.map(Check::totals)
                         .filter(totals -> Math.min(totals.stepCanary(), totals.stepStable()) > 0).isPresent();
                 boolean waits = (found == AnalysisState.Finding.CONTINUE || lull)
-                        && Signals.doubt(metrics()).isPresent();
+                        && Signals.doubt(differences()).isPresent();
                 yield lacking().isPresent()
                         ? AnalysisState.Finding.PARTIAL
                         : waits ? AnalysisState.Finding.DOUBTFUL : found;
@@ -359,7 +358,7 @@ final class RolloutAnalysis {
 
     private AnalysisState.Finding finding(Check check) {
         boolean late = lasted.compareTo(analysis.settings().maxDuration()) >= 0;
-        return EvidenceReport.finding(check.verdict(), Signals.doubtsUnproven(metrics()), late);
+        return EvidenceReport.finding(check.verdict(), Signals.doubtsUnproven(differences()), late);
     }
 
     /** Why nothing goes forward by what is known; empty if it may. */
@@ -389,9 +388,11 @@ final class RolloutAnalysis {
 
     /** What each metric shows so far; empty before the first check. */
     List<AgentStatus.Metric> metrics() {
-        return last.stream().flatMap(check -> totals().stream().flatMap(counts -> matter.policy()
-                .analysis().metrics().stream().filter(rule -> rule.name().equals(counts.metric()))
-                .map(rule -> new AgentStatus.Metric(rule, counts, check.evidence().of(rule.name()).effect()))))
-                .toList();
+        return last.map(check -> EvidenceReport.metrics(matter.policy(), check, List.of())).orElse(List.of());
+    }
+
+    /** The same with the counts that each difference is of: for a quantile, those of the last check's step. */
+    List<AgentStatus.Metric> differences() {
+        return last.map(check -> EvidenceReport.metrics(matter.policy(), check, ofLastStep)).orElse(List.of());
     }
 }

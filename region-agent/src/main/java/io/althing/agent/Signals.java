@@ -41,7 +41,7 @@ final class Signals {
                 .ifPresent(warning -> found.put(Finding.EARLY_WARNING, words(
                         "%.0f %% of earlier rollouts that began like this one failed: %s",
                         100 * warning.probability(), String.join(", ", warning.factors()))));
-        losses(analysis.metrics()).ifPresent(losses -> found.put(Finding.RISK, losses));
+        losses(analysis.differences()).ifPresent(losses -> found.put(Finding.RISK, losses));
         return found;
     }
 

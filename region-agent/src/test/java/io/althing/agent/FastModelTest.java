@@ -30,4 +30,27 @@ class FastModelTest {
 
         assertThat(found).isEqualTo(expected);
     }
+
+    @ParameterizedTest
+    @CsvSource({"2, 10, 25, DOUBTFUL", "30, 1, 3, PROMOTE"})
+    void the_few_milliseconds_are_added_to_the_latency_of_this_step(double before, double stable, double canary,
+            Finding expected) {
+        var users = new JudgedUsers("{canary: {steps: [{setWeight: 25}, {setWeight: 50}, {setWeight: 100}]}}",
+                "{name: latency_p50, kind: quantile, quantile: 0.5, bad: increase, rollbackBeyond: {ratio: 1.2},"
+                        + " promoteWithin: {ratio: 1.5}}");
+        users.step(0, 2_500);
+        for (int user = 1; user <= 4_000; user++) {
+            users.ask("early-" + user, before, true);
+            if (user % 2_000 == 0) {
+                users.check();
+            }
+        }
+        users.step(1, 5_000);
+        for (int user = 1; user <= 100; user++) {
+            String name = "late-" + user;
+            users.ask(name, users.onCanary(name) ? canary : stable, true);
+        }
+
+        assertThat(users.check().finding()).isEqualTo(expected);
+    }
 }
