@@ -26,19 +26,13 @@ final class FeedbackAhead implements FeedbackSink {
     private final FeedbackSink sink;
     private final Predicate<ModelName> observed;
     private final LongSupplier nanoClock;
-    private final Map<Name, Deque<Waiting>> byName = new HashMap<>();
-    private final Deque<Waiting> byAge = new ArrayDeque<>();
-    private long bytes;
+    private final Kept unknown = new Kept(false);
+    /** Values that have met a request, which may be an earlier one of the user or the session. Most have counted, so they must not push the others out. */
+    private final Kept met = new Kept(true);
 
     private record Name(ModelName model, Key key) {}
 
-    /** @param doubtful whether it may be of an earlier request of the user or the session */
-    private record Waiting(Name name, long since, Feedback feedback, boolean doubtful) {
-        Feedback at(long now) {
-            return new Feedback(feedback.model(), feedback.key(), feedback.label(), feedback.values(),
-                    doubtful ? OptionalLong.of(now - since) : OptionalLong.empty());
-        }
-    }
+    private record Waiting(Name name, long since, Feedback feedback) {}
 
     /** @param observed whether a model's requests come as observations */
     FeedbackAhead(FeedbackSink sink, Predicate<ModelName> observed, LongSupplier nanoClock) {
@@ -55,21 +49,17 @@ final class FeedbackAhead implements FeedbackSink {
     private synchronized Fate labelOrKeep(Feedback feedback) {
         Fate fate = sink.label(feedback);
         if (fate == Fate.UNKNOWN) {
-            keep(feedback, feedback.key() instanceof Key.ByUnit);
+            unknown.add(feedback);
         } else if (!feedback.values().isEmpty() && (fate != Fate.JOINED || feedback.key() instanceof Key.ByUnit)) {
-            // they may have met an earlier request of the user or the session; a value that is given twice counts once
-            keep(new Feedback(feedback.model(), feedback.key(), Optional.empty(), feedback.values()), true);
+            met.add(new Feedback(feedback.model(), feedback.key(), Optional.empty(), feedback.values()));
         }
         return fate;
     }
 
-    private void keep(Feedback feedback, boolean doubtful) {
-        var waiting = new Waiting(new Name(feedback.model(), feedback.key()), nanoClock.getAsLong(), feedback,
-                doubtful);
-        byName.computeIfAbsent(waiting.name, name -> new ArrayDeque<>(1)).addLast(waiting);
-        byAge.addLast(waiting);
-        bytes += size(feedback);
-        forgetOld();
+    /** An observation was counted: what waits for it follows. */
+    synchronized void counted(ModelName model, Answered request) {
+        unknown.follow(model, request);
+        met.follow(model, request);
     }
 
     private static long size(Feedback feedback) {
@@ -77,28 +67,55 @@ final class FeedbackAhead implements FeedbackSink {
                 + feedback.values().keySet().stream().mapToLong(name -> BYTES_OF_VALUE + 2L * name.length()).sum();
     }
 
-    private void forgetOld() {
-        long now = nanoClock.getAsLong();
-        while (!byAge.isEmpty() && (bytes > ROOM || now - byAge.getFirst().since > KEPT)) {
-            Waiting oldest = byAge.removeFirst();
-            Deque<Waiting> named = byName.get(oldest.name);
-            if (named != null && named.getFirst().equals(oldest)) {
-                named.removeFirst();
-                if (named.isEmpty()) {
-                    byName.remove(oldest.name);
-                }
-            }
-            bytes -= size(oldest.feedback);
-        }
-    }
+    /** Feedback of one kind, in a room of its own. */
+    private final class Kept {
+        private final boolean givesWay;
+        private final Map<Name, Deque<Waiting>> byName = new HashMap<>();
+        private final Deque<Waiting> byAge = new ArrayDeque<>();
+        private long bytes;
 
-    /** An observation was counted: what waits for it follows. */
-    synchronized void counted(ModelName model, Answered request) {
-        forgetOld();
-        if (!byName.isEmpty()) {
-            Stream.of(new Key.ByRequest(request.name().orElse(request.requestId())), new Key.ByUnit(request.unit()))
-                    .flatMap(key -> Stream.ofNullable(byName.remove(new Name(model, key))))
-                    .flatMap(Deque::stream).forEach(waiting -> sink.label(waiting.at(nanoClock.getAsLong())));
+        Kept(boolean givesWay) {
+            this.givesWay = givesWay;
+        }
+
+        void add(Feedback feedback) {
+            var waiting = new Waiting(new Name(feedback.model(), feedback.key()), nanoClock.getAsLong(), feedback);
+            byName.computeIfAbsent(waiting.name, name -> new ArrayDeque<>(1)).addLast(waiting);
+            byAge.addLast(waiting);
+            bytes += size(feedback);
+            forgetOld();
+        }
+
+        private void forgetOld() {
+            long now = nanoClock.getAsLong();
+            while (!byAge.isEmpty() && (bytes > ROOM || now - byAge.getFirst().since > KEPT)) {
+                Waiting oldest = byAge.removeFirst();
+                Deque<Waiting> named = byName.get(oldest.name);
+                if (named != null && named.getFirst().equals(oldest)) {
+                    named.removeFirst();
+                    if (named.isEmpty()) {
+                        byName.remove(oldest.name);
+                    }
+                }
+                bytes -= size(oldest.feedback);
+            }
+        }
+
+        void follow(ModelName model, Answered request) {
+            forgetOld();
+            if (!byName.isEmpty()) {
+                Stream.of(new Key.ByRequest(request.name().orElse(request.requestId())), new Key.ByUnit(request.unit()))
+                        .flatMap(key -> Stream.ofNullable(byName.remove(new Name(model, key))))
+                        .flatMap(Deque::stream).forEach(this::offer);
+            }
+        }
+
+        private void offer(Waiting waiting) {
+            Feedback sent = waiting.feedback;
+            boolean doubtful = givesWay || sent.key() instanceof Key.ByUnit;
+            sink.label(new Feedback(sent.model(), sent.key(), sent.label(), sent.values(),
+                    doubtful ? OptionalLong.of(nanoClock.getAsLong() - waiting.since) : OptionalLong.empty(),
+                    givesWay));
         }
     }
 }

@@ -14,9 +14,10 @@ public interface FeedbackSink {
      * @param label the right answer; numbers may be written in any way
      * @param values business metrics that came of the request, by name
      * @param doubtfulAge how many nanoseconds ago it came, if it was kept for a request and may be of the one before
+     * @param givesWay whether its values have met an earlier request, and count only if no others come
      */
     record Feedback(ModelName model, Key key, Optional<String> label, Map<String, Double> values,
-            OptionalLong doubtfulAge) {
+            OptionalLong doubtfulAge, boolean givesWay) {
         /** Takes a copy of the map. */
         public Feedback {
             values = Map.copyOf(values);
@@ -24,7 +25,7 @@ public interface FeedbackSink {
 
         /** As it was sent. */
         public Feedback(ModelName model, Key key, Optional<String> label, Map<String, Double> values) {
-            this(model, key, label, values, OptionalLong.empty());
+            this(model, key, label, values, OptionalLong.empty(), false);
         }
 
         /** A label alone. */

@@ -141,8 +141,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
         }
         Optional<Fate> outcome = feedback.values().isEmpty()
                 ? Optional.empty()
-                : Optional
-                        .of(join.outcome(feedback.key(), feedback.values(), feedback.doubtfulAge().isPresent(), now()));
+                : Optional.of(join.outcome(feedback.key(), feedback.values(), feedback.givesWay(), now()));
         return feedback.label().map(label -> join.label(feedback.key(), label, nanoClock.getAsLong())).or(() -> outcome)
                 .orElse(Fate.UNKNOWN);
     }

@@ -8,6 +8,7 @@ import io.althing.serving.FeedbackSink.Feedback;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -18,8 +19,8 @@ class FeedbackAheadTest {
     private final List<String> offered = new ArrayList<>();
     private long second;
     private final FeedbackAhead ahead = new FeedbackAhead(feedback -> {
-        offered.add(feedback.label().orElseThrow());
-        return Fate.UNKNOWN;
+        feedback.label().ifPresent(offered::add);
+        return feedback.label().isPresent() ? Fate.UNKNOWN : Fate.JOINED;
     }, model -> true, () -> Duration.ofSeconds(second).toNanos());
 
     private void labelAt(long when) {
@@ -44,5 +45,16 @@ class FeedbackAheadTest {
         labelAt(100);
         labelAt(110);
         assertThat(followObservationAt(120)).containsExactly("at 100", "at 110");
+    }
+
+    @Test
+    void values_that_have_counted_leave_room_for_feedback_that_waits() {
+        labelAt(0);
+        for (int user = 0; user < 40_000; user++) {
+            ahead.label(new Feedback(DIGITS, new FeedbackSink.Key.ByUnit("user-" + user), Optional.empty(),
+                    Map.of("revenue", 1.0)));
+        }
+
+        assertThat(followObservationAt(30)).containsExactly("at 0");
     }
 }

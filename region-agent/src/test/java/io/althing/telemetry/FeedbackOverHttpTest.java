@@ -321,11 +321,26 @@ class FeedbackOverHttpTest {
         });
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"u-a", "u-other"})
-    void the_value_of_a_request_is_not_displaced_by_that_of_the_request_before(String known) throws Exception {
+    @Test
+    void a_new_users_first_value_overtakes_the_observation_and_is_not_displaced_by_the_second() throws Exception {
         served((http, url) -> {
-            reportAt(0, http, url, outsideRollouts("old").replace("u-a", known));
+            reportAt(0, http, url, outsideRollouts("old").replace("u-a", "u-other"));
+            telemetry.newStep(DIGITS, new RolloutId(ROLLOUT));
+            bought(http, url, 40);
+            reportAt(2, http, url, observation("a", "canary", false));
+            bought(http, url, 8);
+            reportAt(2, http, url, observation("b", "canary", false).replace("u-b", "u-a"));
+            now.addAndGet(2_000_000_000);
+
+            assertThat(telemetry.drain(DIGITS, new RolloutId(ROLLOUT)).canary().outcomes()).isEqualTo(
+                    new Outcomes(1, List.of(new Measured("revenue", List.of(new Measured.ValueCount(40, 1))))));
+        });
+    }
+
+    @Test
+    void the_value_of_a_request_is_not_displaced_by_that_of_the_request_before() throws Exception {
+        served((http, url) -> {
+            reportAt(0, http, url, outsideRollouts("old"));
             telemetry.newStep(DIGITS, new RolloutId(ROLLOUT));
             bought(http, url, 40);
             reportAt(2, http, url, observation("a", "canary", false));
