@@ -9,6 +9,8 @@ import static io.althing.registry.Town.V2;
 import static io.althing.registry.Town.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.rules.Leftovers;
+import io.althing.registry.rules.RegionView;
 import io.althing.registry.rules.StepGates;
 import java.util.List;
 import java.util.Optional;
@@ -86,6 +88,27 @@ class LeavingStoryTest {
         town.does(OPERATOR, town.rollback(Optional.of(Town.V1)));
         town.does(OPERATOR, town.rollback(Optional.of(V2)));
         assertThat(town.target(AP).words()).isEqualTo("v3");
+    }
+
+    @Test
+    void users_go_on_to_the_newer_version_if_the_way_back_cannot_be_loaded() {
+        RolloutId id = loading();
+        town.does(OPERATOR, town.rollback(Optional.of(V2)));
+        assertThat(RegionView.of(town.state(), AP, 0).back()).containsEntry(Town.DIGITS, V3);
+        cannotLoad(Town.V1);
+        assertThat(town.target(AP).words()).isEqualTo("v3");
+        assertThat(town.part(id, AP).phase()).isEqualTo(RegionRollout.Phase.PROMOTED);
+        assertThat(Leftovers.of(town.state(), Town.DIGITS, AP).skipped()).as("nobody is told to bring v1 back")
+                .isEmpty();
+    }
+
+    @Test
+    void they_do_not_while_its_rollout_is_paused() {
+        RolloutId id = loading();
+        town.does(OPERATOR, town.rollback(Optional.of(V2)));
+        town.does(OPERATOR, new Command.PauseRollout(id, "doubts"));
+        cannotLoad(Town.V1);
+        assertThat(town.target(AP).words()).isEqualTo("v1 and v3 at 98 %");
     }
 
     @Test
@@ -172,6 +195,11 @@ class LeavingStoryTest {
     private static Command toV1(VersionId version, Region... regions) {
         return new Command.RollbackModel(Town.DIGITS, Optional.of(version), Optional.of(Town.V1), List.of(regions),
                 "harm");
+    }
+
+    private void cannotLoad(VersionId version) {
+        town.does(Town.agent(AP), new Command.ReportUnservable(Town.DIGITS, AP, town.target(AP).index(), version,
+                "gone", Town.signed(AP)));
     }
 
     private List<String> targets() {

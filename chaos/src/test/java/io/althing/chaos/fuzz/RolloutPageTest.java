@@ -36,7 +36,7 @@ class RolloutPageTest {
             "StuckRolloutsTest", "PolicyLimitsTest", "EmergencyStoryTest",
             "AwaitingApprovalStoryTest", "WayBackStoryTest", "LateVerdictTest", "OtherRegionsStoryTest",
             "PausedStoryTest", "RegionStoryTest", "RemovedRegionStoryTest", "ProvenHarmStoryTest",
-            "RegionalRollbackStoryTest", "NamedWayBackStoryTest");
+            "RegionalRollbackStoryTest", "NamedWayBackStoryTest", "LeavingStoryTest");
 
     private final Transitions seen = new Transitions();
 

@@ -283,7 +283,7 @@ final class EmergencyRollback {
     }
 
     /** Regions that wait for a monitoring which was cut short leave the rollout. */
-    private static void unmonitored(Unfolding story, Rollout rollout, Region required) {
+    static void unmonitored(Unfolding story, Rollout rollout, Region required) {
         Rollbacks.parts(story.state(), rollout).stream().filter(p -> p.phase() == RegionRollout.Phase.WAITING)
                 .filter(p -> ModelPolicies.of(story.state(), rollout, p).gates().requiresMonitored().contains(required))
                 .forEach(p -> story.add(new Event.RegionRolledBack(rollout.id(), p.region(), false, false,

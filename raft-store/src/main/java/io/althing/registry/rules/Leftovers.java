@@ -5,6 +5,7 @@ import io.althing.registry.FeatureLevel;
 import io.althing.registry.Leftover;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
+import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
@@ -42,8 +43,15 @@ public final class Leftovers {
         return before.fault().filter(fault -> FeatureLevel.agreed(draft) >= FeatureLevel.WHOLE_ROLLBACK)
                 .filter(fault -> before.stable().equals(Optional.of(fault.version())) && !before.lingering().isEmpty())
                 .filter(fault -> after.stable().isPresent() && !after.names(fault.version()))
+                .filter(fault -> !promoted(draft, before))
                 .filter(fault -> draft.get(Table.SERVED, Table.key(before.model(), before.region(), fault.version()))
                         .isPresent());
+    }
+
+    private static boolean promoted(Draft draft, ServingTarget before) {
+        return FeatureLevel.agreed(draft) >= FeatureLevel.LEAVING && before.canary()
+                .flatMap(share -> draft.get(Table.REGION_ROLLOUTS, Table.key(share.rollout(), before.region())))
+                .filter(part -> part.phase() == RegionRollout.Phase.PROMOTED).isPresent();
     }
 
     static void confirmed(Draft draft, ModelName model, Region region) {

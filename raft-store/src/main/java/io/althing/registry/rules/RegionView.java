@@ -123,7 +123,8 @@ public record RegionView(Region region, String clusterId, long index, long agree
 
     private static SortedMap<ModelName, VersionId> back(RegistryState state, List<ServingTarget> targets) {
         var back = new TreeMap<ModelName, VersionId>();
-        targets.forEach(target -> target.stable().flatMap(stable -> WayBack.of(state, target, stable)
+        targets.forEach(target -> target.stable().flatMap(stable -> WayBack.onward(state, target)
+                .map(Rollout::version).or(() -> WayBack.of(state, target, stable))
                 .or(() -> WayBack.orCanary(state, target, stable)))
                 .ifPresent(version -> back.put(target.model(), version)));
         return back;

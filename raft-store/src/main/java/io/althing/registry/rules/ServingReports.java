@@ -129,9 +129,16 @@ final class ServingReports {
         boolean leaves = target.stable().equals(Optional.of(command.version()))
                 && !target.lingering().isEmpty();
         if (leaves) {
-            WayBack.orCanary(story.state(), target, command.version())
-                    .ifPresent(next -> sent(story, target, next, cannot(command)));
+            WayBack.onward(story.state(), target).ifPresentOrElse(rollout -> promoted(story, rollout, target),
+                    () -> WayBack.orCanary(story.state(), target, command.version())
+                            .ifPresent(next -> sent(story, target, next, cannot(command))));
         }
+    }
+
+    private static void promoted(Unfolding story, Rollout rollout, ServingTarget target) {
+        RegionRollout part = RolloutSteps.place(story.state(), rollout.id(), target.region()).orElseThrow().part();
+        story.addAll(RolloutSteps.monitored(rollout, part, part.stepSince()));
+        EmergencyRollback.unmonitored(story, rollout, target.region());
     }
 
     /** Where the next is the region's own canary, nothing is left to compare it with: everybody gets it, and the region leaves its rollout. */

@@ -99,6 +99,22 @@ final class WayBack {
                 .or(() -> of(state, target.alone(), condemned));
     }
 
+    /**
+     * The rollout whose version is to have all users but the holdback, while they still get one that was taken back. They go on to it if the
+     * holdback's way back cannot be served.
+     */
+    static Optional<Rollout> onward(RegistryState state, ServingTarget target) {
+        boolean harmed = FeatureLevel.agreed(state) >= FeatureLevel.LEAVING && target.actual()
+                .filter(actual -> actual.weightBasisPoints() == 0).flatMap(ServingTarget.Actual::stable)
+                .filter(target.lingering()::contains).filter(v -> !sound(state, target.model(), v)
+                        || served(state, target).stream().noneMatch(s -> s.version().equals(v)))
+                .isPresent();
+        return target.canary().filter(share -> harmed)
+                .flatMap(share -> RolloutSteps.place(state, share.rollout(), target.region()))
+                .filter(place -> place.part().phase() == RegionRollout.Phase.MONITORING)
+                .map(RolloutSteps.Place::rollout).filter(rollout -> StepGates.halted(state, rollout).isEmpty());
+    }
+
     /** What the region served and confirmed as its target, and did not itself roll back since; newest first. */
     static List<Served> served(RegistryState state, ServingTarget target) {
         return state.all(Table.SERVED, Table.key(target.model(), target.region()) + "/").stream()
