@@ -14,6 +14,7 @@ import io.althing.registry.rules.RegionView;
 import io.althing.registry.rules.StepGates;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -124,10 +125,23 @@ class LeavingStoryTest {
 
     @Test
     void evidence_decides_a_vote_whose_opener_abstained_and_is_absent() {
+        RollbackVoteId vote = ofAbsentOpener(g -> g);
+        assertThat(town.rollbackVote(vote).result()).isEqualTo(RollbackVote.Result.ROLLBACK);
+    }
+
+    @Test
+    void a_vote_for_the_rollback_of_a_wave_that_is_absent_pauses_the_rollout() {
+        RollbackVoteId vote = ofAbsentOpener(g -> OtherRegionsStoryTest.byWave(new GlobalPolicy(
+                List.of(List.of(AP), List.of(US, Town.EU)), GlobalPolicy.Barrier.FREE, 0, 1, g.policyQuorum(),
+                g.rollbackVote())));
+        assertThat(town.rollout(town.rollbackVote(vote).rollout()).state()).isEqualTo(Rollout.State.PAUSED);
+    }
+
+    private RollbackVoteId ofAbsentOpener(UnaryOperator<GlobalPolicy> global) {
         town = Town.serving(p -> new RegionPolicy(p.region(), p.owner(), p.strategy(), p.steps(), p.analysis(),
                 p.gates(), p.rollback(), p.partition(), p.accepts(), p.validation(), p.testers(), p.monitoring(),
                 p.retention(), List.of(new RegionPolicy.SignalRule(Finding.RISK, RegionPolicy.Reaction.VOTE)),
-                p.selector(), List.of()), g -> g);
+                p.selector(), List.of()), global);
         RolloutId id = town.rollout(V2);
         town.advance(id, AP);
         town.does(Town.agent(AP), new Command.ReportFinding(id, AP, Finding.RISK, "losses", Town.signed(AP)));
@@ -135,7 +149,7 @@ class LeavingStoryTest {
         town.does(Town.agent(AP), Papers.vote(vote, AP, Vote.Choice.ABSTAIN, Papers.evidence(1, 0)));
         town.absent(AP);
         town.does(Town.agent(US), Papers.vote(vote, US, Vote.Choice.ROLLBACK, Papers.evidence(1, 30)));
-        assertThat(town.rollbackVote(vote).result()).isEqualTo(RollbackVote.Result.ROLLBACK);
+        return vote;
     }
 
     @Test

@@ -20,7 +20,7 @@ class OtherRegionsStoryTest {
         assertThat(town.rollbackVote(vote).result()).isEqualTo(RollbackVote.Result.ROLLBACK);
     }
 
-    private static GlobalPolicy byWave(GlobalPolicy g) {
+    static GlobalPolicy byWave(GlobalPolicy g) {
         GlobalPolicy.RollbackVoteRules v = g.rollbackVote();
         return new GlobalPolicy(g.waves(), g.barrier(), g.bakeMillis(), 1, g.policyQuorum(),
                 new GlobalPolicy.RollbackVoteRules(v.quorum(), v.votes(), v.veto(), v.alpha(), v.alphaVote(),

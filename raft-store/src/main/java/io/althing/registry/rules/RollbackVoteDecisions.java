@@ -10,6 +10,7 @@ import io.althing.registry.JournalMark;
 import io.althing.registry.Outcome;
 import io.althing.registry.Region;
 import io.althing.registry.RegionEvidence;
+import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
@@ -362,6 +363,17 @@ final class RollbackVoteDecisions {
         if (rules(story.state(), rollbackVote).abortScope() == GlobalPolicy.AbortScope.FLEET) {
             story.add(new Event.VersionQuarantined(rollbackVote.model(), rollbackVote.version(), why));
         }
+        if (goesOnUntouched(story.state(), rollout, concerned)) {
+            toPerson(story, rollbackVote, Optional.of(rollout),
+                    why + ", but the regions that abortScope takes back are absent");
+        }
+    }
+
+    private static boolean goesOnUntouched(RegistryState state, Rollout rollout, Predicate<Region> concerned) {
+        return FeatureLevel.agreed(state) >= FeatureLevel.LEAVING
+                && state.get(Table.ROLLOUTS, rollout.id().value()).orElseThrow().state() == Rollout.State.RUNNING
+                && rollout.scope().stream().filter(concerned)
+                        .allMatch(r -> state.get(Table.REGIONS, r.value()).map(RegionRecord::absent).orElse(true));
     }
 
     /** Whether critical metrics do harm in another region than the one that opened the vote and said which failed there. */
