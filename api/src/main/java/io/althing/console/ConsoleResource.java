@@ -79,6 +79,7 @@ public final class ConsoleResource implements Resource {
     private final StateSubjects subjects;
     private final AgentPages agents;
     private final SharedPages shared = new SharedPages();
+    private final PastRollouts past = new PastRollouts();
     private final AuditEntryCodec codec = new AuditEntryCodec(new RecordJson());
 
     /**
@@ -101,7 +102,7 @@ public final class ConsoleResource implements Resource {
     @Override
     public void bind(Routes routes) {
         page(routes, "/", context -> new Draft<>("overview", "Overview", "overview",
-                (state, frame) -> Optional.of(Overview.of(state, api.store().status().leader(), frame)),
+                (state, frame) -> Optional.of(Overview.of(state, api.store().status().leader(), frame, past)),
                 page -> page.with(agents.everywhere(), withModels(search.find(
                         new AuditSearch.Query(EntryFilter.ALL, AuditSearch.Order.NEWEST_FIRST, Optional.empty(),
                                 RECENT))))));

@@ -69,25 +69,24 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
     public record Serving(String model, String stable, String canary, int share, String trouble) {}
 
     /** What the state says; the frame and what happened last come from elsewhere. */
-    static Overview of(RegistryState state, Optional<NodeId> leader, Frame frame) {
+    static Overview of(RegistryState state, Optional<NodeId> leader, Frame frame, PastRollouts past) {
         List<Model> models = state.all(Table.MODELS, "");
         List<Lane> lanes = state.all(Table.REGIONS, "").stream().map(region -> lane(state, models, region, leader))
                 .toList();
         List<Need> needs = new ArrayList<>();
         List<Journey> journeys = new ArrayList<>();
         Clock now = StepGates.clock(state, Instant.now());
-        var past = new PastRollouts(state);
         List<Rollout> shown = Stream
                 .concat(state.all(Table.ACTIVE_ROLLOUTS, "").stream(), state.all(Table.LATEST_ROLLOUTS, "").stream())
                 .distinct().flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value()).stream())
-                .flatMap(latest -> Stream.concat(Stream.of(latest), past.before(latest).stream())).distinct()
+                .flatMap(latest -> Stream.concat(Stream.of(latest), past.before(state, latest).stream())).distinct()
                 .sorted(Comparator.comparing(Rollout::model)).toList();
         for (Rollout rollout : shown) {
             need(rollout).ifPresent(needs::add);
             atPause(state, rollout, now).ifPresent(needs::add);
             unrecovered(state, rollout).ifPresent(needs::add);
             if (!rollout.ended(state)) {
-                cutShort(past, rollout).forEach(needs::add);
+                cutShort(state, past, rollout).forEach(needs::add);
                 journeys.add(Journey.of(state, rollout, now));
             }
         }
@@ -169,10 +168,10 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
     }
 
     /** The rollout that escalated because this one began while its rollback was watched; only its reason links the two. */
-    private static Stream<Need> cutShort(PastRollouts past, Rollout next) {
+    private static Stream<Need> cutShort(RegistryState state, PastRollouts past, Rollout next) {
         String why = "rollout " + next.id() + " began before ";
-        return past.of(next.model())
-                .filter(former -> former.state() == Rollout.State.ESCALATED && former.why().startsWith(why))
+        return past.of(state, next.model(), former -> former.why().startsWith(why))
+                .filter(former -> former.state() == Rollout.State.ESCALATED)
                 .flatMap(former -> need(former).stream());
     }
 
@@ -259,7 +258,7 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
     /** Whether the region left the last rollout that brought it the version, and has never confirmed that version for everybody. */
     private static boolean left(RegistryState state, ServingTarget target, VersionId version, PastRollouts past) {
         return state.get(Table.SERVED, Table.key(target.model(), target.region(), version)).isEmpty()
-                && past.of(target.model()).filter(r -> r.version().equals(version))
+                && past.of(state, target.model(), r -> r.version().equals(version))
                         .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())).stream())
                         .filter(p -> p.step() >= 0).max(Comparator.comparingLong(RegionRollout::revision))
                         .filter(p -> p.phase() == RegionRollout.Phase.ROLLED_BACK).isPresent();

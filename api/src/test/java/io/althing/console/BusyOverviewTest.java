@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class BusyOverviewTest {
     @Test
-    void the_rollouts_of_all_time_are_read_once_however_many_are_under_way() {
+    void the_rollouts_of_all_time_are_read_once_however_many_are_under_way_and_however_often_one_looks() {
         Town town = Town.serving();
         Command.RegisterVersion v1 = Town.version(Town.V1);
         for (ModelName model : List.of(new ModelName("fraud"), new ModelName("spam"))) {
@@ -55,7 +55,10 @@ class BusyOverviewTest {
             }
         };
         var frame = new Frame("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
-        assertThat(Overview.of(counted, Optional.empty(), frame).rollouts()).hasSize(2);
+        var past = new PastRollouts();
+        for (int look = 0; look < 3; look++) {
+            assertThat(Overview.of(counted, Optional.empty(), frame, past).rollouts()).hasSize(2);
+        }
         assertThat(passes).containsOnlyOnce(Table.ROLLOUTS);
     }
 

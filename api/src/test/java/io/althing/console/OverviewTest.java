@@ -26,10 +26,12 @@ import org.junit.jupiter.api.Test;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class OverviewTest {
     private Town town = Town.serving();
+    private final PastRollouts past = new PastRollouts();
 
     private List<String> needs() {
         var frame = new Frame("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
-        return Overview.of(town.state(), Optional.empty(), frame).needs().stream().map(Overview.Need::words).toList();
+        return Overview.of(town.state(), Optional.empty(), frame, past).needs().stream().map(Overview.Need::words)
+                .toList();
     }
 
     private void cannotServeV1(Region region) {
@@ -92,7 +94,7 @@ class OverviewTest {
         var frame = new Frame("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
         JsonNode agent = JsonMapper.builder().build().readTree("""
                 {"region": "eu-west", "link": {"up": true}, "policyFaults": ["p.yaml: too large", "another"]}""");
-        assertThat(Overview.of(town.state(), Optional.empty(), frame).with(List.of(agent), List.of()).lanes())
+        assertThat(Overview.of(town.state(), Optional.empty(), frame, past).with(List.of(agent), List.of()).lanes())
                 .extracting(Overview.Lane::health)
                 .contains("its policy file does not count: p.yaml: too large (and 1 more)");
     }
@@ -373,7 +375,8 @@ class OverviewTest {
 
     private List<String> health(JsonNode... agents) {
         var frame = new Frame("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
-        return Overview.of(town.state(), Optional.empty(), frame).with(List.of(agents), List.of()).lanes().stream()
+        return Overview.of(town.state(), Optional.empty(), frame, past).with(List.of(agents), List.of()).lanes()
+                .stream()
                 .map(Overview.Lane::health).toList();
     }
 

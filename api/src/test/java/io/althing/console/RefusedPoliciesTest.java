@@ -22,11 +22,13 @@ import org.junit.jupiter.api.Test;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RefusedPoliciesTest {
     private final Town town = Town.serving();
+    private final PastRollouts past = new PastRollouts();
     private final Frame frame = new Frame("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true,
             Optional.empty());
 
     private List<String> needs() {
-        return Overview.of(town.state(), Optional.empty(), frame).needs().stream().map(Overview.Need::words).toList();
+        return Overview.of(town.state(), Optional.empty(), frame, past).needs().stream().map(Overview.Need::words)
+                .toList();
     }
 
     @Test
