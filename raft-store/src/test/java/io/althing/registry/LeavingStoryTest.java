@@ -206,6 +206,22 @@ class LeavingStoryTest {
         assertThat(targets()).containsExactly("v3", "v1", "v1");
     }
 
+    @Test
+    void a_canary_that_waits_for_a_way_back_that_does_not_load_says_so_and_how_to_go_on() {
+        town.live(V2);
+        town.does(OPERATOR, town.rollback(Optional.of(V2)));
+        RolloutId id = town.rollout(V3);
+        town.advance(id, AP);
+        town.passes(2_000);
+        assertThat(StepGates.next(town.state(), id, AP, town.agreed()).orElseThrow().detail())
+                .contains("if its agent stays away");
+        cannotLoad(Town.V1);
+        assertThat(StepGates.next(town.state(), id, AP, town.agreed()).orElseThrow().detail())
+                .startsWith("ap-south cannot serve v1, which it needs beside v3 (gone); it may still serve v2.")
+                .contains("go on without it: althing rollback digits v3 --regions ap-south", "allAtOnce")
+                .doesNotContain("agent stays away");
+    }
+
     private static Command toV1(VersionId version, Region... regions) {
         return new Command.RollbackModel(Town.DIGITS, Optional.of(version), Optional.of(Town.V1), List.of(regions),
                 "harm");

@@ -46,9 +46,10 @@ public final class StepGates {
     /** What the region's next step waits for at that time; empty if it may be taken then. */
     public static Optional<Wait> next(RegistryState state, RolloutId rollout, Region region, Clock now) {
         return RolloutSteps.place(state, rollout, region)
-                .map(place -> next(state, place, now).map(wait -> Silence.warning(state, region)
-                        .filter(silent -> place.part().open() || place.part().compares())
-                        .map(silent -> new Wait(wait.rule(), silent + ". " + wait.detail())).orElse(wait)))
+                .map(place -> next(state, place, now).map(wait -> withoutStable(state, place, wait).orElse(wait))
+                        .map(wait -> Silence.warning(state, region)
+                                .filter(silent -> place.part().open() || place.part().compares())
+                                .map(silent -> new Wait(wait.rule(), silent + ". " + wait.detail())).orElse(wait)))
                 .orElseGet(() -> Optional.of(new Wait("no-such-rollout", "no rollout " + rollout + " in " + region)));
     }
 
@@ -188,6 +189,20 @@ public final class StepGates {
         return place.part().region() + " has not confirmed yet that it serves " + rollout.version() + " at "
                 + PolicyRules.percent(place.part().weightBasisPoints())
                 + "; if its agent stays away, " + leave(state, place);
+    }
+
+    /** A region that cannot serve its stable version confirms no canary, however long the rollout waits. */
+    private static Optional<Wait> withoutStable(RegistryState state, RolloutSteps.Place place, Wait wait) {
+        Rollout rollout = place.rollout();
+        return state.get(Table.TARGETS, Table.key(rollout.model(), place.part().region()))
+                .filter(target -> wait.rule().equals("unconfirmed") && place.part().compares())
+                .flatMap(target -> target.fault().filter(fault -> target.stable().equals(Optional.of(fault.version())))
+                        .map(fault -> new Wait(wait.rule(), target.region() + " cannot serve " + fault.version()
+                                + ", which it needs beside " + rollout.version() + " (" + fault.why() + ")"
+                                + target.lingering().stream().findFirst().map(v -> "; it may still serve " + v)
+                                        .orElse("")
+                                + ". Mend that, or " + leave(state, place) + ". A later rollout there needs no "
+                                + fault.version() + " if the region's policy is allAtOnce without monitoring")));
     }
 
     private static String leave(RegistryState state, RolloutSteps.Place place) {
