@@ -3,6 +3,7 @@ package io.althing.serving;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -24,7 +25,7 @@ record RequestFacts(String requestId, String key, String unit, AtomicReference<S
     static RequestFacts of(HttpServerRequest request, GatewaySettings.Namers namers, Supplier<String> ids) {
         String given = request.getHeader(Headers.REQUEST_ID);
         String id = given != null && isId(given) ? given : ids.get();
-        String unit = mayName(request, namers) ? text(request.getHeader(Headers.UNIT)) : null;
+        String unit = mayName(request, namers) ? last(request, Headers.UNIT) : null;
         if (id.equals(unit)) {
             // one session id for both: labels find the request by it as a name
             return new RequestFacts(id, id + "\n" + ids.get(), id, new AtomicReference<>(id), Optional.empty());
@@ -58,11 +59,17 @@ record RequestFacts(String requestId, String key, String unit, AtomicReference<S
         }
     }
 
+    /** A proxy may append its header to one that the caller sent. */
+    private static @Nullable String last(HttpServerRequest request, CharSequence header) {
+        List<String> values = request.headers().getAll(header);
+        return values.isEmpty() ? null : text(values.getLast());
+    }
+
     private static boolean mayName(HttpServerRequest request, GatewaySettings.Namers namers) {
         return switch (namers) {
             case GatewaySettings.Namers.Nobody nobody -> false;
             case GatewaySettings.Namers.Everybody everybody -> true;
-            case GatewaySettings.Namers.Proxy proxy -> proxy.token().accepts(text(request.getHeader(Headers.PROXY)));
+            case GatewaySettings.Namers.Proxy proxy -> proxy.token().accepts(last(request, Headers.PROXY));
         };
     }
 

@@ -227,6 +227,24 @@ class GatewayTest {
     }
 
     @Test
+    void a_caller_cannot_name_itself_behind_a_proxy_that_appends_its_headers() throws Exception {
+        try (GatewayBed guarded = new GatewayBed(new GatewaySettings.Namers.Proxy(SharedSecret.of("token")))) {
+            guarded.start(Files.createDirectory(directory.resolve("guarded")));
+            guarded.gateway().apply(stable(1, V1));
+            guarded.gateway().apply(canary(2, FIRST, 5000));
+            String due = Bucketing.bucket("salt-" + FIRST, "ann") < 5000 ? "v2" : "v1";
+
+            for (String header : List.of("x-althing-unit", "x-althing-proxy")) {
+                for (int i = 0; i < 20; i++) {
+                    assertThat(GatewayBed.version(
+                            guarded.infer(header, "own-" + i, "x-althing-unit", "ann", "x-althing-proxy", "token")))
+                            .as(header).isEqualTo(due);
+                }
+            }
+        }
+    }
+
+    @Test
     void a_named_version_bypasses_the_canary_and_is_not_compared() throws Exception {
         bed.gateway().apply(stable(1, V1));
         bed.gateway().apply(canary(2, FIRST, 10_000));
