@@ -164,6 +164,8 @@ final class RequestBody {
     /** Sends the whole answer, and leaves the connection open until the caller has sent what was on its way. */
     private void refuse(int status, String message) {
         refused = true;
+        received = Buffer.buffer(0);
+        giveBack();
         Buffer error = Buffer.buffer(OipWriter.error(message));
         HttpServerResponse response = request.response();
         response.setStatusCode(status).putHeader(HttpHeaders.CONTENT_TYPE, "application/json")

@@ -124,6 +124,21 @@ class RequestBodyTest {
     }
 
     @Test
+    void a_body_that_is_refused_halfway_leaves_its_room_to_the_others_at_once() throws Exception {
+        try (Socket one = unfinished(); Socket two = unfinished()) {
+            waitFor(ROOM - 18_000);
+            assertThat(room.take(7_000)).isTrue();
+
+            one.getOutputStream().write(new byte[100]);
+            assertThat(status(one)).isEqualTo("HTTP/1.1 503");
+            two.getOutputStream().write(new byte[500]);
+
+            assertThat(status(two)).isEqualTo("HTTP/1.1 200");
+        }
+        waitFor(ROOM - 7_000);
+    }
+
+    @Test
     void a_body_that_does_not_come_to_an_end_gives_its_room_back() throws Exception {
         patience = Duration.ofMillis(200);
         try (Socket endless = unfinished()) {
@@ -132,6 +147,11 @@ class RequestBodyTest {
                     .startsWith("HTTP/1.1 408 ");
             waitFor(ROOM);
         }
+    }
+
+    private static String status(Socket socket) throws IOException {
+        socket.setSoTimeout(10_000);
+        return new String(socket.getInputStream().readNBytes(12), StandardCharsets.ISO_8859_1);
     }
 
     private Socket unfinished() throws IOException {
