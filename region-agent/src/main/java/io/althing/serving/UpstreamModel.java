@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,9 @@ final class UpstreamModel implements UpstreamRelay {
     /** What MLServer says meanwhile, with status 400. */
     private static final Pattern NOT_READY = Pattern.compile("Model \\S+( with version \\S+)? is not ready yet\\.");
 
+    /** Fewer refusals in a row may be chance, however far apart a seldom asked version gets them. */
+    private static final int REFUSALS = 10;
+
     private static final Logger LOG = LoggerFactory.getLogger(UpstreamModel.class);
 
     private final UpstreamRuntime runtime;
@@ -36,6 +40,7 @@ final class UpstreamModel implements UpstreamRelay {
     private final AtomicBoolean closed = new AtomicBoolean();
     private final Absence absence;
     private final Absence refusal;
+    private final AtomicLong refusals = new AtomicLong();
     private final Absence loading;
 
     UpstreamModel(UpstreamRuntime runtime, URI at, ModelSchema schema, Optional<Path> examples) {
@@ -73,9 +78,7 @@ final class UpstreamModel implements UpstreamRelay {
         }
         absence.answered(sent, runtime.now());
         int status = answer.statusCode();
-        if (status != 503) {
-            refusal.ends(runtime.now());
-        }
+        boolean passing = passingRefusal(status);
         String error = status == 200 ? "" : UpstreamErrors.in(answer.body());
         boolean unloaded = status == 404 || (status == 400 && NOT_READY.matcher(error).matches());
         if (!unloaded) {
@@ -83,7 +86,7 @@ final class UpstreamModel implements UpstreamRelay {
         }
         if (status != 200) {
             // one that does nothing else for long is not busy but out of order
-            if (status == 429 || (status == 503 && refusal.lasts(runtime.now()))) {
+            if (status == 429 || passing) {
                 throw new InferenceException(Fault.BUSY, "the model's server has too many requests: " + error);
             }
             if (unloaded && loading.lasts(runtime.now())) {
@@ -105,6 +108,16 @@ final class UpstreamModel implements UpstreamRelay {
             throw new InferenceException(Fault.UPSTREAM,
                     "the model's server gave an answer that cannot be used: " + e.getMessage(), e);
         }
+    }
+
+    private boolean passingRefusal(int status) {
+        if (status != 503) {
+            refusal.ends(runtime.now());
+            refusals.set(0);
+            return false;
+        }
+        boolean few = refusals.incrementAndGet() < REFUSALS;
+        return refusal.lasts(runtime.now()) || few;
     }
 
     @Override

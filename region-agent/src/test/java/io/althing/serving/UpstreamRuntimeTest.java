@@ -132,6 +132,28 @@ class UpstreamRuntimeTest extends ModelRuntimeContract {
     }
 
     @Test
+    void a_few_requests_that_are_shed_far_apart_are_no_failures_of_a_seldom_asked_canary() throws Exception {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> answer(exchange, 503));
+        server.start();
+        var now = new AtomicLong();
+        try (UpstreamRuntime runtime = new UpstreamRuntime(URI.create("http://127.0.0.1:1"), Duration.ofSeconds(5),
+                now::get)) {
+            var model = new UpstreamModel(runtime, URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
+                    ModelSchema.UNKNOWN, Optional.empty());
+            for (int request = 1; request <= 10; request++) {
+                Fault fault = request < 10 ? Fault.BUSY : Fault.UPSTREAM;
+                assertThatThrownBy(
+                        () -> model.relay(OipMessage.json(new byte[0]), Duration.ofSeconds(5), AnswerRoom.alone()))
+                        .isInstanceOfSatisfying(InferenceException.class, e -> assertThat(e.fault()).isEqualTo(fault));
+                now.addAndGet(Duration.ofSeconds(31).toNanos());
+            }
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
     void a_server_that_has_restarted_and_still_loads_the_version_is_no_version_that_fails() throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> answer(exchange, 404));
