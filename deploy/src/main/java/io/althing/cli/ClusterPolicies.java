@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The active policies, and the regions that take part in no rollout.
@@ -30,7 +31,7 @@ record ClusterPolicies(ActivePolicies active, List<Region> absent, List<Region> 
         ActivePolicies present = JSON.read(ActivePolicies.class,
                 client.need(ApiRequest.get("/v1/policy-sets/active")).body(), RecordJson.Reading.TOLERANT);
         JsonNode regions = Listing.all(client, "/v1/regions").path("items");
-        List<Region> absent = marked(regions, List.of("absent"));
+        List<Region> absent = marked(regions, region -> region.path("absent").asBoolean());
         List<RegionPolicy> all = new ArrayList<>(present.regions());
         for (Region region : absent) {
             if (all.stream().noneMatch(policy -> policy.region().equals(region))) {
@@ -42,12 +43,16 @@ record ClusterPolicies(ActivePolicies active, List<Region> absent, List<Region> 
             }
         }
         return new ClusterPolicies(new ActivePolicies(present.policySet(), present.global(), all), absent,
-                marked(regions, List.of("absent", "paused")));
+                marked(regions, ClusterPolicies::isIdle));
     }
 
-    private static List<Region> marked(JsonNode regions, List<String> flags) {
-        return regions.valueStream().filter(region -> flags.stream().anyMatch(flag -> region.path(flag).asBoolean()))
-                .map(region -> new Region(Views.text(region, "region"))).toList();
+    /** @param region as the API shows it */
+    static boolean isIdle(JsonNode region) {
+        return region.path("absent").asBoolean() || region.path("paused").asBoolean();
+    }
+
+    private static List<Region> marked(JsonNode regions, Predicate<JsonNode> which) {
+        return regions.valueStream().filter(which).map(region -> new Region(Views.text(region, "region"))).toList();
     }
 
     private static Optional<RegionPolicy> proposedIfActive(ApiClient client, Region region) {

@@ -108,7 +108,18 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
         return started(client)
                 .or(() -> alike(client).map(rollout -> asked.because(Views.text(rollout, "reason"))).distinct()
                         .flatMap(before -> new FileRollout(path, before, file).started(client).stream()).findFirst())
-                .or(() -> alike(client).filter(rollout -> scope(rollout).equals(regions)).findFirst());
+                .or(() -> alike(client).filter(rollout -> regions.containsAll(scope(rollout)) && regions.stream()
+                        .allMatch(region -> scope(rollout).contains(region) || leavesOut(client, region.value())))
+                        .findFirst());
+    }
+
+    /** A rollout that names no regions goes without those that are on hold or absent. */
+    private boolean leavesOut(ApiClient client, String region) {
+        if (!asked.regions().isEmpty()) {
+            return false;
+        }
+        ApiResponse answer = client.send(ApiRequest.get("/v1/regions/" + region));
+        return answer.status() != MISSING && ClusterPolicies.isIdle(answer.orThrow().json());
     }
 
     private static Set<Region> scope(JsonNode rollout) {
@@ -165,9 +176,13 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
     }
 
     /** Those of them that had not confirmed the stop when the version was registered: only for these may the file be older than the stop. */
-    Set<String> stoppedSinceRegistration(ApiClient client) {
-        return stopped(client, target -> !target.at("/actual/index").equals(target.path("index"))
-                || !registeredAfter(client, Instant.parse(target.at("/actual/at").asText()))).keySet();
+    List<String> stoppedSinceRegistration(ApiClient client) {
+        return reached(client, stopped(client, target -> !target.at("/actual/index").equals(target.path("index"))
+                || !registeredAfter(client, Instant.parse(target.at("/actual/at").asText()))).keySet());
+    }
+
+    private List<String> reached(ApiClient client, Set<String> regions) {
+        return regions.stream().filter(region -> !leavesOut(client, region)).toList();
     }
 
     private boolean registeredAfter(ApiClient client, Instant time) {
@@ -194,12 +209,11 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
     Optional<String> heldByStop(ApiClient client, Map<String, Long> known) {
         Map<String, Long> stopped = stopped(client);
         stopped.entrySet().removeAll(known.entrySet());
-        return stopped.isEmpty()
-                ? Optional.empty()
-                : Optional.of(heldByStop(stopped.keySet(), "give the file a new reason"));
+        return Optional.of(reached(client, stopped.keySet())).filter(regions -> !regions.isEmpty())
+                .map(regions -> heldByStop(regions, "give the file a new reason"));
     }
 
-    String heldByStop(Set<String> regions, String remedy) {
+    String heldByStop(List<String> regions, String remedy) {
         return "starts nothing, since " + asked.model() + " is no longer served in " + String.join(", ", regions)
                 + ", where " + asked.version() + " would reach all users at once; to start it all the same, " + remedy;
     }

@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -78,7 +77,7 @@ final class RolloutCommands {
             if (quarantine.isPresent() && named.reasonIsUsed(operator)) {
                 throw new UserError(ExitCode.REFUSED, named.path() + " " + named.heldBy(quarantine.get()));
             }
-            Set<String> stopped = named.stoppedSinceRegistration(operator);
+            List<String> stopped = named.stoppedSinceRegistration(operator);
             if (!stopped.isEmpty()) {
                 throw new UserError(ExitCode.REFUSED,
                         named.path() + " " + named.heldByStop(stopped, "run `" + named.command() + "`"));

@@ -1,0 +1,136 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.client.ApiClient;
+import io.althing.client.Endpoints;
+import io.althing.client.ExitCode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Files of the kind Rollout while eu-west is on hold or absent. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class IdleRegionFilesTest {
+    private static final String START = "POST /v1/rollouts";
+    private static final String ROLLOUTS = "GET /v1/rollouts?consistency=linearizable&model=digits";
+    private static final String EU = "GET /v1/regions/eu-west";
+
+    private final Path dir;
+    private final FakeRegion us;
+    private final Endpoints endpoints;
+    private final StringWriter told = new StringWriter();
+
+    IdleRegionFilesTest(@TempDir Path dir) throws IOException {
+        this.dir = dir;
+        us = new FakeRegion("us-east").answer(START, 201, "{\"id\":\"01JAAAAAAAAAAAAAAAAAAAAAAA\"}")
+                .answer(ROLLOUTS, 200, "{\"items\":[]}").answer(EU, 200, "{\"paused\":true}");
+        Endpoints.RegionEndpoint one = us.endpoint();
+        endpoints = new Endpoints("test",
+                List.of(one, new Endpoints.RegionEndpoint("eu-west", one.api(), one.gateway(), Optional.empty(), 0, 0)),
+                Optional.empty(), Optional.empty());
+    }
+
+    @AfterEach
+    void end() {
+        us.close();
+    }
+
+    private void stoppedInEurope() {
+        us.answer("GET /v1/models/digits/serving?consistency=linearizable&pageSize=1000", 200, """
+                {"items": [{"region": "eu-west", "index": 14}, {"region": "us-east", "index": 3, "stable": "v1"}]}""");
+    }
+
+    private Path write(String fields) throws IOException {
+        return Files.writeString(dir.resolve("digits.yaml"), """
+                apiVersion: althing.io/v1
+                kind: Rollout
+                metadata: {name: digits}
+                spec: {model: digits, version: v2, %s}
+                """.formatted(fields));
+    }
+
+    private int start(Path file) throws IOException {
+        Path target = dir.resolve("endpoints.json");
+        endpoints.write(target);
+        String[] all = {"rollout", "start", "--target", target.toString(), "--token", "secret", "-f", file.toString()};
+        var writer = new PrintWriter(told, true);
+        return Althing.commandLine(List.of(), all).setOut(writer).setErr(writer).execute(all);
+    }
+
+    private PolicyWatch watch() {
+        ApiClient client = ApiClient.of(endpoints, Optional.of("secret"));
+        return new PolicyWatch(dir, () -> client, told::append);
+    }
+
+    private static void look(PolicyWatch watch, int times) {
+        for (int i = 0; i < times; i++) {
+            watch.look();
+        }
+    }
+
+    private long requests() {
+        return us.asked.stream().filter(asked -> asked.line().equals(START)).count();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"paused, true, 2", "absent, true, 2", "paused, false, 0"})
+    void a_drained_region_keeps_no_version_from_the_others(String flag, boolean set, int requests) throws IOException {
+        stoppedInEurope();
+        us.answer(EU, 200, "{\"%s\":%s}".formatted(flag, set));
+        Path file = write("reason: nightly");
+
+        look(watch(), 3);
+        start(file);
+
+        assertThat(requests()).as(told.toString()).isEqualTo(requests);
+    }
+
+    @Test
+    void a_file_that_names_a_drained_region_starts_nothing() throws IOException {
+        stoppedInEurope();
+
+        assertThat(start(write("reason: nightly, regions: [eu-west]"))).isEqualTo(ExitCode.REFUSED);
+        assertThat(told.toString()).contains("no longer served in eu-west");
+    }
+
+    @Test
+    void a_reason_that_is_newer_than_the_drain_still_counts_after_the_release() throws IOException {
+        stoppedInEurope();
+        PolicyWatch watch = watch();
+        write("reason: nightly, regions: [eu-west]");
+        look(watch, 3);
+        us.answerOnce(START, 409, "{\"rule\":\"rollout-in-flight\"}");
+        write("reason: Europe is back");
+        look(watch, 3);
+
+        us.answer(EU, 200, "{}");
+        look(watch, 30);
+
+        assertThat(told.toString()).contains("started rollout");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 1"})
+    void a_rollout_that_left_out_only_a_held_region_counts_as_the_file_s(boolean held, int requests)
+            throws IOException {
+        us.answer(EU, 200, "{\"paused\":" + held + "}").answer(ROLLOUTS, 200,
+                """
+                        {"items": [{"id": "BY-HAND", "version": "v2", "reason": "nightly", "scope": ["us-east"], "state": "aborted"}]}""");
+
+        start(write("reason: nightly"));
+
+        assertThat(requests()).as(told.toString()).isEqualTo(requests);
+    }
+}
