@@ -1,6 +1,7 @@
 package io.althing.client;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -33,7 +34,7 @@ public final class GitIgnore {
 
     private static void line(Path directory, String line) throws IOException {
         Path ignore = directory.resolve(NAME);
-        String text = Files.exists(ignore) ? Files.readString(ignore) : "";
+        String text = Files.exists(ignore) ? new String(Files.readAllBytes(ignore), StandardCharsets.UTF_8) : "";
         List<String> known = text.lines().toList();
         if (!known.contains(line) && !known.contains("*")) {
             String gap = text.isEmpty() || text.endsWith("\n") ? "" : "\n";

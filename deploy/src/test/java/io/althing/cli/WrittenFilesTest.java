@@ -1,10 +1,13 @@
 package io.althing.cli;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.client.ExitCode;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -31,6 +34,14 @@ class WrittenFilesTest {
     void a_key_that_was_replaced_stays_out_of_git() {
         assertThat(run("cluster", "trust", town.toString(), "--replace-log")).isEqualTo(ExitCode.OK);
         assertThat(town.resolve("keys/.gitignore")).content().contains("/log-1.key");
+    }
+
+    @Test
+    void a_key_is_written_beside_a_gitignore_in_latin_1() throws IOException {
+        Path ignore = Files.writeString(town.resolve("keys/.gitignore"), "# Schl\u00fcssel", ISO_8859_1);
+
+        assertThat(run("cluster", "trust", town.toString(), "--replace-log")).isEqualTo(ExitCode.OK);
+        assertThat(ignore).content(ISO_8859_1).startsWith("# Schl\u00fcssel\n").contains("/log.key");
     }
 
     @Test
