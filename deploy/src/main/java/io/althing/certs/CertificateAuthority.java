@@ -142,7 +142,8 @@ public final class CertificateAuthority {
     public CertificateAuthority succeeded(Duration life) throws IOException {
         if (followsAnother()) {
             throw new IOException(directory
-                    + " is between two authorities already; rotate the nodes, then end it with `--authority finish`");
+                    + " is between two authorities already; copy its authorities.pem to every node that lacks it,"
+                    + " rotate the nodes, then end it with `--authority finish`");
         }
         NodeCertificates next = draw(clusterId, life, sources).trusting(issuer.trusted());
         var successor = new CertificateAuthority(directory, clusterId, next, sources);

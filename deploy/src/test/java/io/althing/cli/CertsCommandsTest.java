@@ -100,7 +100,8 @@ class CertsCommandsTest {
         assertThat(authorities()).hasSize(2).contains(old);
         assertThat(certs("rotate", "--ca", ca, "--authority", "begin", where)).isEqualTo(ExitCode.USAGE);
         assertThat(certs("rotate", "--ca", ca, "--authority", "finish", where)).isEqualTo(ExitCode.USAGE);
-        assertThat(err.toString()).contains("between two authorities already").contains("rotate it first");
+        assertThat(err.toString()).contains("between two authorities already", "copy its authorities.pem",
+                "rotate it first");
         assertThat(certs("rotate", "--ca", ca, where)).isEqualTo(ExitCode.OK);
         assertThat(certs("rotate", "--ca", ca, "--authority", "finish", where)).isEqualTo(ExitCode.OK);
         assertThat(authorities()).hasSize(1).doesNotContain(old);
