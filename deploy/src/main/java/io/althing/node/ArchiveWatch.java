@@ -6,6 +6,7 @@ import io.althing.raft.registry.JraftStore;
 import io.althing.resource.Archive;
 import io.althing.store.AuditArchive;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -17,6 +18,7 @@ import org.slf4j.LoggerFactory;
 final class ArchiveWatch implements Archive, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveWatch.class);
     private static final int MOST_AT_ONCE = 256;
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final ScheduledExecutorService thread = Executors
             .newSingleThreadScheduledExecutor(Thread.ofPlatform().name("audit-archive").daemon(true).factory());
@@ -30,7 +32,8 @@ final class ArchiveWatch implements Archive, AutoCloseable {
 
     /** The cold store of the configuration. */
     static Optional<ColdStore> store(NodeConfig config) {
-        return config.audit().cold().map(cold -> new DirectoryColdStore(cold.directory()));
+        return config.audit().cold()
+                .map(cold -> new TimedColdStore(new DirectoryColdStore(cold.directory()), PATIENCE));
     }
 
     /**
