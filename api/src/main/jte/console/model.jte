@@ -7,6 +7,9 @@
 <p class="lead">${page.model().description()}</p>
 <p>Owner ${page.model().owner()}, since ${Words.time(page.model().createdAt())} UTC.</p>
 <div class="actions"><button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/rollback" data-field="reason" data-required data-body="{}" data-what="The newest version that this model's users got is taken back from all users at once and quarantined." disabled="${!operates}">Emergency rollback</button></div>
+@if(!page.unread().isEmpty())
+<p class="band" role="alert">The history cannot be read, so only the versions that regions serve are shown: ${page.unread()}</p>
+@endif
 @if(!page.history().isEmpty())
 <section aria-labelledby="history"><h2 id="history">What served where</h2><figure>$unsafe{page.history()}</figure></section>
 @endif
@@ -20,7 +23,7 @@
 </tbody></table></div></section>
 @endif
 <section aria-labelledby="versions"><h2 id="versions">Versions</h2>
-@if(page.versions().isEmpty())<p class="empty">None yet: <code>althing version register ${page.model().name().value()} v1 FILE.onnx</code></p>@else
+@if(page.versions().isEmpty() && page.unread().isEmpty())<p class="empty">None yet: <code>althing version register ${page.model().name().value()} v1 FILE.onnx</code></p>@else
 <div class="wide"><table><thead><tr><th scope="col">Version</th><th scope="col">State</th><th scope="col">Serves in</th>
 @for(String metric : page.metrics())<th scope="col">@for(String part : metric.split("(?<=_)"))${part}<wbr>@endfor</th>@endfor<th scope="col">Made from</th></tr></thead><tbody>
 @for(var version : page.versions())

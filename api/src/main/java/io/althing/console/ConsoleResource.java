@@ -29,6 +29,7 @@ import io.althing.registry.Sha256;
 import io.althing.search.AuditSearch;
 import io.althing.search.StateSubjects;
 import io.althing.security.Authenticator.Judgement;
+import io.althing.store.ColdStoreFault;
 import io.althing.store.Consistency;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -120,8 +121,7 @@ public final class ConsoleResource implements Resource {
         page(routes, "/console/models/:model", context -> {
             ModelName model = Problems.parse("model", context.pathParam("model"), ModelName::new);
             return new Draft<>("model", model.value(), "overview", (state, frame) -> ModelPage.of(state, model, frame),
-                    page -> versions(page).with(history.reports(model, MANY), api.clock().instant())
-                            .with(history.success(Optional.of(model), api.clock().instant().minus(History.USUAL))));
+                    this::withHistory);
         });
         page(routes, "/console/policies", context -> new Draft<>("policies", "Policies", "policies",
                 (state, frame) -> Optional.of(PoliciesPage.of(state, frame)), UnaryOperator.identity()));
@@ -157,14 +157,29 @@ public final class ConsoleResource implements Resource {
                 .about(entry.fields(subjects).getOrDefault(EntryField.MODEL, Set.of()))).toList();
     }
 
-    /** The page with the versions that are served and the newest, which the log finds faster than the state: that has them by name. */
-    private ModelPage versions(ModelPage page) {
+    /** The page has the emergency rollback, so it does not depend on a cold store. */
+    private ModelPage withHistory(ModelPage page) {
         ModelName model = page.model().name();
-        List<VersionId> names = history
+        try {
+            return versions(page, newest(model)).with(history.reports(model, MANY), api.clock().instant())
+                    .with(history.success(Optional.of(model), api.clock().instant().minus(History.USUAL)));
+        } catch (ColdStoreFault away) {
+            return versions(page, List.of()).withoutLog(String.valueOf(away.getMessage()));
+        }
+    }
+
+    /** The log finds them faster than the state, which has them by name. */
+    private List<VersionId> newest(ModelName model) {
+        return history
                 .newest(EntryFilter.ALL.with(EntryField.MODEL, model.value()).with(EntryField.ACTION,
                         "register-version"), NEWEST + 1)
                 .stream().flatMap(entry -> entry.events(Event.VersionRegistered.class))
                 .map(Event.VersionRegistered::version).toList();
+    }
+
+    /** The page with these versions and those that are served. */
+    private ModelPage versions(ModelPage page, List<VersionId> names) {
+        ModelName model = page.model().name();
         return api.store().read(new Consistency.Local(), state -> page.with(
                 Stream.concat(names.stream().limit(NEWEST), page.served()).distinct()
                         .flatMap(name -> state.get(Table.VERSIONS, Table.key(model, name)).stream())

@@ -31,9 +31,10 @@ import java.util.stream.Stream;
  * @param versions the newest, and those that regions serve or may still serve; the newest first
  * @param more whether there are older ones
  * @param rates how often its rollouts and rollbacks succeeded lately
+ * @param unread why the audit log could not be read, so that only the versions that are served are known; empty if it could
  */
 public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, boolean more,
-        List<Place> serving, String history, List<SuccessRate> rates) {
+        List<Place> serving, String history, List<SuccessRate> rates, String unread) {
     private static final int HALF = 5_000;
     private static final List<String> COLORS = List.of("#0072b2", "#a85b00", "#00745a", "#a3457d", "#4a5fb0", "#b03a00",
             "#5f6b76");
@@ -50,7 +51,7 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
                 .map(model -> new ModelPage(frame.about(name), model, List.of(), false,
                         state.all(Table.TARGETS, name + "/").stream()
                                 .map(target -> new Place(target, Regions.lingering(state, target))).toList(),
-                        "", List.of()));
+                        "", List.of(), ""));
     }
 
     /** The versions that any region serves, or may still serve. */
@@ -132,11 +133,15 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
     private record Span(Instant from, Optional<VersionId> version) {}
 
     ModelPage with(List<ModelVersion> newest, boolean olderOnes) {
-        return new ModelPage(frame, model, newest, olderOnes, serving, history, rates);
+        return new ModelPage(frame, model, newest, olderOnes, serving, history, rates, unread);
     }
 
     ModelPage with(List<SuccessRate> lately) {
-        return new ModelPage(frame, model, versions, more, serving, history, lately);
+        return new ModelPage(frame, model, versions, more, serving, history, lately, unread);
+    }
+
+    ModelPage withoutLog(String why) {
+        return new ModelPage(frame, model, versions, more, serving, history, rates, why);
     }
 
     /** With a band for each region, from what its agent reported until it was removed, oldest first. */
@@ -156,7 +161,7 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
             }
         }
         return new ModelPage(frame, model, versions, more, serving, regions.isEmpty() ? "" : bands(regions, now),
-                rates);
+                rates, unread);
     }
 
     /** A version that is monitored has nearly all users for days, and is a canary all that time. */

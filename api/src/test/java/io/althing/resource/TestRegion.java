@@ -124,7 +124,7 @@ public final class TestRegion implements AutoCloseable {
         this.server = ApiServer.start(api,
                 Resources.of(api, artifacts, new ReplicationGroup(membership, new LoneReplica(memory)), checkpoints,
                         new AuditServices(
-                                new AuditIndex(memory.audit(), new StateSubjects(memory), new MemoryKeyValue(),
+                                new AuditIndex(seen.audit(), new StateSubjects(memory), new MemoryKeyValue(),
                                         System::nanoTime),
                                 new LoneArchive(memory.audit(), data.resolve("cold"))),
                         new AgentPages(Peers.none(), InstantSource.system())));

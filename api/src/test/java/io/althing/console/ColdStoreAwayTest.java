@@ -1,0 +1,82 @@
+package io.althing.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.audit.Hash;
+import io.althing.audit.TreeHead;
+import io.althing.http.Settings;
+import io.althing.registry.Command;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Town;
+import io.althing.resource.Reply;
+import io.althing.resource.TestRegion;
+import io.althing.store.AuditReader;
+import io.althing.store.ColdStoreFault;
+import io.althing.store.ForwardingStore;
+import io.althing.store.RegistryStore;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class ColdStoreAwayTest {
+    private static final RolloutId FIRST = new RolloutId("01JDEMXAMP0000000000000000");
+
+    private volatile boolean away;
+
+    private RegistryStore cold(RegistryStore store) {
+        return new ForwardingStore(store) {
+            @Override
+            public AuditReader audit() {
+                return new AuditReader() {
+                    @Override
+                    public long size() {
+                        return store.audit().size();
+                    }
+
+                    @Override
+                    public TreeHead head() {
+                        return store.audit().head();
+                    }
+
+                    @Override
+                    public Hash hash(int level, long index) {
+                        return store.audit().hash(level, index);
+                    }
+
+                    @Override
+                    public List<byte[]> entries(long from, int limit) {
+                        if (away) {
+                            throw new ColdStoreFault("tile/entries/000 is not there");
+                        }
+                        return store.audit().entries(from, limit);
+                    }
+                };
+            }
+        };
+    }
+
+    @Test
+    void a_model_can_be_rolled_back_from_its_page_while_its_old_entries_cannot_be_read(@TempDir Path data) {
+        try (TestRegion region = TestRegion.start(data, this::cold, Settings.on("127.0.0.1", 0))) {
+            region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
+            Moves.register(region, Town.V1);
+            region.propose(Town.OPERATOR,
+                    new Command.RequestRollout(FIRST, Town.DIGITS, Town.V1, List.of(Town.AP), ""));
+            Moves.moved(region, FIRST.value(), Town.AP, 0);
+
+            away = true;
+            Reply page = region.as(Town.OPERATOR).get("/console/models/digits");
+            assertThat(page.status()).isEqualTo(200);
+            assertThat(page.body()).containsSubsequence(">Emergency rollback<", "tile/entries/000 is not there",
+                    "<b>v1</b>", ">Roll back<", ">ap-south<");
+
+            away = false;
+            assertThat(region.as(Town.OPERATOR).get("/console/models/digits").body()).contains("What served where")
+                    .doesNotContain("cannot be read");
+        }
+    }
+}
