@@ -94,11 +94,18 @@ public final class Periods {
                 || target.canary().filter(share -> share.version().equals(version)).isPresent();
     }
 
-    private static Target target(LogEntry entry, Event.TargetChanged changed) {
+    private Target target(LogEntry entry, Event.TargetChanged changed) {
         Optional<RolloutId> rollout = entry.events(Event.RegionAdvanced.class)
                 .filter(advanced -> advanced.region().equals(changed.region())).map(Event.RegionAdvanced::rollout)
-                .findFirst();
+                .findFirst().or(() -> Optional.ofNullable(targets.get(changed.region()))
+                        .filter(before -> keepsStep(before.changed(), changed)).flatMap(Target::rollout));
         return new Target(entry, changed, rollout, entry.time());
+    }
+
+    /** A restore, or a rollback of the version beside a canary, replaces a target that the region may not have reported yet. */
+    private static boolean keepsStep(Event.TargetChanged before, Event.TargetChanged next) {
+        return next.canary().equals(before.canary())
+                && (next.canary().isPresent() || next.stable().equals(before.stable()));
     }
 
     /** The region's clock says when it took effect there; the log's says between which times that must have been. */

@@ -322,6 +322,46 @@ class LongHistoryTest {
         assertThat(told.suggestions()).noneMatch(suggestion -> suggestion.fact().contains("95 %"));
     }
 
+    private void isToldAsBroughtBy(RolloutId rollout) {
+        assertThat(postmortem(rollout).exposure()).isPresent();
+        for (List<Period> told : List.of(history.periods(Town.DIGITS, all -> false),
+                history.periods(Town.DIGITS, clock.instant()))) {
+            assertThat(told).filteredOn(period -> period.version().equals(Town.V3)).singleElement()
+                    .extracting(Period::rollout, Period::why, Period::approvedBy)
+                    .containsExactly(Optional.of(rollout), "better", List.of("anna"));
+        }
+    }
+
+    @Test
+    void a_version_is_its_rollouts_although_the_one_before_was_rolled_back_while_it_loaded() {
+        town.live(Town.V2);
+        town.agrees(Papers.regionPolicy(Town.AP, RegionPolicy.Strategy.ALL_AT_ONCE)
+                .with(new RegionPolicy.Monitoring(200, 86_400_000)));
+        RolloutId rollout = town.rollout(Town.V3, Town.AP);
+        town.advance(rollout, Town.AP);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        town.confirmAll();
+
+        isToldAsBroughtBy(rollout);
+        assertThat(history.periods(Town.DIGITS, clock.instant()))
+                .filteredOn(period -> period.version().equals(Town.V1)).hasSize(3)
+                .allMatch(period -> period.rollout().isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CANARY", "ALL_AT_ONCE"})
+    void a_version_is_its_rollouts_although_a_backup_was_restored_while_it_loaded(RegionPolicy.Strategy strategy) {
+        if (strategy != RegionPolicy.Strategy.CANARY) {
+            town.agrees(Papers.regionPolicy(Town.AP, strategy));
+        }
+        RolloutId rollout = town.rollout(Town.V3, Town.AP);
+        town.advance(rollout, Town.AP);
+        town.does(Town.ADMIN, new Command.RenewTargets(Town.DIGITS, "restored"));
+        town.confirmAll();
+
+        isToldAsBroughtBy(rollout);
+    }
+
     @Test
     void a_region_whose_last_report_is_older_than_those_that_are_read_still_serves_its_version() {
         town.promote(town.rollout(Town.V2, Town.AP), Town.AP);
