@@ -35,6 +35,20 @@ class MirroredUsersTest extends UsersStory {
     }
 
     @Test
+    void copies_pass_no_live_step_of_the_same_weight_while_the_router_is_away() {
+        policy(steps("{mirror: 25}, {pause: {duration: 3s}}, {setWeight: 25}, {pause: {duration: 3s}}"), BRISK, ERRORS);
+        RolloutId id = rollsOutFor(2);
+        world.station(AP).router.breaks(true);
+        world.passes(7_000);
+        assertThat(world.part(id, AP).step()).isEqualTo(2);
+
+        world.station(AP).router.breaks(false);
+        world.passes(2_000);
+        assertThat(world.weight(AP)).isEqualTo(2_500);
+        world.until("everybody has it", () -> world.serves(AP, V2));
+    }
+
+    @Test
     void a_version_that_sells_less_is_not_proven_safe_by_copies() {
         copiesProveNothing();
     }

@@ -40,10 +40,11 @@ final class AnalysisPlan {
         return rollout.filter(r -> !r.state().ended()).isEmpty() && !watching;
     }
 
-    /** Whether the router serves the step's weight; an analysis under another weight would be wrong. */
+    /** Whether the router serves the step's weight, live or mirrored as the step says; an analysis under another split would be wrong. */
     private static boolean actual(AgentPlan.Situation now, RegionView.Part part) {
+        boolean mirrored = TargetPlan.step(part, RegionPolicy.Step.Mirror.class).isPresent();
         return now.local().actual(part.rollout().model()).canary()
-                .filter(share -> share.rollout().equals(part.rollout().id()))
+                .filter(share -> share.rollout().equals(part.rollout().id()) && share.mirrored() == mirrored)
                 .filter(share -> share.weightBasisPoints() == part.part().weightBasisPoints()
                         || TargetPlan.explored(part).isPresent())
                 .isPresent();

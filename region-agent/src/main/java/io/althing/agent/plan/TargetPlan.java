@@ -84,9 +84,11 @@ public final class TargetPlan {
         return Optional.ofNullable(now.local().analyses().get(share.rollout())).map(AnalysisState::chosen).orElse(HALF);
     }
 
-    /** A rollout that is halted gets no more than it has. */
+    /** A rollout that is halted gets no more than it has, nor does one whose analysis would let no step pass or has had no check since a restart. */
     private static int most(AgentPlan.Situation now, RegionView.Part part, ServingTarget.CanaryShare share) {
-        return now.halted(part.rollout())
+        boolean hindered = Optional.ofNullable(now.local().analyses().get(share.rollout()))
+                .filter(state -> !state.finding().sound() || state.stepCanary() + state.stepStable() == 0).isPresent();
+        return now.halted(part.rollout()) || hindered
                 ? now.local().actual(part.rollout().model()).canary()
                         .filter(running -> running.rollout().equals(share.rollout()))
                         .map(running -> Math.min(running.weightBasisPoints(), share.weightBasisPoints())).orElse(0)
@@ -95,11 +97,15 @@ public final class TargetPlan {
 
     /** The region's step, if its weight is the agent's to choose. */
     static Optional<RegionPolicy.Step.Explore> explored(RegionView.Part part) {
+        return step(part, RegionPolicy.Step.Explore.class);
+    }
+
+    /** The region's step, if it is of that kind. */
+    static <S extends RegionPolicy.Step> Optional<S> step(RegionView.Part part, Class<S> kind) {
         int step = part.part().step();
         return step >= 0 && step < part.policy().steps().size()
-                && part.policy().steps().get(step) instanceof RegionPolicy.Step.Explore explore
-                        ? Optional.of(explore)
-                        : Optional.empty();
+                ? Optional.of(part.policy().steps().get(step)).filter(kind::isInstance).map(kind::cast)
+                : Optional.empty();
     }
 
     private static List<AgentAction> move(AgentPlan.Situation now, ServingTarget target, RouteTarget wanted,

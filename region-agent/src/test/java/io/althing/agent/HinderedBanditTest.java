@@ -1,0 +1,29 @@
+package io.althing.agent;
+
+import static io.althing.agent.World.AP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What holds up a step holds up a bandit, however good the canary looks by its metric. */
+class HinderedBanditTest extends UsersStory {
+    HinderedBanditTest(@TempDir Path directory) {
+        super(directory);
+    }
+
+    @Test
+    void an_overloaded_canary_gets_no_more_traffic_until_it_has_room_also_after_a_restart() {
+        policy("bandit: {metric: accuracy, duration: 5m}", "interval: 1s, maxDuration: 10m", ACCURACY);
+        users.turnedAway = 0.4;
+        rollsOutFor(10);
+        assertThat(world.weight(AP)).isBetween(500, 5_000);
+        world.station(AP).restart();
+        world.passes(3_000);
+        assertThat(world.weight(AP)).isBetween(500, 5_000);
+
+        users.turnedAway = 0;
+        world.until("more traffic", () -> world.weight(AP) > 5_000);
+    }
+}
