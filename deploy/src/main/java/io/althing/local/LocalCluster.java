@@ -45,7 +45,7 @@ public final class LocalCluster implements AutoCloseable {
      * slower than the one for which it makes classes first, but not in a few minutes. A class of its own for each method handle that is
      * called often helps the second compiler alone.
      */
-    private static final List<String> FLAGS = List.of("-Xms64m", "-Xmx384m", "-XX:+UseSerialGC",
+    public static final List<String> FLAGS = List.of("-Xms64m", "-Xmx384m", "-XX:+UseSerialGC",
             "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1", "-XX:+UnlockDiagnosticVMOptions",
             "-XX:-AOTReplayTraining", "-XX:CompileThresholdScaling=0.05", "-XX:C1MaxInlineLevel=4",
             "-XX:+UseTransparentHugePages", "-XX:ArchiveRelocationMode=0",

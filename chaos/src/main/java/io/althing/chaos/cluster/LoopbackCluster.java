@@ -6,6 +6,7 @@ import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
+import io.althing.local.LocalCluster;
 import io.althing.local.Processes;
 import io.althing.local.Processes.Running;
 import java.io.IOException;
@@ -26,8 +27,7 @@ public final class LoopbackCluster implements AutoCloseable {
     public static final List<String> NODE_FLAGS = List.of("-Xms640m", "-Xmx768m", "-Xmn448m", "-XX:+UseParallelGC",
             "-XX:+ExitOnOutOfMemoryError");
     /** The same for a node that lives for seconds only: it starts quickly and is never fast. */
-    public static final List<String> QUICK_TO_START = List.of("-Xms64m", "-Xmx384m", "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1");
+    public static final List<String> QUICK_TO_START = LocalCluster.FLAGS;
     /** Patience with a process that starts on a busy machine. */
     public static final Duration STARTING = Duration.ofMinutes(3);
 
@@ -39,6 +39,7 @@ public final class LoopbackCluster implements AutoCloseable {
     private final List<NodeFiles.Place> places = new CopyOnWriteArrayList<>();
     private final Map<String, Running> running = new ConcurrentHashMap<>();
     private final Map<String, List<Path>> builds = new ConcurrentHashMap<>();
+    private final Map<URI, ApiClient> askers = new ConcurrentHashMap<>();
 
     private LoopbackCluster(NodeFiles files, Processes processes, List<String> flags) {
         this.files = files;
@@ -245,10 +246,15 @@ public final class LoopbackCluster implements AutoCloseable {
         return place(name).api();
     }
 
+    /** A client for questions that are asked many times a second: a new one costs a thread and a connection. */
+    private ApiClient asker(String name) {
+        return askers.computeIfAbsent(api(name), api -> client(name));
+    }
+
     /** How a node stands; empty if it does not answer. */
     public Optional<NodeStatus> status(String name) {
         try {
-            ApiResponse answer = client(name).send(ApiRequest.get("/v1/cluster").within(QUICK));
+            ApiResponse answer = asker(name).send(ApiRequest.get("/v1/cluster").within(QUICK));
             return answer.ok() ? Optional.of(NodeStatus.of(answer.json())) : Optional.empty();
         } catch (UserError unreachable) {
             return Optional.empty();
@@ -279,8 +285,8 @@ public final class LoopbackCluster implements AutoCloseable {
 
     private boolean ready(String name) {
         try {
-            return client(name).send(ApiRequest.get("/readyz").within(QUICK)).ok()
-                    && client(name).send(ApiRequest.get("/v1/models").within(QUICK)).ok();
+            return asker(name).send(ApiRequest.get("/readyz").within(QUICK)).ok()
+                    && asker(name).send(ApiRequest.get("/v1/models").within(QUICK)).ok();
         } catch (UserError unreachable) {
             return false;
         }

@@ -8,9 +8,7 @@ import io.althing.page.Page;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Runs a script, judges the run, and leaves {@code history.jsonl}, {@code report.json} and {@code report.html} in a directory.
@@ -19,15 +17,12 @@ import java.util.stream.Stream;
  * @param home the project's directory, for the second opinion
  */
 public record Runner(Path out, Path home, long seed, String network, Consumer<String> say) {
-    /** A node of a drill lives a minute: it is spared the compiler that pays off in hours. */
-    private static final List<String> FLAGS = Stream
-            .concat(LoopbackCluster.QUICK_TO_START.stream(), Stream.of("-XX:+ExitOnOutOfMemoryError")).toList();
-
     /** Runs and judges. */
     public DrillReport run(DrillScript script) throws IOException, InterruptedException {
         Files.createDirectories(out);
         History history = DrillRun.run(script,
-                new DrillRun.Setting(out.resolve("cluster"), DrillRun.Draw.of(seed), network, FLAGS, say));
+                new DrillRun.Setting(out.resolve("cluster"), DrillRun.Draw.of(seed), network,
+                        LoopbackCluster.QUICK_TO_START, say));
         return judged(script, history);
     }
 

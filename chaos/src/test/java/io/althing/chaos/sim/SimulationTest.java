@@ -2,7 +2,10 @@ package io.althing.chaos.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -11,33 +14,33 @@ import org.junit.jupiter.api.Test;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class SimulationTest {
+    private static final Map<Long, Simulator.Run> LIVES = new HashMap<>();
+
     @BeforeAll
-    static void quiet() {
+    static void live() {
         QuietLogs.logs();
+        var simulator = new Simulator();
+        LongStream.of(1, 2).forEach(seed -> LIVES.put(seed, simulator.run(seed)));
     }
 
     @Test
     void a_seed_is_one_life() {
-        for (long seed = 1; seed <= 2; seed++) {
-            Simulator.Run first = new Simulator().run(seed);
+        LIVES.forEach((seed, first) -> {
             Simulator.Run second = new Simulator().run(seed);
             assertThat(second.life()).isEqualTo(first.life());
             assertThat(second.steps()).isEqualTo(first.steps());
-        }
+        });
     }
 
     @Test
     void another_seed_is_another_life() {
-        var simulator = new Simulator();
-        assertThat(LongStream.rangeClosed(4, 5).mapToObj(seed -> simulator.run(seed).life().fingerprint()))
-                .doesNotHaveDuplicates();
+        assertThat(LIVES.values()).extracting(run -> run.life().fingerprint()).hasSize(2).doesNotHaveDuplicates();
     }
 
     @Test
     void fewer_steps_make_another_life_of_the_same_cluster() {
-        var simulator = new Simulator();
-        Simulator.Run whole = simulator.run(7);
-        Simulator.Run bare = simulator.run(7, whole.variety(), List.of());
+        Simulator.Run whole = Objects.requireNonNull(LIVES.get(1L));
+        Simulator.Run bare = new Simulator().run(1, whole.variety(), List.of());
         assertThat(bare.life().fingerprint()).isNotEqualTo(whole.life().fingerprint());
     }
 }
