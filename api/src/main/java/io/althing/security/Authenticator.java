@@ -99,9 +99,9 @@ public interface Authenticator {
          * @param formerly who held the token when this node could last tell
          */
         record Undecided(String detail, Optional<Known> formerly) implements Judgement {
-            /** The token may have been issued since this node last heard a leader. */
+            /** The token may have been issued since this node was last up to date. */
             public static final Undecided UNKNOWN = new Undecided(
-                    "this node does not know the token, and has no quorum to ask whether it is new;"
+                    "this node does not know the token, which may be new: it has no quorum or still catches up;"
                             + " ask another region, or try again later",
                     Optional.empty());
         }

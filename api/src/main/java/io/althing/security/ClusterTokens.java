@@ -13,6 +13,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -32,6 +33,9 @@ public final class ClusterTokens implements Authenticator, AutoCloseable {
     private final Map<Sha256, Instant> used = new ConcurrentHashMap<>();
     private volatile Map<Sha256, AccessToken> tokens = Map.of();
     private volatile Contact contact = Contact.LOST;
+    /** When this node last followed a leader, without a long gap since it had caught up. */
+    private volatile Instant upToDate = Instant.EPOCH;
+    private final AtomicBoolean catchingUp = new AtomicBoolean();
 
     /** With a leader. */
     private enum Contact {
@@ -48,6 +52,7 @@ public final class ClusterTokens implements Authenticator, AutoCloseable {
             }
         });
         read();
+        catchUp();
     }
 
     /** One at a time, so that an older answer never replaces a newer one; local reads answer at once. */
@@ -67,7 +72,9 @@ public final class ClusterTokens implements Authenticator, AutoCloseable {
                 .flatMap(digest -> Optional.ofNullable(tokens.get(digest)).or(() -> justIssued(digest)));
         Contact present = contact == Contact.PRESENT ? Contact.PRESENT : measure();
         if (known.isEmpty()) {
-            return present == Contact.PRESENT ? Judgement.Refused.UNKNOWN : Judgement.Undecided.UNKNOWN;
+            return present == Contact.PRESENT && isUpToDate(clock.instant())
+                    ? Judgement.Refused.UNKNOWN
+                    : Judgement.Undecided.UNKNOWN;
         }
         AccessToken token = known.get();
         Instant now = clock.instant();
@@ -99,6 +106,24 @@ public final class ClusterTokens implements Authenticator, AutoCloseable {
     @Override
     public void refresh() {
         contact = measure();
+        Instant now = clock.instant();
+        if (!isUpToDate(now)) {
+            catchUp();
+        } else if (contact == Contact.PRESENT) {
+            upToDate = now;
+        }
+    }
+
+    private boolean isUpToDate(Instant now) {
+        return Duration.between(upToDate, now).abs().compareTo(USUAL_SILENCE) <= 0;
+    }
+
+    /** A leader is heard long before its log has arrived; a linearizable read ends only then. */
+    private void catchUp() {
+        if (store.status().leader().isPresent() && catchingUp.compareAndSet(false, true)) {
+            var unused = store.read(new Consistency.Linearizable(USUAL_SILENCE), state -> true)
+                    .thenRun(() -> upToDate = clock.instant()).whenComplete((done, failure) -> catchingUp.set(false));
+        }
     }
 
     /** The store counts the leader's silence from the node's start at most. */

@@ -12,6 +12,7 @@ import io.althing.registry.Town;
 import io.althing.security.Authenticator;
 import io.althing.security.Authenticator.Judgement;
 import io.althing.security.ClusterTokens;
+import io.althing.store.Consistency;
 import io.althing.store.StoreFailure;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -264,6 +266,49 @@ class IssuedTokenTest {
             seen.getFirst().heal();
             assertThat(onCall.get("/v1/models").status()).isEqualTo(401);
         }
+    }
+
+    @Test
+    void a_node_that_hears_a_leader_again_calls_no_token_bad_until_it_has_caught_up(@TempDir Path data) {
+        var seen = new ArrayList<FaultyStore>();
+        var now = new AtomicReference<>(Town.NOON);
+        Optional<String> unknown = Optional.of("Bearer issued elsewhere");
+        try (TestRegion region = withAdmin(data, seen); var tokens = new ClusterTokens(seen.getFirst(), now::get)) {
+            awaitReads(region);
+            seen.getFirst().fail(StoreFailure.Reason.TOO_FAR_BEHIND);
+            for (int second = 0; second < 10; second++) {
+                now.updateAndGet(time -> time.plusSeconds(1));
+                tokens.refresh();
+            }
+            assertThat(tokens.judge(unknown)).as("without an outage").isEqualTo(Judgement.Refused.UNKNOWN);
+
+            now.updateAndGet(time -> time.plusSeconds(60));
+            tokens.refresh();
+            assertThat(tokens.judge(unknown)).isEqualTo(Judgement.Undecided.UNKNOWN);
+            assertThat(tokens.judge(Optional.of("Bearer " + SECRET))).isInstanceOf(Judgement.Known.class);
+
+            seen.getFirst().heal();
+            tokens.refresh();
+            awaitReads(region);
+            assertThat(tokens.judge(unknown)).isEqualTo(Judgement.Refused.UNKNOWN);
+        }
+    }
+
+    @Test
+    void a_new_node_calls_no_token_bad_until_it_has_caught_up(@TempDir Path data) {
+        var seen = new ArrayList<FaultyStore>();
+        try (TestRegion region = withAdmin(data, seen)) {
+            seen.getFirst().fail(StoreFailure.Reason.TOO_FAR_BEHIND);
+            try (var tokens = new ClusterTokens(seen.getFirst(), InstantSource.system())) {
+                tokens.refresh();
+                assertThat(tokens.judge(Optional.of("Bearer issued before"))).isEqualTo(Judgement.Undecided.UNKNOWN);
+            }
+        }
+    }
+
+    /** The store answers in order. */
+    private static void awaitReads(TestRegion region) {
+        region.store().read(new Consistency.Local(), state -> true).join();
     }
 
     @Test
