@@ -40,7 +40,7 @@ final class Listener {
     boolean admits(@Nullable String authorization) {
         return expected
                 .map(token -> authorization != null && authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())
-                        && token.accepts(RequestFacts.text(authorization.substring(BEARER.length()))))
+                        && token.accepts(RequestFacts.text(authorization.substring(BEARER.length()).strip())))
                 .orElse(true);
     }
 

@@ -164,6 +164,12 @@ class GatewayTest {
     }
 
     @Test
+    void the_operations_port_takes_several_blanks_before_the_token() {
+        assertThat(Listener.ofOperations(Gateways.OPERATIONS).admits("Bearer  " + Gateways.OPERATIONS.token().shown()))
+                .isTrue();
+    }
+
+    @Test
     void an_answer_names_version_region_arm_and_request() throws Exception {
         bed.gateway().apply(stable(1, V1));
 
