@@ -12,13 +12,18 @@ import io.althing.registry.Table;
 import io.althing.store.Consistency;
 import io.althing.store.StoreStatus;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /** Whether the process lives, and whether it should get requests. */
 final class HealthResource implements Resource {
+    private static final Consistency CAUGHT_UP = new Consistency.Linearizable(Duration.ofSeconds(2));
+
     private final ApiContext api;
+    /** A node hears a leader long before that one's log has arrived; a linearizable read ends only then. */
+    private volatile boolean mayBeBehind = true;
 
     HealthResource(ApiContext api) {
         this.api = api;
@@ -30,8 +35,18 @@ final class HealthResource implements Resource {
                 call -> Future.succeededFuture(Answer.ok(Json.object(Map.of("status", Json.string("alive"))))));
         routes.operation("getReadiness", call -> {
             List<String> against = against(api.store().status());
-            return against.isEmpty() ? formed(call) : notReady(against);
+            if (!against.isEmpty()) {
+                mayBeBehind = true;
+                return notReady(against);
+            }
+            return mayBeBehind ? caughtUp(call) : formed(call);
         });
+    }
+
+    private Future<Answer> caughtUp(Call call) {
+        return call.here(api.store().read(CAUGHT_UP, state -> true).thenRun(() -> mayBeBehind = false)).compose(
+                done -> formed(call),
+                failure -> notReady(List.of("this node has not caught up with the leader yet")));
     }
 
     private Future<Answer> formed(Call call) {

@@ -121,6 +121,19 @@ class NodeTest {
     }
 
     @Test
+    void a_node_that_hears_a_leader_again_is_not_ready_until_it_has_caught_up() {
+        faulty.silence(Duration.ofSeconds(60));
+        assertThat(region.anyone().get("/readyz").status()).isEqualTo(503);
+        faulty.heal();
+        faulty.fail(StoreFailure.Reason.TOO_FAR_BEHIND);
+        Reply behind = region.anyone().get("/readyz");
+        assertThat(behind.status()).isEqualTo(503);
+        assertThat(behind.json().getString("detail")).contains("not caught up");
+        faulty.heal();
+        assertThat(region.anyone().get("/readyz").status()).isEqualTo(200);
+    }
+
+    @Test
     void a_node_is_not_ready_before_the_cluster_is_formed() {
         faulty.unform();
         Reply early = region.anyone().get("/readyz");
