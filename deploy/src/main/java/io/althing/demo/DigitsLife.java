@@ -31,7 +31,7 @@ public final class DigitsLife {
         if (!agreed(operator)) {
             GlobalPolicyProposal.ensure(cluster.client("admin"), policies.resolve("global.yaml"));
         }
-        cluster.await().until("the regions to agree on their policies", PATIENCE, () -> agreed(operator));
+        cluster.until("the regions to agree on their policies", PATIENCE, () -> agreed(operator));
     }
 
     /** Returns once users are being served. */
@@ -48,12 +48,12 @@ public final class DigitsLife {
         operator.need(ApiRequest.post("/v1/models", RegisterVersions.model()).withKey("demo-model"));
         models.all().forEach(version -> RegisterVersions.register(operator, version));
         for (TrainedVersion version : models.all()) {
-            cluster.await().until(version.version() + " to be ready", PATIENCE, () -> operator
+            cluster.until(version.version() + " to be ready", PATIENCE, () -> operator
                     .need(ApiRequest.get("/v1/models/" + DemoContext.MODEL + "/versions/" + version.version())).json()
                     .path("ready").asBoolean());
         }
         String rollout = Rollouts.start(operator, cluster.client("approver-1"), "v1", "the first version");
-        cluster.await().until("v1 to be live", PATIENCE,
+        cluster.until("v1 to be live", PATIENCE,
                 () -> operator.need(ApiRequest.get("/v1/rollouts/" + rollout)).json()
                         .path("rollout").path("state").asText().equals("succeeded") && confirmed(operator));
         Traffic traffic = new Traffic(DemoContext.MODEL, Traffic.places(cluster), digits.heldOut(), plan);

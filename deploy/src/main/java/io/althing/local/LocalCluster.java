@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -237,10 +238,7 @@ public final class LocalCluster implements AutoCloseable {
     private void awaitNodes(String what, String path, Duration patience) throws InterruptedException {
         for (Region region : regions()) {
             ApiClient client = client("").only(region.value());
-            await.until("the node of " + region + " " + what, patience, () -> {
-                requireAlive();
-                return answers(client, path);
-            });
+            until("the node of " + region + " " + what, patience, () -> answers(client, path));
         }
     }
 
@@ -249,11 +247,17 @@ public final class LocalCluster implements AutoCloseable {
         for (Endpoints.RegionEndpoint region : endpoints().regions()) {
             ApiClient gateway = new ApiClient(List.of(new ApiClient.Place(region.region(), region.gateway())),
                     Optional.empty());
-            await.until("the gateway of " + region.region() + " to answer", patience, () -> {
-                requireAlive();
-                return answers(gateway, "/v2/health/live");
-            });
+            until("the gateway of " + region.region() + " to answer", patience,
+                    () -> answers(gateway, "/v2/health/live"));
         }
+    }
+
+    /** Waits for something that needs every process, and fails at once if one has ended. */
+    public void until(String what, Duration patience, BooleanSupplier condition) throws InterruptedException {
+        await.until(what, patience, () -> {
+            requireAlive();
+            return condition.getAsBoolean();
+        });
     }
 
     /** @throws UserError if a process ended by itself, with its last words */

@@ -30,7 +30,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class Gateway implements TrafficRouter {
     private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
-    private static final long START_SECONDS = 10;
+    private static final long START_SECONDS = 120;
+    private static final long STOP_SECONDS = 10;
     /** After so long, a model that does not load keeps callers from the others no more. */
     private static final Duration RESTORING = Duration.ofMinutes(5);
 
@@ -245,7 +246,7 @@ public final class Gateway implements TrafficRouter {
         for (String id : deployments) {
             try {
                 parts.vertx().undeploy(id).toCompletionStage().toCompletableFuture().get(
-                        START_SECONDS + settings.patience().deadline().toSeconds(),
+                        STOP_SECONDS + settings.patience().deadline().toSeconds(),
                         TimeUnit.SECONDS);
             } catch (ExecutionException | TimeoutException e) {
                 LOG.warn("the gateway on port {} did not stop cleanly", users.port(), e);

@@ -66,7 +66,7 @@ final class TransportServer implements RpcServer {
         listening.connectHandler(this::accepted);
         listening.exceptionHandler(wire.refusals()::handshakeFailed);
         try {
-            listening.listen().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+            listening.listen().toCompletionStage().toCompletableFuture().get(2, TimeUnit.MINUTES);
             server = listening;
             return true;
         } catch (ExecutionException | TimeoutException e) {
