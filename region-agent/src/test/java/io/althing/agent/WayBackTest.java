@@ -289,6 +289,22 @@ class WayBackTest {
     }
 
     @Test
+    void a_partition_sends_no_user_of_a_canary_to_a_stable_version_that_was_rolled_back() {
+        station.host.upstream = true;
+        canary();
+        world.away.add(V1);
+        rollBack(V2);
+        seconds(2);
+        station.link.now(FakeLink.Trouble.CUT);
+        seconds(8);
+        assertThat(world.weight(AP)).isEqualTo(2_500);
+        world.away.clear();
+        station.link.now(FakeLink.Trouble.NONE);
+        seconds(8);
+        assertThat(world.serves(AP, V1)).isTrue();
+    }
+
+    @Test
     void an_aborted_canary_leaves_at_once_though_the_stable_version_waits_for_its_way_back() {
         station.host.upstream = true;
         RolloutId id = canary();

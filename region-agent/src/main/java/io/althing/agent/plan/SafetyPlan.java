@@ -70,7 +70,9 @@ public final class SafetyPlan {
         Duration silence = now.now().since(now.local().contact().freshAt());
         boolean due = part.part().phase() != RegionRollout.Phase.MONITORING
                 && rule.onPartition() == RegionPolicy.OnPartition.ROLLBACK && actual.canaryWeight() > 0
-                && silence.toMillis() >= rule.afterMillis();
+                && silence.toMillis() >= rule.afterMillis()
+                && now.view().targets().stream().noneMatch(
+                        target -> target.model().equals(actual.model()) && TargetPlan.displaced(now, target, actual));
         return due
                 ? actual.canary().map(CanaryShare::version)
                         .map(version -> new AgentAction.LocalRollback(part.rollout().model(), part.rollout().id(),

@@ -205,7 +205,7 @@ public final class TargetPlan {
     }
 
     /** Whether the canary leaves only because the stable version is rolled back: its users must not go there while the way back is not ready. */
-    private static boolean displaced(AgentPlan.Situation now, ServingTarget target, ActualWeights actual) {
+    static boolean displaced(AgentPlan.Situation now, ServingTarget target, ActualWeights actual) {
         if (target.stable().isEmpty() || target.stable().equals(actual.stable()) || actual.canary().isEmpty()) {
             return false;
         }
