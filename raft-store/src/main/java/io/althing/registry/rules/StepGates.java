@@ -46,7 +46,9 @@ public final class StepGates {
     /** What the region's next step waits for at that time; empty if it may be taken then. */
     public static Optional<Wait> next(RegistryState state, RolloutId rollout, Region region, Clock now) {
         return RolloutSteps.place(state, rollout, region)
-                .map(place -> next(state, place, now).map(wait -> withoutStable(state, place, wait).orElse(wait))
+                .map(place -> next(state, place, now)
+                        .map(wait -> withoutStable(state, place, wait).or(() -> withoutHoldback(state, place, wait))
+                                .orElse(wait))
                         .map(wait -> Silence.warning(state, region)
                                 .filter(silent -> place.part().open() || place.part().compares())
                                 .map(silent -> new Wait(wait.rule(), silent + ". " + wait.detail())).orElse(wait)))
@@ -203,6 +205,17 @@ public final class StepGates {
                                         .orElse("")
                                 + ". Mend that, or " + leave(state, place) + ". A later rollout there needs no "
                                 + fault.version() + " if the region's policy is allAtOnce without monitoring")));
+    }
+
+    /** Nor does its monitoring end by itself, and an abort would send its users to the version that it cannot serve. */
+    private static Optional<Wait> withoutHoldback(RegistryState state, RolloutSteps.Place place, Wait wait) {
+        return state.get(Table.TARGETS, Table.key(place.rollout().model(), place.part().region()))
+                .filter(target -> wait.rule().equals("monitoring"))
+                .flatMap(target -> target.fault().filter(fault -> target.stable().equals(Optional.of(fault.version())))
+                        .map(fault -> new Wait(wait.rule(), target.region() + " cannot serve " + fault.version() + " ("
+                                + fault.why() + "), so its monitoring stands still. Mend that, or end the monitoring"
+                                + " and keep " + place.rollout().version() + ": althing rollback " + target.model()
+                                + " " + fault.version() + " --regions " + target.region() + " --reason TEXT")));
     }
 
     private static String leave(RegistryState state, RolloutSteps.Place place) {
