@@ -98,7 +98,7 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
         state.all(Table.AGENTS, "")
                 .forEach(agents -> agents.advice().forEach(advice -> needs.add(new Need(advice, "/console/cluster"))));
         PoliciesPage.troubles(state).forEach(words -> needs.add(new Need(words, "/console/policies")));
-        return new Overview(frame, needs, lanes, journeys, !models.isEmpty(), List.of());
+        return new Overview(frame, needs.stream().distinct().toList(), lanes, journeys, !models.isEmpty(), List.of());
     }
 
     Overview with(List<JsonNode> agents, List<Happened> happened) {
