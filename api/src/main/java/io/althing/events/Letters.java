@@ -18,6 +18,7 @@ import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
+import io.althing.store.ColdStoreFault;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -62,11 +63,20 @@ final class Letters {
             RolloutSubjects subjects, Present present) {
         this.cluster = cluster;
         this.cloudEvents = new CloudEvents(cluster);
-        this.spans = new Spans(cluster, log, codec);
+        this.spans = new Spans(cluster, at -> earlier(log, at), codec);
         this.codec = codec;
         this.subjects = subjects;
         this.present = present;
-        this.rollbacks = new OpenRollbacks(at -> log.apply(at).map(codec::read), this::takenBack, present);
+        this.rollbacks = new OpenRollbacks(at -> earlier(log, at).map(codec::read), this::takenBack, present);
+    }
+
+    /** Earlier entries only end old incidents and link spans; news of a rollback must not wait for a cold store. */
+    private static Optional<byte[]> earlier(LongFunction<Optional<byte[]>> log, long place) {
+        try {
+            return log.apply(place);
+        } catch (ColdStoreFault away) {
+            return Optional.empty();
+        }
     }
 
     /**

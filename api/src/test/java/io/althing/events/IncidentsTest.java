@@ -18,6 +18,7 @@ import io.althing.registry.Sha256;
 import io.althing.registry.Town;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.EntryLinks;
+import io.althing.store.ColdStoreFault;
 import io.althing.web.SharedSecret;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -45,9 +46,17 @@ class IncidentsTest {
     private final List<byte[]> log = new ArrayList<>();
     private final List<JsonObject> told = new ArrayList<>();
     private Letters letters = leaderOf("town");
+    private int away;
+
+    private Optional<byte[]> entry(long at) {
+        if (at < away) {
+            throw new ColdStoreFault("tile/entries/000 is not there");
+        }
+        return Optional.of(log.get((int) at));
+    }
 
     private Letters leaderOf(String cluster) {
-        return new Letters(() -> cluster, at -> Optional.of(log.get((int) at)), codec,
+        return new Letters(() -> cluster, this::entry, codec,
                 rollout -> Optional.of(new RolloutSubjects.Subject("digits", "v2")),
                 new Present(rollout -> town.rollout(rollout).ended(town.state()), (model, index) -> false,
                         (model, version) -> Town.REGIONS.stream().map(town::target)
@@ -132,6 +141,18 @@ class IncidentsTest {
         town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "enough"));
         town.confirmAll();
         assertThat(actions()).containsExactly("resolve town/digits/v2");
+    }
+
+    @Test
+    void a_new_leader_calls_people_about_a_rollback_while_the_cold_store_is_away() {
+        listen();
+        town.live(Town.V2);
+        away = log.size();
+        letters = leaderOf("town");
+        town.live(Town.V3);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V3)));
+        town.confirmAll();
+        assertThat(actions()).containsExactly("trigger town/digits/v3", "resolve town/digits/v3");
     }
 
     @Test
