@@ -251,11 +251,11 @@ final class RolloutAnalysis {
         return PolicyTraits.step(matter.policy(), step, RegionPolicy.Step.Explore.class);
     }
 
-    /** Chooses a weight by what the check showed, once an interval. */
+    /** Chooses a weight by what the check showed, once an interval; in whole percents, since many routers know no finer. */
     private void choose(RegionPolicy.Step.Explore explore, AgentTime now) {
         if (now.since(chosenAt).toMillis() >= matter.policy().analysis().intervalMillis()) {
             chosenAt = now.nanos();
-            chosen = (int) Math.round(StepStart.FULL * analysis.better(explore.metric()));
+            chosen = StepStart.FULL / 100 * (int) Math.round(100 * analysis.better(explore.metric()));
         }
     }
 
@@ -274,7 +274,7 @@ final class RolloutAnalysis {
     }
 
     /**
-     * Takes a check.
+     * Takes a check. One before its time puts off no other: it has less, and comes at each pass while a router takes no new weight.
      *
      * @param lacking why the windows are not all there is; a part is judged for harm, and nothing goes forward by it
      */
@@ -282,12 +282,13 @@ final class RolloutAnalysis {
         if (closed) {
             return;
         }
-        time.checked(now, lacking.isEmpty(), windows.canary().requests() > 0);
         hindrances.check(windows, visits, counting != Observations.Counting.REQUESTS, lacking);
         hindrances.ceilings().forEach(analysis::ceiling);
         if (counting == Observations.Counting.REQUESTS) {
             absence.check(windows, visits, now);
         }
+        boolean absent = last.map(Check::totals).flatMap(absence::lacking).isPresent();
+        time.checked(now, lacking.isEmpty() && !absent, windows.canary().requests() > 0);
         Feed.all(analysis, matter.policy(), windows.withoutOutage());
         PolicyTraits.step(matter.policy(), step, RegionPolicy.Step.Mirror.class)
                 .ifPresent(copies -> Feed.mirrored(analysis, matter.policy(), windows));
@@ -295,7 +296,7 @@ final class RolloutAnalysis {
         history.add(check);
         note(check);
         current = true;
-        nextCheck = now.nanos() + interval().toNanos();
+        nextCheck = due(now) ? now.nanos() + interval().toNanos() : nextCheck;
         explored().ifPresent(explore -> choose(explore, now));
         if (settleAt.filter(at -> now.nanos() >= at).isPresent()) {
             settleAt = Optional.empty();

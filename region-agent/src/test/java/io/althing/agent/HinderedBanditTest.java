@@ -3,6 +3,7 @@ package io.althing.agent;
 import static io.althing.agent.World.AP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.serving.ActualWeights;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -11,6 +12,14 @@ import org.junit.jupiter.api.io.TempDir;
 class HinderedBanditTest extends UsersStory {
     HinderedBanditTest(@TempDir Path directory) {
         super(directory);
+    }
+
+    @Test
+    void a_router_that_knows_only_whole_percents_can_follow() {
+        policy("bandit: {metric: accuracy, duration: 5m}", "interval: 1s, maxDuration: 10m", ACCURACY);
+        rollsOutFor(10);
+        assertThat(world.station(AP).router.history()).extracting(ActualWeights::canaryWeight)
+                .anyMatch(weight -> weight > 5_000).allMatch(weight -> weight % 100 == 0);
     }
 
     @Test

@@ -6,6 +6,7 @@ import static io.althing.agent.World.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
+import io.althing.registry.RolloutId;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,23 @@ class LastCheckTest extends UsersStory {
         policy(steps("{setWeight: 25}, {pause: {duration: 19s}}"), "interval: 5s", ERRORS);
         rollsOutFor(16);
         harmIsFoundWithin(8);
+    }
+
+    @Test
+    void prometheus_is_still_asked_while_the_router_takes_no_new_weight() {
+        try (var server = new ScrapedGateways()) {
+            users.prometheus = Optional.of(server);
+            world.station(AP).restart();
+            policy(steps("{setWeight: 25}, {pause: {duration: 3s}}"), BRISK, ERRORS);
+            RolloutId id = rollsOutFor(2);
+            world.station(AP).router.breaks(true);
+            world.until("the last step is ordered", () -> world.part(id, AP).step() > 0);
+            world.passes(500);
+            long before = world.station(AP).status().analyses().getFirst().state().stepCanary();
+
+            world.passes(2_000);
+            assertThat(world.station(AP).status().analyses().getFirst().state().stepCanary()).isGreaterThan(before);
+        }
     }
 
     @Test

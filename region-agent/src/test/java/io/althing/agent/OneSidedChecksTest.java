@@ -67,6 +67,16 @@ class OneSidedChecksTest {
     }
 
     @Test
+    void a_monitoring_has_not_watched_the_time_since_a_version_ceased_to_report() {
+        RolloutAnalysis analysis = proven();
+        after(12, analysis, ArmWindow.EMPTY, requests(300, 0));
+        assertThat(analysis.state().watchedEarlier()).isEqualTo(Duration.ofMinutes(-5));
+
+        after(1, analysis, requests(300, 0), requests(300, 0));
+        assertThat(analysis.state().watchedEarlier()).isZero();
+    }
+
+    @Test
     void a_restart_does_not_end_that_wait() {
         RolloutAnalysis before = proven();
         after(3, before, requests(300, 0), ArmWindow.EMPTY);
