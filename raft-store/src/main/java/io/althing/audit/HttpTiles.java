@@ -2,11 +2,13 @@ package io.althing.audit;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -67,6 +69,13 @@ public final class HttpTiles implements TileSource {
         return get(bundle.path());
     }
 
+    /** The type alone does not tell: some servers give it to every file without an ending. */
+    private static boolean isPage(HttpResponse<byte[]> response) {
+        return response.statusCode() == HttpURLConnection.HTTP_OK
+                && response.headers().firstValue("Content-Type").orElse("").startsWith("text/html")
+                && new String(response.body(), StandardCharsets.UTF_8).contains("</");
+    }
+
     private Optional<byte[]> get(String path) throws IOException {
         URI address = prefix.resolve(path);
         HttpRequest.Builder request = HttpRequest.newBuilder(address).timeout(TIMEOUT);
@@ -75,6 +84,9 @@ public final class HttpTiles implements TileSource {
         var asked = client.sendAsync(request.GET().build(), HttpResponse.BodyHandlers.ofByteArray());
         try {
             HttpResponse<byte[]> response = asked.get(WHOLE_MINUTES, TimeUnit.MINUTES);
+            if (path.equals("checkpoint") && isPage(response)) {
+                throw new IOException(address + " answered with a web page, as a proxy does");
+            }
             return switch (response.statusCode()) {
                 case 200 -> Optional.of(response.body());
                 case 404 -> Optional.empty();

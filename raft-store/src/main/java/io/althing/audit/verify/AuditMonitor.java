@@ -155,7 +155,10 @@ public final class AuditMonitor {
         }
         return switch (consistency(ahead.get(), seen.head(), kept.head())) {
             case ProofCheck.Valid valid -> new Check.Behind(kept, seen, true);
-            case ProofCheck.Invalid invalid -> fork(kept, seen, invalid, served);
+            // a new node, or a proxy without its node, has no tiles to refute anything with
+            case ProofCheck.Invalid invalid -> ahead.get().checkpoint().isEmpty()
+                    ? new Check.Behind(kept, seen, false)
+                    : fork(kept, seen, invalid, served);
         };
     }
 

@@ -68,6 +68,15 @@ class AuditMonitorTest {
     }
 
     @Test
+    void a_region_that_lags_is_not_accused_when_the_one_ahead_is_gone() throws IOException {
+        MemoryFiles ahead = MemoryTree.large(1000).files();
+        monitor.check(ahead);
+        ahead.all().clear();
+        assertThat(monitor.check(MemoryTree.large(650).files())).isInstanceOfSatisfying(AuditMonitor.Check.Behind.class,
+                behind -> assertThat(behind.proven()).isFalse());
+    }
+
+    @Test
     void after_a_restart_a_lagging_region_is_not_proven_yet() throws IOException {
         monitor.check(MemoryTree.large(1000).files());
         AuditMonitor restarted = new AuditMonitor(CheckpointReader.unsigned(), memory);
