@@ -12,10 +12,13 @@ import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +34,7 @@ import picocli.CommandLine.Option;
 /** {@code althing audit watch}. */
 @Command(name = "watch", description = {
         "Look at every region's log again and again, keep the newest believed checkpoint in a file of one's own, and raise the alarm when a region shows anything that is not a continuation of it: a rewritten past, a fork between regions, newest entries that no region has any more while most regions answer, a checkpoint without its signatures.",
-        "Ends with exit code 1 at the first alarm, with the evidence beside the file. A region that does not answer is no alarm. Keep the file where the cluster's operators cannot reach it."})
+        "Ends with exit code 1 at the first alarm, with the evidence beside the file, where that of earlier alarms stays. A region that does not answer is no alarm. Keep the file where the cluster's operators cannot reach it."})
 final class WatchCommand implements Callable<Integer> {
     /** For how many seconds all regions may be behind the newest believed checkpoint, as after a restart of the cluster. */
     private static final long PATIENCE = 60;
@@ -171,11 +174,17 @@ final class WatchCommand implements Callable<Integer> {
     private int alarm(Log log, Check.Alarm alarm) {
         Path evidence = state.resolveSibling(state.getFileName() + ".alarm");
         String text = "log: " + log.name() + "\nreason: " + alarm.reason() + "\n\nkept:\n"
-                + alarm.kept().map(note -> new String(note.bytes(), java.nio.charset.StandardCharsets.UTF_8))
+                + alarm.kept().map(note -> new String(note.bytes(), StandardCharsets.UTF_8))
                         .orElse("(nothing)\n")
                 + "\nseen:\n" + alarm.seen().orElse("(nothing)\n");
         try {
-            Files.writeString(evidence, text);
+            byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+            for (int n = 2; Files.exists(evidence) && !Arrays.equals(Files.readAllBytes(evidence), bytes); n++) {
+                evidence = state.resolveSibling(state.getFileName() + ".alarm." + n);
+            }
+            if (!Files.exists(evidence)) {
+                Files.write(evidence, bytes, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+            }
         } catch (IOException e) {
             throw new UserError(ExitCode.REFUSED, "ALARM at " + log.name() + ": " + alarm.reason()
                     + "; the evidence could not be written to " + evidence + ": " + e.getMessage() + "\n" + text, e);
