@@ -32,7 +32,7 @@ public final class DurableFiles {
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(fresh);
         write(fresh, content, StandardOpenOption.CREATE_NEW);
-        inherit(file, fresh, UnaryOperator.identity());
+        inherit(file, fresh);
         publish(fresh, file);
     }
 
@@ -48,6 +48,11 @@ public final class DurableFiles {
         inherit(file, fresh, mode -> mode.contains(PosixFilePermission.GROUP_READ)
                 && !mode.contains(PosixFilePermission.OTHERS_READ) ? OWNER_AND_GROUP : OWNER);
         publish(fresh, file);
+    }
+
+    /** Gives a fresh file the owner, group and permissions of the one that it will replace, if there is one. */
+    public static void inherit(Path file, Path fresh) throws IOException {
+        inherit(file, fresh, UnaryOperator.identity());
     }
 
     /** The permissions come last: with another owner or group they would mean other people. */

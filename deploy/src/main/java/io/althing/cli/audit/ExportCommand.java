@@ -14,7 +14,6 @@ import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -79,10 +78,7 @@ final class ExportCommand implements Callable<Integer> {
             }
             return ExitCode.OK;
         }
-        long count;
-        try (OutputStream file = new BufferedOutputStream(Files.newOutputStream(out.get()))) {
-            count = write(export, file);
-        }
+        long count = OutFile.write(out.get(), file -> write(export, file));
         done(out.get(), count, checkpoint);
         return ExitCode.OK;
     }

@@ -8,10 +8,8 @@ import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.report.AuditReport;
 import io.althing.report.ReportPdf;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Locale;
@@ -52,13 +50,14 @@ final class ReportCommand implements Callable<Integer> {
         long size = trust.checkpoint().head().size();
         String html = new AuditReport(trust, log.demanded(), filter.filter(), clock.instant(),
                 new BundleEntries(log.tiles(), size)).html();
-        if (pdf) {
-            try (OutputStream file = new BufferedOutputStream(Files.newOutputStream(out))) {
+        OutFile.write(out, file -> {
+            if (pdf) {
                 ReportPdf.write(html, file);
+            } else {
+                file.write(html.getBytes(StandardCharsets.UTF_8));
             }
-        } else {
-            Files.writeString(out, html);
-        }
+            return out;
+        });
         if (cluster.json()) {
             cluster.write(JsonNodes.object().put("out", out.toString()).put("size", size).put("root",
                     trust.checkpoint().head().root().base64()));
