@@ -149,14 +149,15 @@ final class ArchiveCommand {
         @Parameters(paramLabel = "DIR", description = "the cold store's directory")
         private Path directory = Path.of("");
 
-        @Option(names = "--entries", paramLabel = "N", description = "how many of the oldest entries, in full bundles of 256 (default: as many as any region moved)")
+        @Option(names = "--entries", paramLabel = "N", description = "how many of the oldest entries, in full bundles of 256 (default: as many as any region moved; all if a region does not say)")
         private Optional<Long> entries = Optional.empty();
 
         @Override
         public Integer call() {
-            long wanted = entries.orElseGet(this::moved);
+            Optional<Long> known = entries.or(this::moved);
             return logs.log(cluster).whenVerified(log -> {
                 long size = log.reader().read(log.checkpoint()).head().size();
+                long wanted = known.orElse(size);
                 if (wanted < 0 || wanted > size) {
                     throw UserError.usage("--entries " + wanted + ": the log has " + size);
                 }
@@ -174,14 +175,15 @@ final class ArchiveCommand {
             });
         }
 
-        private long moved() {
+        /** Empty if a region does not say. */
+        private Optional<Long> moved() {
             if (logs.elsewhere()) {
                 throw UserError.usage("say with --entries N how many of the oldest entries the store is to hold");
             }
             var most = new AtomicLong();
-            Failing.inTurn(cluster, cluster.reader(),
+            int exit = Failing.inTurn(cluster, cluster.reader(),
                     place -> most.accumulateAndGet(standing(cluster, place).path("cold").asLong(), Math::max));
-            return most.get();
+            return exit == ExitCode.OK ? Optional.of(most.get()) : Optional.empty();
         }
     }
 }
