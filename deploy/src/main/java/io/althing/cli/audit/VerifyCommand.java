@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 
 /** {@code althing audit verify}. */
 @Command(name = "verify", description = {
-        "Recompute the log from its entries, check the signatures below its checkpoint, and name whatever is not as they say. Of every region by default; of a directory with --dir (everything in a bundle: receipts, exports, keys); or one receipt with --receipt, which needs no network.",
+        "Recompute the log from its entries, check the signatures below its checkpoint, and name whatever is not as they say. Of every region by default; of a directory with --dir (in a bundle also receipts, entries.jsonl, blobs and keys, but not the CSV); or one receipt with --receipt, which needs no network.",
         "Exit code 0 if nothing is wrong, 1 if something is, 3 if a log cannot be read or has no checkpoint yet, 5 if a bundle is whole but nothing outside it vouches for its keys."})
 final class VerifyCommand implements Callable<Integer> {
     @Mixin

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * Checks a directory that {@link AuditBundle} wrote, all of it that can be checked: the log against its checkpoint, every receipt, every
- * line of the JSON Lines export, every blob and every key. The CSV is a summary and is not looked at.
+ * line of the JSON Lines export, every blob and every key, and that receipts and lines are of the same entries. The CSV is a summary and is not looked at.
  */
 public final class BundleCheck {
     private final TrustPolicy policy;
@@ -70,9 +71,18 @@ public final class BundleCheck {
         EntryReader entries = new BundleEntries(tiles, verified.checkpoint().head().size());
         keys(directory.resolve("keys"), faults);
         blobs(directory.resolve("blobs"), faults);
-        long receipts = receipts(directory.resolve("proofs"), entries, faults);
-        long exported = exported(directory.resolve("entries.jsonl"), entries, faults);
-        return new Outcome(report, receipts, exported, faults);
+        BitSet receipts = receipts(directory.resolve("proofs"), entries, faults);
+        BitSet exported = exported(directory.resolve("entries.jsonl"), entries, faults);
+        if (faults.isEmpty()) {
+            lacking("proofs/", receipts, exported).ifPresent(faults::add);
+            lacking("entries.jsonl", exported, receipts).ifPresent(faults::add);
+        }
+        return new Outcome(report, receipts.cardinality(), exported.cardinality(), faults);
+    }
+
+    private static Optional<String> lacking(String part, BitSet has, BitSet wanted) {
+        return wanted.stream().filter(index -> !has.get(index)).boxed().findFirst().map(index -> part
+                + " lacks entry " + index + ": the export was broken off, or something was taken out");
     }
 
     private static List<Path> files(Path directory) throws IOException {
@@ -108,12 +118,14 @@ public final class BundleCheck {
         }
     }
 
-    private long receipts(Path directory, EntryReader entries, List<String> faults) throws IOException {
-        long good = 0;
+    private BitSet receipts(Path directory, EntryReader entries, List<String> faults) throws IOException {
+        var good = new BitSet();
         for (Path file : files(directory)) {
             Optional<String> fault = receiptFault(file, entries);
             fault.ifPresent(why -> faults.add("proofs/" + file.getFileName() + ": " + why));
-            good += fault.isEmpty() ? 1 : 0;
+            if (fault.isEmpty()) {
+                good.set(Integer.parseInt(file.getFileName().toString().replace(".tlog-proof", "")));
+            }
         }
         return good;
     }
@@ -133,17 +145,18 @@ public final class BundleCheck {
         }
     }
 
-    private static long exported(Path file, EntryReader entries, List<String> faults) throws IOException {
+    private static BitSet exported(Path file, EntryReader entries, List<String> faults) throws IOException {
+        var good = new BitSet();
         if (!Files.exists(file)) {
-            return 0;
+            return good;
         }
-        long good = 0;
         long number = 0;
         try (BufferedReader lines = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
             for (Optional<String> line = next(lines); line.isPresent(); line = next(lines)) {
                 number++;
-                if (isEntry(line.get(), entries)) {
-                    good++;
+                Optional<Long> index = entryOf(line.get(), entries);
+                if (index.isPresent()) {
+                    good.set(Math.toIntExact(index.get()));
                 } else if (faults.size() < AuditVerifier.MAX_FINDINGS) {
                     faults.add("entries.jsonl, line " + number + ": not the log's entry");
                 }
@@ -156,16 +169,17 @@ public final class BundleCheck {
         return Optional.ofNullable(lines.readLine());
     }
 
-    /** Whether the line is byte for byte what an export writes for the entry it names. */
-    private static boolean isEntry(String line, EntryReader entries) {
+    /** The index that the line names, if it is byte for byte what an export writes for that entry. */
+    private static Optional<Long> entryOf(String line, EntryReader entries) {
         try {
             if (CanonicalJson.parse(line.getBytes(StandardCharsets.UTF_8)) instanceof Json.JObject object
                     && object.fields().get("index") instanceof Json.JNumber index) {
-                return AuditExport.line(EntryRecord.of(index.value(), entries.entry(index.value()))).equals(line);
+                String written = AuditExport.line(EntryRecord.of(index.value(), entries.entry(index.value())));
+                return written.equals(line) ? Optional.of(index.value()) : Optional.empty();
             }
-            return false;
+            return Optional.empty();
         } catch (MalformedException | NoSuchElementException e) {
-            return false;
+            return Optional.empty();
         }
     }
 }

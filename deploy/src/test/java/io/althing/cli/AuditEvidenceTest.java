@@ -1,0 +1,126 @@
+package io.althing.cli;
+
+import static io.althing.cli.AuditCommandsTest.REGIONS;
+import static io.althing.cli.AuditCommandsTest.entries;
+import static io.althing.cli.AuditCommandsTest.publish;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.cli.AuditCommandsTest.Site;
+import io.althing.client.Endpoints;
+import io.althing.client.ExitCode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class AuditEvidenceTest {
+    private final Path home;
+    private final StringWriter said = new StringWriter();
+
+    AuditEvidenceTest(@TempDir Path home) throws IOException {
+        this.home = home;
+        publish(entries(3, "digits"), home.resolve("log"), REGIONS);
+        Files.writeString(Files.createDirectories(home.resolve("trust")).resolve("1.tlog-policy"),
+                AuditCommandsTest.policy().text());
+    }
+
+    private int run(String... args) {
+        said.getBuffer().setLength(0);
+        var all = new ArrayList<>(List.of("audit"));
+        all.addAll(List.of(args));
+        all.addAll(List.of("--target", at("endpoints.json")));
+        return Althing.commandLine(List.of(), "audit").setOut(new PrintWriter(said, true))
+                .setErr(new PrintWriter(said, true)).execute(all.toArray(String[]::new));
+    }
+
+    private String at(String name) {
+        return home.resolve(name).toString();
+    }
+
+    private int watch(String log) {
+        return run("watch", "--once", "--state", at("kept"), "--dir", at(log));
+    }
+
+    @Test
+    void a_second_alarm_leaves_the_evidence_of_the_first() throws IOException {
+        publish(entries(3, "rewritten"), home.resolve("fork"), REGIONS);
+        watch("log");
+        watch("fork");
+        Files.writeString(home.resolve("log/checkpoint"), "damaged");
+        watch("log");
+        assertThat(watch("log")).isEqualTo(ExitCode.REFUSED);
+        assertThat(home.resolve("kept.alarm")).content().contains("the log has forked");
+        assertThat(said.toString()).contains("kept.alarm.2");
+        assertThat(home.resolve("kept.alarm.2")).content().contains("damaged");
+        assertThat(home.resolve("kept.alarm.3")).doesNotExist();
+    }
+
+    @Test
+    void the_page_of_a_proxy_is_no_alarm() throws IOException {
+        try (Site proxy = new Site(home.resolve("log"))) {
+            proxy.server().createContext("/audit/checkpoint", asked -> {
+                asked.getResponseHeaders().set("Content-Type", "text/html; charset=utf-8");
+                asked.sendResponseHeaders(200, 0);
+                asked.getResponseBody().write("\n<html>Please sign in</html>".getBytes(StandardCharsets.UTF_8));
+                asked.close();
+            });
+            String url = proxy.address() + "/audit";
+            assertThat(run("watch", "--once", "--state", at("kept"), "--url", url)).isEqualTo(ExitCode.UNREACHABLE);
+            assertThat(run("verify", "--url", url)).isEqualTo(ExitCode.UNREACHABLE);
+            assertThat(said.toString()).contains("a web page");
+        }
+    }
+
+    @Test
+    void a_bundle_that_lacks_a_line_or_a_receipt_is_not_whole() throws IOException {
+        run("export", "--format", "bundle", "--dir", at("log"), "--out", at("bundle"));
+        Path export = home.resolve("bundle/entries.jsonl");
+        List<String> lines = Files.readAllLines(export);
+        Files.write(export, List.of(lines.get(0), lines.get(0), lines.get(2)));
+        assertThat(run("verify", "--dir", at("bundle"))).isEqualTo(ExitCode.REFUSED);
+        assertThat(said.toString()).contains("entries.jsonl lacks entry 1");
+        Files.write(export, lines);
+        Files.delete(home.resolve("bundle/proofs/2.tlog-proof"));
+        assertThat(run("verify", "--dir", at("bundle"))).isEqualTo(ExitCode.REFUSED);
+        assertThat(said.toString()).contains("proofs/ lacks entry 2");
+    }
+
+    @Test
+    void an_earlier_export_or_report_stays_whole_until_the_next_takes_its_place() throws IOException {
+        for (String command : List.of("export", "report")) {
+            Path out = Files.writeString(home.resolve("out.html"), "earlier");
+            Files.setPosixFilePermissions(out, PosixFilePermissions.fromString("rw-------"));
+            try (InputStream earlier = Files.newInputStream(out)) {
+                assertThat(run(command, "--dir", at("log"), "--out", out.toString())).isEqualTo(ExitCode.OK);
+                assertThat(earlier).hasContent("earlier");
+            }
+            assertThat(out).content().contains("set-tag");
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(out))).isEqualTo("rw-------");
+        }
+    }
+
+    @Test
+    void a_refill_is_enough_for_a_region_that_does_not_say_what_it_moved() throws IOException {
+        publish(entries(300, "digits"), home.resolve("long"), REGIONS);
+        try (Site site = new Site(home.resolve("long"))) {
+            URI api = URI.create(site.address());
+            new Endpoints("test", List.of(new Endpoints.RegionEndpoint("eu-west", api, api, Optional.empty(), 0, 0)),
+                    Optional.empty(), Optional.empty()).write(home.resolve("endpoints.json"));
+            assertThat(run("archive", "refill", at("cold"))).isEqualTo(ExitCode.OK);
+        }
+        assertThat(home.resolve("cold/tile/entries/000")).exists();
+    }
+}
