@@ -186,7 +186,7 @@ public final class PrometheusObservations implements Observations {
     @Override
     public Optional<Visits> visits(ModelName model, RolloutId rollout) {
         Optional<Visits> own = parts.own().visits(model, rollout);
-        own.ifPresent(visits -> scrapes(rollout).came(visits.canary(), parts.clock().now()));
+        own.ifPresent(visits -> scrapes(rollout).came(visits, parts.clock().now()));
         return own;
     }
 

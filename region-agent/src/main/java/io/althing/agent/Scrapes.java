@@ -12,17 +12,32 @@ final class Scrapes {
     static final Duration LATEST = Duration.ofSeconds(90);
 
     private final Duration delay;
+    private final Lag canary = new Lag();
+    private final Lag stable = new Lag();
     private boolean hadRequests;
     private boolean hadSeries;
     private boolean awaited;
     private boolean gone;
-    private boolean grew;
-    /** The first check with answers of the canary since the server last counted any. */
-    private Optional<AgentTime> answeredAt = Optional.empty();
-    private boolean overdue;
     private boolean mixed;
     private long stepBegan;
     private Optional<AgentTime> firstOfStep = Optional.empty();
+
+    /** Whether the server counts the answers that the agent sees of one version. */
+    private final class Lag {
+        private boolean grew;
+        /** The first check with answers since the server last counted any. */
+        private Optional<AgentTime> answeredAt = Optional.empty();
+        private boolean overdue;
+
+        void came(Visits.Count users, AgentTime now) {
+            if (grew) {
+                answeredAt = Optional.empty();
+            } else if (answeredAt.isEmpty() && users.arrivals() > users.unanswered()) {
+                answeredAt = Optional.of(now);
+            }
+            overdue = answeredAt.filter(at -> now.since(at.nanos()).compareTo(LATEST.plus(delay)) >= 0).isPresent();
+        }
+    }
 
     /** @param delay how old the counters are that the server is asked for */
     Scrapes(Duration delay) {
@@ -47,11 +62,12 @@ final class Scrapes {
      * @param series whether the answer had any series of the canary's requests
      */
     ArmWindows counted(ArmWindows answer, boolean series, AgentTime askedAt) {
-        grew = answer.canary().requests() > 0;
-        hadRequests |= grew;
-        awaited &= !grew;
+        canary.grew = answer.canary().requests() > 0;
+        stable.grew = answer.stable().requests() > 0;
+        hadRequests |= canary.grew;
+        awaited &= !canary.grew;
         gone = hadRequests && !series;
-        boolean scraped = series && (!hadSeries || grew || answer.stable().requests() > 0);
+        boolean scraped = series && (!hadSeries || canary.grew || stable.grew);
         hadSeries |= series;
         if (!mixed) {
             return answer;
@@ -65,21 +81,18 @@ final class Scrapes {
         return ArmWindows.EMPTY;
     }
 
-    /** Takes in who came to the canary in a check, by the agent's own count; after {@link #counted}. */
-    void came(Visits.Count canary, AgentTime now) {
-        if (grew) {
-            answeredAt = Optional.empty();
-        } else if (answeredAt.isEmpty() && canary.arrivals() > canary.unanswered()) {
-            answeredAt = Optional.of(now);
-        }
-        overdue = answeredAt.filter(at -> now.since(at.nanos()).compareTo(LATEST.plus(delay)) >= 0).isPresent();
+    /** Takes in who came in a check, by the agent's own count; after {@link #counted}. */
+    void came(Visits visits, AgentTime now) {
+        canary.came(visits.canary(), now);
+        stable.came(visits.stable(), now);
     }
 
-    /** Why the canary may have had requests that were not counted; empty if nothing says so. */
+    /** Why a version may have had requests that were not counted; empty if nothing says so. */
     Optional<String> missing() {
-        if (gone || overdue) {
+        if (gone || canary.overdue || stable.overdue) {
             return Optional.of("Prometheus " + (gone ? "has no series of" : "has not counted")
-                    + " the canary's latest requests; check that it still gets their samples");
+                    + (gone || canary.overdue ? " the canary's" : " the stable version's")
+                    + " latest requests; check that it still gets their samples");
         }
         return awaited
                 ? Optional.of("Prometheus has counted no request of the canary since the agent started")

@@ -123,6 +123,19 @@ class LaggingScrapesTest {
     }
 
     @Test
+    void no_step_passes_while_only_the_canary_is_still_counted() {
+        checkAfter(30);
+        checkAfter(30);
+        prometheus.countsStable = false;
+        IntStream.range(0, 3).forEach(check -> checkAfter(5));
+        AnalysisState blind = checkAfter(5);
+        assertThat(blind.finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
+        assertThat(blind.words()).contains("has not counted the stable version's latest requests");
+        prometheus.countsStable = true;
+        assertThat(checkAfter(5).finding()).isEqualTo(AnalysisState.Finding.CONTINUE);
+    }
+
+    @Test
     void a_lull_holds_up_no_step() {
         checkAfter(30);
         assertThat(IntStream.range(0, 5).mapToObj(check -> checkAfter(0).finding()).toList())

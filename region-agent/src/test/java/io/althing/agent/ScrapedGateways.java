@@ -21,6 +21,7 @@ import java.util.function.LongSupplier;
 final class ScrapedGateways implements AutoCloseable {
     Duration scrapeInterval = Duration.ZERO;
     boolean latencies = true;
+    boolean countsStable = true;
     /** Whether the last scrape failed, so that the server has no series. */
     volatile boolean down;
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -40,7 +41,7 @@ final class ScrapedGateways implements AutoCloseable {
     }
 
     void answered(Arm arm, long nanos) {
-        requests[arm.ordinal()]++;
+        requests[arm.ordinal()] += arm == Arm.CANARY || countsStable ? 1 : 0;
         if (nanos - scrapedAt >= scrapeInterval.toNanos()) {
             scrapedAt = nanos;
             scraped = requests.clone();
