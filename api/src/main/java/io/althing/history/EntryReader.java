@@ -18,7 +18,26 @@ record EntryReader(AuditSearch search, AuditEntryCodec codec) {
 
     /** All entries that pass the filter, oldest first. */
     List<LogEntry> all(EntryFilter filter) {
-        return walk(filter, AuditSearch.Order.OLDEST_FIRST, Optional.empty(), AT_ONCE).toList();
+        return from(0, filter);
+    }
+
+    /** Those of them in which an event of one of these types happened. */
+    List<LogEntry> all(EntryFilter filter, List<Class<? extends Event>> types) {
+        return from(0, filter, types);
+    }
+
+    /** The entries from this place on that pass the filter, oldest first. Without an index, a filter's times keep no entry from being read. */
+    List<LogEntry> from(long auditIndex, EntryFilter filter) {
+        return walk(filter, AuditSearch.Order.OLDEST_FIRST, Optional.of(auditIndex), AT_ONCE).toList();
+    }
+
+    /** Those of them in which an event of one of these types happened. */
+    List<LogEntry> from(long auditIndex, EntryFilter filter, List<Class<? extends Event>> types) {
+        var found = new TreeMap<Long, LogEntry>();
+        for (Class<? extends Event> type : types) {
+            from(auditIndex, with(filter, type)).forEach(entry -> found.put(entry.auditIndex(), entry));
+        }
+        return List.copyOf(found.values());
     }
 
     /** The entries with such an event, oldest first, for one who reads them all and keeps none. */
@@ -62,14 +81,5 @@ record EntryReader(AuditSearch search, AuditEntryCodec codec) {
 
     private static EntryFilter with(EntryFilter filter, Class<? extends Event> type) {
         return filter.with(EntryField.EVENT, AuditEntryCodec.eventType(type));
-    }
-
-    /** Those of them in which an event of one of these types happened. */
-    List<LogEntry> all(EntryFilter filter, List<Class<? extends Event>> types) {
-        var found = new TreeMap<Long, LogEntry>();
-        for (Class<? extends Event> type : types) {
-            all(with(filter, type)).forEach(entry -> found.put(entry.auditIndex(), entry));
-        }
-        return List.copyOf(found.values());
     }
 }

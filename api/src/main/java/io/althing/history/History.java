@@ -37,6 +37,7 @@ public final class History {
 
     private static final List<Class<? extends Event>> SERVING = List.of(Event.TargetChanged.class,
             Event.ActualReported.class);
+    private static final List<Class<? extends Event>> REMOVAL = List.of(Event.RegionRemoved.class);
     private static final int FIRST_REPORTS = 32;
 
     private final RegistryStore store;
@@ -98,8 +99,8 @@ public final class History {
 
     /** Which versions regions served at that instant. */
     public List<Period> periods(ModelName model, Instant at) {
-        Stream<Region> removed = removals().stream().flatMap(entry -> entry.events(Event.RegionRemoved.class))
-                .map(Event.RegionRemoved::region);
+        Stream<Region> removed = log.all(EntryFilter.ALL.between(Optional.of(at), Optional.empty()), REMOVAL).stream()
+                .flatMap(entry -> entry.events(Event.RegionRemoved.class)).map(Event.RegionRemoved::region);
         Stream<Region> present = read(state -> state.all(Table.TARGETS, model + "/")).stream()
                 .map(ServingTarget::region);
         return Stream.concat(removed, present).distinct().sorted().flatMap(region -> {
@@ -163,7 +164,9 @@ public final class History {
 
     /** A region that was lost reports no end of what it served, and its removal need not name the model. */
     private List<LogEntry> withRemovals(List<LogEntry> entries) {
-        return inOrder(Stream.concat(entries.stream(), removals().stream()));
+        Stream<LogEntry> removals = entries.stream().map(LogEntry::auditIndex).min(Long::compare).stream()
+                .flatMap(first -> log.from(first, EntryFilter.ALL, REMOVAL).stream());
+        return inOrder(Stream.concat(entries.stream(), removals));
     }
 
     private static List<LogEntry> inOrder(Stream<LogEntry> entries) {
@@ -172,16 +175,17 @@ public final class History {
         return List.copyOf(all.values());
     }
 
-    private List<LogEntry> removals() {
-        return log.all(EntryFilter.ALL, List.of(Event.RegionRemoved.class));
-    }
-
     private static EntryFilter of(ModelName model) {
         return EntryFilter.ALL.with(EntryField.MODEL, model.value());
     }
 
     private List<LogEntry> named(Rollout rollout) {
-        return log.all(EntryFilter.ALL.with(EntryField.ROLLOUT, rollout.id().value()));
+        EntryFilter filter = EntryFilter.ALL.with(EntryField.ROLLOUT, rollout.id().value());
+        long request = log.upTo(Long.MAX_VALUE, filter, Event.RolloutRequested.class)
+                .filter(entry -> entry.events(Event.RolloutRequested.class)
+                        .anyMatch(requested -> requested.rollout().equals(rollout.id())))
+                .findFirst().map(LogEntry::auditIndex).orElse(0L);
+        return log.from(request, filter);
     }
 
     /** What became of the version since the request: in each region while that had it, and who requested it or rolled it back. */
@@ -190,10 +194,10 @@ public final class History {
                 read(state -> state.all(Table.REGIONS, "")).stream().map(RegionRecord::region)).distinct();
         Stream<LogEntry> served = regions.flatMap(region -> named.stream().limit(1)
                 .flatMap(request -> new RegionLog(log, rollout.model(), region).having(rollout, request).stream()));
-        List<LogEntry> asked = log.all(of(rollout.model()).with(EntryField.VERSION, rollout.version().value())
-                .between(Optional.of(rollout.requestedAt()), Optional.empty()),
-                List.of(Event.RolloutRequested.class, Event.ModelRolledBack.class));
-        return inOrder(Stream.concat(served, asked.stream()));
+        EntryFilter version = of(rollout.model()).with(EntryField.VERSION, rollout.version().value());
+        Stream<LogEntry> asked = named.stream().limit(1).flatMap(request -> log.from(request.auditIndex(), version,
+                List.of(Event.RolloutRequested.class, Event.ModelRolledBack.class)).stream());
+        return inOrder(Stream.concat(served, asked));
     }
 
     /** The rollouts that brought what the entries tell of. */

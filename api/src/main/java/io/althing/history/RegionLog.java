@@ -44,7 +44,8 @@ record RegionLog(EntryReader log, ModelName model, Region region) {
         while (start.isPresent()) {
             Optional<LogEntry> end = reports(log.after(start.get(), always, Event.ActualReported.class))
                     .filter(entry -> isRidOf(rollout.version(), entry)).findFirst();
-            log.all(between(start.map(LogEntry::time), end.map(last -> last.time().plusMillis(1))),
+            log.from(request.auditIndex(),
+                    between(start.map(LogEntry::time), end.map(last -> last.time().plusMillis(1))),
                     List.of(Event.TargetChanged.class, Event.ActualReported.class)).stream()
                     .filter(entry -> report(entry).isPresent() || targets(entry).findAny().isPresent())
                     .forEach(all::add);
