@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.serving.ActualWeights;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,18 @@ class HinderedBanditTest extends UsersStory {
         assertThat(world.weight(AP)).isBetween(500, 5_000);
 
         users.turnedAway = 0;
+        world.until("more traffic", () -> world.weight(AP) > 5_000);
+    }
+
+    @Test
+    void the_new_version_gets_no_more_traffic_until_a_closed_window_opens() {
+        policy("bandit: {metric: accuracy, duration: 5m}", "interval: 1s, maxDuration: 10m", ACCURACY,
+                "gates: {windows: [{kind: deny, schedule: \"1 12 * * *\", duration: 1m}]}");
+        world.sleeps(Duration.ofSeconds(56));
+        rollsOutFor(12);
+        assertThat(world.weight(AP)).isBetween(500, 5_000);
+
+        world.sleeps(Duration.ofSeconds(52));
         world.until("more traffic", () -> world.weight(AP) > 5_000);
     }
 }

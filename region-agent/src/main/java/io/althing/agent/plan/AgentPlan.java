@@ -110,6 +110,11 @@ public record AgentPlan(List<AgentAction> actions, Map<String, RuntimeException>
             return AgentPlan.halted(view, rollout);
         }
 
+        /** Whether it is halted, or outside this region's windows. */
+        boolean held(Rollout rollout) {
+            return AgentPlan.held(view, now.wall()).contains(rollout.id());
+        }
+
         /** Says something unless it is on the way, was answered for good, or nobody would hear it. */
         List<AgentAction> tell(String requestId, String lane, Command command) {
             return tell(requestId, lane, command, 0);

@@ -74,8 +74,7 @@ final class AnalysisPlan {
         boolean seen = let || convinces(part, state);
         RegionEvidence evidence = now.team().after(part.part().lastCheck(), state.evidence());
         boolean later = evidence.check() > part.part().lastCheck();
-        if (!news || !sound || !seen || !later || !paused(now, part, state)
-                || AgentPlan.held(now.view(), now.now().wall()).contains(part.rollout().id())) {
+        if (!news || !sound || !seen || !later || !paused(now, part, state) || now.held(part.rollout())) {
             return List.of();
         }
         return report(now, part, part.part().step(), evidence, promotable, state.figures());

@@ -84,11 +84,11 @@ public final class TargetPlan {
         return Optional.ofNullable(now.local().analyses().get(share.rollout())).map(AnalysisState::chosen).orElse(HALF);
     }
 
-    /** A rollout that is halted gets no more than it has, nor does one whose analysis would let no step pass or has had no check since a restart. */
+    /** A rollout that is held gets no more than it has, nor does one whose analysis would let no step pass or has had no check since a restart. */
     private static int most(AgentPlan.Situation now, RegionView.Part part, ServingTarget.CanaryShare share) {
         boolean hindered = Optional.ofNullable(now.local().analyses().get(share.rollout()))
                 .filter(state -> !state.finding().sound() || state.stepCanary() + state.stepStable() == 0).isPresent();
-        return now.halted(part.rollout()) || hindered
+        return now.held(part.rollout()) || hindered
                 ? now.local().actual(part.rollout().model()).canary()
                         .filter(running -> running.rollout().equals(share.rollout()))
                         .map(running -> Math.min(running.weightBasisPoints(), share.weightBasisPoints())).orElse(0)
