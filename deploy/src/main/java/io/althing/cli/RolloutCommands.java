@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiProblemException;
 import io.althing.client.ApiRequest;
-import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.Listing;
@@ -30,6 +29,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "rollout", mixinStandardHelpOptions = true, description = "Request, watch and steer rollouts.")
 final class RolloutCommands {
     private static final int MOST_DAYS = 3650;
+    private static final String REVISION = "only if the rollout is still at this revision, which `rollout show` prints";
     private static final int APPROVAL_TRIES = 10;
 
     private final InstantSource clock = InstantSource.system();
@@ -120,6 +120,7 @@ final class RolloutCommands {
         ApiClient client = cluster.reader();
         return cluster.print(client.need(ApiRequest.get("/v1/rollouts/" + rollout)), (json, out) -> {
             Views.rollout(json, RolloutShares.read(client, json), out);
+            out.println("revision " + Views.text(json.path("rollout"), "revision"));
             json.path("waits").properties().stream()
                     .filter(wait -> Views.text(wait.getValue(), "rule").endsWith("evidence"))
                     .forEach(wait -> analysis(client, wait.getKey(), rollout)
@@ -182,14 +183,14 @@ final class RolloutCommands {
     int approve(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
             @Option(names = "--comment", defaultValue = "", description = "a word with it; kept in the audit log") String comment) {
         return act(cluster, cluster.client("approver-1"), rollout, "approve",
-                JsonNodes.object().put("meaning", "approve").put("comment", comment));
+                JsonNodes.object().put("meaning", "approve").put("comment", comment), Optional.empty());
     }
 
     @Command(description = "Reject a rollout that waits for approval; this ends it.")
     int reject(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
             @Option(names = "--comment", required = true, description = "why; kept in the audit log") String comment) {
         return act(cluster, cluster.client("approver-1"), rollout, "approve",
-                JsonNodes.object().put("meaning", "reject").put("comment", comment));
+                JsonNodes.object().put("meaning", "reject").put("comment", comment), Optional.empty());
     }
 
     @Command(description = "Stop a rollout where it is.")
@@ -201,14 +202,18 @@ final class RolloutCommands {
 
     @Command(description = "Let a paused rollout go on.")
     int resume(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
-            @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason) {
-        return act(cluster, cluster.client("operator"), rollout, "resume", JsonNodes.object().put("reason", reason));
+            @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason,
+            @Option(names = "--revision", paramLabel = "N", description = REVISION) Optional<Long> seen) {
+        return act(cluster, cluster.client("operator"), rollout, "resume", JsonNodes.object().put("reason", reason),
+                seen);
     }
 
     @Command(description = "Pass the pauses in which a rollout waits for a person, and, with a reason, closed windows.")
     int promote(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
-            @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason) {
-        return act(cluster, cluster.client("operator"), rollout, "promote", JsonNodes.object().put("reason", reason));
+            @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason,
+            @Option(names = "--revision", paramLabel = "N", description = REVISION) Optional<Long> seen) {
+        return act(cluster, cluster.client("operator"), rollout, "promote", JsonNodes.object().put("reason", reason),
+                seen);
     }
 
     @Command(description = "End a rollout and return to the stable version.")
@@ -224,11 +229,12 @@ final class RolloutCommands {
         return exit;
     }
 
-    private static int act(ClusterOptions cluster, ApiClient client, RolloutId rollout, String verb, JsonNode body) {
+    private static int act(ClusterOptions cluster, ApiClient client, RolloutId rollout, String verb, JsonNode body,
+            Optional<Long> seen) {
         // each person's approval counts, but two people who answer the same pause must end only one
         for (int left = verb.equals("approve") ? APPROVAL_TRIES : 1;; left--) {
-            ApiResponse now = client.need(ApiRequest.get("/v1/rollouts/" + rollout));
-            ApiRequest call = verb(rollout, verb, body).ifMatch(now.json().path("rollout").path("revision").asLong());
+            ApiRequest call = verb(rollout, verb, body).ifMatch(seen.orElseGet(() -> client
+                    .need(ApiRequest.get("/v1/rollouts/" + rollout)).json().path("rollout").path("revision").asLong()));
             try {
                 return cluster.print(client.need(call), Views::rolloutHead);
             } catch (ApiProblemException e) {
@@ -236,7 +242,8 @@ final class RolloutCommands {
                     throw e;
                 }
                 if (left == 1) {
-                    throw e.saying("the rollout changed at the same moment, so nothing was done; look at it with"
+                    throw e.saying(seen.map(at -> "the rollout is no longer at revision " + at)
+                            .orElse("the rollout changed at the same moment") + ", so nothing was done; look at it with"
                             + " `althing rollout show " + rollout + "`, then repeat the command if it is still needed");
                 }
             }
