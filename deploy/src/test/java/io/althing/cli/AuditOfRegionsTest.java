@@ -151,6 +151,21 @@ class AuditOfRegionsTest {
     }
 
     @Test
+    void a_bundle_still_verifies_after_a_region_that_did_not_sign_it_was_removed() throws IOException {
+        String log = published("log", entries(2, "digits"));
+        assertThat(audit("export", "--format", "bundle", "--dir", log, "--out", at("bundle"))).isZero();
+        Files.write(home.resolve("trust/2.tlog-policy"), AuditCommandsTest.policy().text().lines()
+                .filter(line -> !line.startsWith("witness us-east")).map(line -> line.replace(" us-east", ""))
+                .toList());
+
+        assertThat(audit("verify", "--dir", at("bundle"))).as(said.toString()).isZero();
+        assertThat(audit("verify", "--dir", at("bundle"), "--policy", at("trust"))).isZero();
+        assertThat(said.toString()).contains("an earlier version of the trust policy");
+        assertThat(audit("verify", "--dir", at("bundle"), "--policy", at("trust/2.tlog-policy")))
+                .as("the bundle's own policy vouches for no key").isEqualTo(ExitCode.REFUSED);
+    }
+
+    @Test
     void a_bundle_that_macOS_has_opened_or_packed_is_as_good_as_before() throws IOException {
         String log = published("log", entries(2, "digits"));
         assertThat(audit("export", "--format", "bundle", "--dir", log, "--out", at("bundle"))).isZero();

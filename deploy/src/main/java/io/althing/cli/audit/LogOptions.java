@@ -3,6 +3,7 @@ package io.althing.cli.audit;
 import io.althing.audit.HttpTiles;
 import io.althing.audit.note.CheckpointReader;
 import io.althing.audit.note.TrustPolicy;
+import io.althing.audit.verify.BundleCheck;
 import io.althing.audit.verify.DirectoryTiles;
 import io.althing.cli.ClusterOptions;
 import io.althing.client.ApiClient;
@@ -134,7 +135,9 @@ final class LogOptions {
     /** What somebody keeps is checked by the version it was made under, since the log may have got other keys; a region's log by the newest. */
     private static TrustPolicy madeUnder(List<TrustPolicy> versions, Path kept, ClusterOptions cluster) {
         Optional<byte[]> checkpoint = Failing.at(kept.toString(), new DirectoryTiles(kept)::checkpoint);
-        TrustPolicy found = checkpoint.map(bytes -> TrustPolicies.believing(versions, bytes))
+        boolean bundle = Files.isRegularFile(kept.resolve("policy"));
+        TrustPolicy found = checkpoint.map(bytes -> TrustPolicies.believing(versions, bytes,
+                version -> !bundle || Failing.at(kept.toString(), () -> new BundleCheck(version).knowsKeys(kept))))
                 .orElse(versions.getFirst());
         if (!found.equals(versions.getFirst()) && !cluster.json()) {
             cluster.err().println(

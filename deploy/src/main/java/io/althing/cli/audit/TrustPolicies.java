@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Trust policies as files: one file, or a directory of versions {@code 1.tlog-policy}, {@code 2.tlog-policy}, …. */
@@ -44,9 +45,15 @@ final class TrustPolicies {
 
     /** The newest version that believes the checkpoint; the newest of all if none does. */
     static TrustPolicy believing(List<TrustPolicy> versions, byte[] checkpoint) {
-        return versions.stream()
-                .filter(version -> new TrustCheck(version).evaluate(checkpoint) instanceof Trust.Trusted).findFirst()
-                .orElse(versions.getFirst());
+        return believing(versions, checkpoint, version -> true);
+    }
+
+    /** The same, but those that fit go first. */
+    static TrustPolicy believing(List<TrustPolicy> versions, byte[] checkpoint, Predicate<TrustPolicy> fits) {
+        Predicate<TrustPolicy> believes = version -> new TrustCheck(version)
+                .evaluate(checkpoint) instanceof Trust.Trusted;
+        return versions.stream().filter(believes.and(fits)).findFirst()
+                .or(() -> versions.stream().filter(believes).findFirst()).orElse(versions.getFirst());
     }
 
     private static TrustPolicy parsed(Path file) {

@@ -99,6 +99,18 @@ public final class BundleCheck {
         return name.equals(".DS_Store") || name.startsWith("._");
     }
 
+    /**
+     * Whether the policy names every key of a bundle. A later version may believe its checkpoint, too, and yet lack one of its cosigners.
+     *
+     * @throws IOException
+     *             if a file cannot be read
+     */
+    public boolean knowsKeys(Path directory) throws IOException {
+        List<String> faults = new ArrayList<>();
+        keys(directory.resolve("keys"), faults);
+        return faults.isEmpty();
+    }
+
     private void keys(Path directory, List<String> faults) throws IOException {
         for (Path file : files(directory)) {
             String vkey = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
