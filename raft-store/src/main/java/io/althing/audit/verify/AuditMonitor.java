@@ -93,8 +93,9 @@ public final class AuditMonitor {
      */
     public Check checkLast(TileSource source) throws IOException {
         Optional<byte[]> served = source.checkpoint();
+        boolean shown = ahead.isPresent();
         Check check = check(source, served);
-        return check instanceof Check.Behind behind && !behind.proven()
+        return !shown && check instanceof Check.Behind behind && !behind.proven()
                 ? alarm("no log that answers has the " + behind.kept().head().size()
                         + " entries that were believed before; this one has " + behind.seen().head().size(), served)
                 : check;
@@ -153,13 +154,30 @@ public final class AuditMonitor {
         if (ahead.isEmpty()) {
             return new Check.Behind(kept, seen, false);
         }
-        return switch (consistency(ahead.get(), seen.head(), kept.head())) {
-            case ProofCheck.Valid valid -> new Check.Behind(kept, seen, true);
-            // a new node, or a proxy without its node, has no tiles to refute anything with
-            case ProofCheck.Invalid invalid -> ahead.get().checkpoint().isEmpty()
-                    ? new Check.Behind(kept, seen, false)
-                    : fork(kept, seen, invalid, served);
-        };
+        TileSource longer = ahead.get();
+        try {
+            if (!(consistency(longer, seen.head(), kept.head()) instanceof ProofCheck.Invalid invalid)) {
+                return new Check.Behind(kept, seen, true);
+            }
+            if (answers(longer)) {
+                return fork(kept, seen, invalid, served);
+            }
+        } catch (IOException e) {
+            if (answers(longer)) {
+                throw e;
+            }
+        }
+        // a node that is down or new, or a proxy without its node, has no tiles to refute anything with
+        ahead = Optional.empty();
+        return new Check.Behind(kept, seen, false);
+    }
+
+    private static boolean answers(TileSource source) {
+        try {
+            return source.checkpoint().isPresent();
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private Check fork(Checkpoint kept, Checkpoint seen, ProofCheck.Invalid why, byte[] served) throws IOException {

@@ -3,9 +3,12 @@ package io.althing.audit.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.althing.audit.EntryBundle;
 import io.althing.audit.Keys;
 import io.althing.audit.MemoryFiles;
 import io.althing.audit.MemoryTree;
+import io.althing.audit.Tile;
+import io.althing.audit.TileSource;
 import io.althing.audit.Vectors;
 import io.althing.audit.note.Checkpoint;
 import io.althing.audit.note.CheckpointReader;
@@ -74,6 +77,54 @@ class AuditMonitorTest {
         ahead.all().clear();
         assertThat(monitor.check(MemoryTree.large(650).files())).isInstanceOfSatisfying(AuditMonitor.Check.Behind.class,
                 behind -> assertThat(behind.proven()).isFalse());
+    }
+
+    @Test
+    void entries_are_missed_although_the_region_that_had_them_does_not_answer() throws IOException {
+        var ahead = new Flaky(MemoryTree.large(1000).files());
+        monitor.check(ahead);
+        MemoryFiles shortened = MemoryTree.large(650).files();
+
+        ahead.failing = "tile";
+        assertThatThrownBy(() -> monitor.checkLast(shortened)).as("it still shows the kept tree")
+                .isInstanceOf(IOException.class);
+
+        ahead.failing = "";
+        assertThat(monitor.checkLast(shortened)).as("it showed the kept tree a moment ago")
+                .isInstanceOf(AuditMonitor.Check.Behind.class);
+        assertThat(monitor.checkLast(shortened)).isInstanceOf(AuditMonitor.Check.Alarm.class);
+    }
+
+    private static final class Flaky implements TileSource {
+        private final TileSource files;
+        /** How the paths begin that cannot be read. */
+        private String failing = "none";
+
+        Flaky(TileSource files) {
+            this.files = files;
+        }
+
+        private TileSource at(String path) throws IOException {
+            if (path.startsWith(failing)) {
+                throw new IOException("no answer");
+            }
+            return files;
+        }
+
+        @Override
+        public Optional<byte[]> checkpoint() throws IOException {
+            return at("checkpoint").checkpoint();
+        }
+
+        @Override
+        public Optional<byte[]> tile(Tile tile) throws IOException {
+            return at(tile.path()).tile(tile);
+        }
+
+        @Override
+        public Optional<byte[]> bundle(EntryBundle bundle) throws IOException {
+            return at(bundle.path()).bundle(bundle);
+        }
     }
 
     @Test
