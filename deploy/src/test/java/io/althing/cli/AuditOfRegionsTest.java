@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -163,6 +164,16 @@ class AuditOfRegionsTest {
         assertThat(said.toString()).contains("an earlier version of the trust policy");
         assertThat(audit("verify", "--dir", at("bundle"), "--policy", at("trust/2.tlog-policy")))
                 .as("the bundle's own policy vouches for no key").isEqualTo(ExitCode.REFUSED);
+    }
+
+    @Test
+    @Timeout(10)
+    void a_monitor_whose_token_has_expired_ends_instead_of_staying_blind() throws IOException {
+        answer(region("us-east", entries(2, "digits")), "/audit/checkpoint", 401, new byte[]{'{', '}'});
+        region("eu-west", entries(2, "digits")).close();
+
+        assertThat(audit("watch", "--every", "60", "--state", at("kept"))).isEqualTo(ExitCode.UNREACHABLE);
+        assertThat(said.toString()).contains("us-east refuses the token").doesNotContain("ALARM");
     }
 
     @Test

@@ -49,6 +49,15 @@ public final class HttpTiles implements TileSource {
         this.prefix = prefix.toString().endsWith("/") ? prefix : URI.create(prefix + "/");
     }
 
+    /** The server wants a token, or another one: asking again does not help. */
+    public static final class Unauthorized extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private Unauthorized(String message) {
+            super(message);
+        }
+    }
+
     @Override
     public Optional<byte[]> checkpoint() throws IOException {
         try {
@@ -90,6 +99,7 @@ public final class HttpTiles implements TileSource {
             return switch (response.statusCode()) {
                 case 200 -> Optional.of(response.body());
                 case 404 -> Optional.empty();
+                case 401 -> throw new Unauthorized(address + " answered 401");
                 default -> throw new IOException(address + " answered " + response.statusCode());
             };
         } catch (ExecutionException e) {

@@ -1,6 +1,7 @@
 package io.althing.cli.audit;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.audit.HttpTiles;
 import io.althing.audit.json.MalformedException;
 import io.althing.audit.note.CheckpointReader;
 import io.althing.audit.verify.AuditMonitor;
@@ -34,9 +35,9 @@ import picocli.CommandLine.Option;
 /** {@code althing audit watch}. */
 @Command(name = "watch", description = {
         "Look at every region's log again and again, keep the newest believed checkpoint in a file of one's own, and raise the alarm when a region shows anything that is not a continuation of it: a rewritten past, a fork between regions, newest entries that no region has any more while most regions answer, a checkpoint without its signatures.",
-        "Ends with exit code 1 at the first alarm, with the evidence beside the file, where that of earlier alarms stays. A region that does not answer is no alarm. Keep the file where the cluster's operators cannot reach it."})
+        "Ends with exit code 1 at the first alarm, with the evidence beside the file, where that of earlier alarms stays. A region that does not answer is no alarm. Ends with exit code 3 once no region can be read for a minute and one refuses the token. Keep the file where the cluster's operators cannot reach it."})
 final class WatchCommand implements Callable<Integer> {
-    /** For how many seconds all regions may be behind the newest believed checkpoint, as after a restart of the cluster. */
+    /** For how many seconds all regions may be behind the newest believed checkpoint, as after a restart of the cluster, or refuse the token. */
     private static final long PATIENCE = 60;
 
     @Mixin
@@ -55,6 +56,9 @@ final class WatchCommand implements Callable<Integer> {
     private boolean once;
 
     private final Map<String, String> said = new HashMap<>();
+    /** A log that refused the token in this round. */
+    private Optional<String> refusing = Optional.empty();
+    private long refusedFor;
 
     @Override
     public Integer call() throws InterruptedException {
@@ -93,8 +97,20 @@ final class WatchCommand implements Callable<Integer> {
             if (once) {
                 return answered ? ExitCode.OK : ExitCode.UNREACHABLE;
             }
+            endIfShutOut(answers);
         } while (!never.await(Duration.ofSeconds(every).toMillis(), TimeUnit.MILLISECONDS));
         return ExitCode.OK;
+    }
+
+    /** Regions come back by themselves, a token does not; and a watch that runs is taken for one that sees. */
+    private void endIfShutOut(int answers) {
+        refusedFor = answers == 0 && refusing.isPresent() ? refusedFor + every : 0;
+        if (refusedFor >= PATIENCE) {
+            throw new UserError(ExitCode.UNREACHABLE, "nothing is watched: " + refusing.orElseThrow()
+                    + " refuses the token, and no other log answers. If it has expired, start again with a new one"
+                    + " (`althing token issue NAME`) and the same --state");
+        }
+        refusing = Optional.empty();
     }
 
     /** The file of one's own. If it fails there is nothing to hold the logs against: that ends the watch and accuses none of them. */
@@ -139,6 +155,9 @@ final class WatchCommand implements Callable<Integer> {
             tell(log, check);
             return Optional.of(check);
         } catch (IOException e) {
+            if (e instanceof HttpTiles.Unauthorized) {
+                refusing = Optional.of(log.name());
+            }
             say(log, "unreachable", "no answer (" + Failing.why(e) + "); nothing is known of it now");
             return Optional.empty();
         }
