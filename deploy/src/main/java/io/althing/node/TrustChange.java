@@ -17,7 +17,7 @@ import java.util.TreeMap;
 
 /**
  * The next version of a cluster's trust policy, and the private key it is about. Nothing that exists is changed: a replaced key file is
- * kept under the number of the last version that named it.
+ * kept under the number of the last version that named it, and under a further number if a change that was broken off left it.
  *
  * @param home the directory that {@code althing cluster init} wrote
  */
@@ -96,6 +96,9 @@ public record TrustChange(Path home) {
         Path file = home.resolve("keys").resolve(name + ".key");
         if (Files.exists(file)) {
             Path former = file.resolveSibling(name + "-" + now.newest() + ".key");
+            for (int n = 2; Files.exists(former); n++) {
+                former = file.resolveSibling(name + "-" + now.newest() + "." + n + ".key");
+            }
             GitIgnore.file(former);
             Files.move(file, former);
         }

@@ -3,9 +3,11 @@ package io.althing.node;
 import io.althing.audit.note.NoteKey;
 import io.althing.audit.note.TrustPolicy;
 import io.althing.checkpoint.TrustVersions;
+import io.althing.files.DurableFiles;
 import io.althing.files.EditedText;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -58,7 +60,7 @@ public record TrustFiles(Path directory) {
         for (var version : trust.texts().entrySet()) {
             Path file = directory.resolve(version.getKey() + ".tlog-policy");
             if (!Files.exists(file)) {
-                Files.writeString(file, version.getValue());
+                DurableFiles.replace(file, version.getValue().getBytes(StandardCharsets.UTF_8));
             }
         }
     }

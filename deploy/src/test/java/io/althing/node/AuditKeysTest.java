@@ -115,6 +115,20 @@ class AuditKeysTest {
     }
 
     @Test
+    void a_change_that_stopped_between_key_and_policy_can_be_repeated_and_loses_no_key() throws Exception {
+        String first = Files.readString(home.resolve("keys/log.key"));
+        new TrustChange(home).write(new Step.ReplaceLog());
+        String unnamed = Files.readString(home.resolve("keys/log.key"));
+        Files.delete(home.resolve("trust/2.tlog-policy"));
+
+        TrustVersions next = new TrustChange(home).write(new Step.ReplaceLog());
+
+        assertThat(next.isActive(keys("us-east.cosigner").log().key())).isTrue();
+        assertThat(home.resolve("keys/log-1.key")).hasContent(first);
+        assertThat(home.resolve("keys/log-1.2.key")).hasContent(unnamed);
+    }
+
+    @Test
     void a_policy_that_comes_before_its_log_key_waits_for_the_key() throws Exception {
         AuditKeys started = keys("us-east.cosigner");
         var used = new ArrayList<Integer>();
