@@ -32,14 +32,13 @@ public final class Gateway implements TrafficRouter {
     private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
     private static final long START_SECONDS = 120;
     private static final long STOP_SECONDS = 10;
-    /** After so long, a model that does not load keeps callers from the others no more. */
+    /** So long after the first model is served, one that does not load keeps callers from the others no more. */
     private static final Duration RESTORING = Duration.ofMinutes(5);
 
     private final GatewaySettings settings;
     private final GatewayParts parts;
     private final Hosting hosting;
     private final Fenced fenced;
-    private final long madeAt;
     /** Held while traffic changes or a version is taken out of the table, never while one is loaded or waited for. */
     private final Object changes = new Object();
     private final Map<String, ModelRoute> routes = new ConcurrentHashMap<>();
@@ -47,6 +46,7 @@ public final class Gateway implements TrafficRouter {
     private final Set<String> known = ConcurrentHashMap.newKeySet();
     /** What the region serves. It does not grow while the gateway is ready, so that one more model keeps nobody from the others. */
     private volatile Set<String> expected = Set.of();
+    private volatile long servingSince;
     private final Map<String, Supplier<String>> pages = new ConcurrentHashMap<>();
     private final Map<String, List<ArmOverride>> testers = new ConcurrentHashMap<>();
     private final List<String> deployments = new CopyOnWriteArrayList<>();
@@ -57,7 +57,6 @@ public final class Gateway implements TrafficRouter {
     public Gateway(GatewaySettings settings, GatewayParts parts) {
         this.settings = settings;
         this.parts = parts;
-        this.madeAt = parts.chance().nanoClock().getAsLong();
         this.hosting = new Hosting(parts.runtime(), settings, parts.chance());
         this.fenced = new Fenced(parts.fences(), this::route);
         parts.fences().all().stream().filter(fence -> fence.stable().isPresent())
@@ -206,7 +205,7 @@ public final class Gateway implements TrafficRouter {
     /** Whether it serves a model, all that it served before a restart, and all that are expected. */
     boolean ready() {
         return !routes.isEmpty() && ((routes.keySet().containsAll(known) && routes.keySet().containsAll(expected))
-                || parts.chance().nanoClock().getAsLong() - madeAt > RESTORING.toNanos());
+                || parts.chance().nanoClock().getAsLong() - servingSince > RESTORING.toNanos());
     }
 
     BodyRoom room() {
@@ -267,6 +266,9 @@ public final class Gateway implements TrafficRouter {
         if (result.stable().isEmpty()) {
             routes.remove(wanted.model().value());
         } else {
+            if (routes.isEmpty()) {
+                servingSince = parts.chance().nanoClock().getAsLong();
+            }
             routes.compute(wanted.model().value(),
                     (model, previous) -> RouteBuilder.build(result, Optional.ofNullable(previous), hosting, settings,
                             parts));

@@ -99,6 +99,21 @@ class ReadinessTest {
     }
 
     @Test
+    void the_time_in_which_its_node_did_not_answer_is_not_taken_from_the_five_minutes() throws Exception {
+        gateway.close();
+        try (Gateway late = restarted()) {
+            port = late.start();
+            now.set(Duration.ofMinutes(6).toNanos());
+            late.install(DIGITS, V1, ModelRuntimeContract.fixture(directory));
+            late.apply(new RouteTarget(DIGITS, 1, Optional.of(V1), Optional.empty()));
+            assertThat(status("/v2/health/ready")).isEqualTo(503);
+            now.set(Duration.ofMinutes(11).toNanos() + 1);
+            late.apply(new RouteTarget(DIGITS, 2, Optional.of(V1), Optional.empty()));
+            assertThat(status("/v2/health/ready")).isEqualTo(200);
+        }
+    }
+
+    @Test
     void it_waits_for_a_model_of_the_region_that_it_has_never_served() throws Exception {
         gateway.expect(Set.of(DIGITS, LETTERS, WORDS));
         serve(LETTERS);
