@@ -12,7 +12,10 @@ import io.althing.registry.Table;
 import io.althing.store.Consistency;
 import io.althing.store.StoreStatus;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +23,12 @@ import java.util.Map;
 /** Whether the process lives, and whether it should get requests. */
 final class HealthResource implements Resource {
     private static final Consistency CAUGHT_UP = new Consistency.Linearizable(Duration.ofSeconds(2));
+    private static final long LOOK_MILLIS = 1_000;
 
     private final ApiContext api;
     /** A node hears a leader long before that one's log has arrived; a linearizable read ends only then. */
     private volatile boolean mayBeBehind = true;
+    private volatile Instant looked = Instant.EPOCH;
 
     HealthResource(ApiContext api) {
         this.api = api;
@@ -34,13 +39,26 @@ final class HealthResource implements Resource {
         routes.operation("getHealth",
                 call -> Future.succeededFuture(Answer.ok(Json.object(Map.of("status", Json.string("alive"))))));
         routes.operation("getReadiness", call -> {
-            List<String> against = against(api.store().status());
+            List<String> against = look();
             if (!against.isEmpty()) {
-                mayBeBehind = true;
                 return notReady(against);
             }
             return mayBeBehind ? caughtUp(call) : formed(call);
         });
+        // an outage may be over before anybody asks
+        Vertx vertx = ContextInternal.current().owner();
+        vertx.setPeriodic(LOOK_MILLIS, timer -> vertx.executeBlocking(this::look));
+    }
+
+    /** What speaks against readiness now. A long gap between two looks means that the process stood still. */
+    private List<String> look() {
+        List<String> against = against(api.store().status());
+        Instant now = api.clock().instant();
+        if (!against.isEmpty() || now.isAfter(looked.plus(api.settings().readySilence()))) {
+            mayBeBehind = true;
+        }
+        looked = now;
+        return against;
     }
 
     private Future<Answer> caughtUp(Call call) {

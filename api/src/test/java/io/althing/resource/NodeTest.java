@@ -19,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -130,6 +131,27 @@ class NodeTest {
         assertThat(behind.status()).isEqualTo(503);
         assertThat(behind.json().getString("detail")).contains("not caught up");
         faulty.heal();
+        assertThat(region.anyone().get("/readyz").status()).isEqualTo(200);
+    }
+
+    @Test
+    void a_node_that_stood_still_is_not_ready_until_it_has_caught_up(@TempDir Path data) {
+        Settings usual = Settings.on("127.0.0.1", 0);
+        var anyPauseIsLong = new Settings(usual.host(), 0, 1, usual.maxBodyBytes(), usual.deadline(), Duration.ZERO,
+                usual.readyLag(), usual.heartbeat(), usual.anonymous(), Optional.empty(), Optional.empty());
+        var store = new AtomicReference<FaultyStore>();
+        try (var paused = TestRegion.start(data, sound -> store.updateAndGet(none -> new FaultyStore(sound)),
+                anyPauseIsLong)) {
+            assertThat(paused.anyone().get("/readyz").status()).isEqualTo(200);
+            Objects.requireNonNull(store.get()).fail(StoreFailure.Reason.TOO_FAR_BEHIND);
+            assertThat(paused.anyone().get("/readyz").status()).isEqualTo(503);
+        }
+    }
+
+    @Test
+    void a_ready_node_stays_so_while_reads_of_the_quorum_are_slow() {
+        assertThat(region.anyone().get("/readyz").status()).isEqualTo(200);
+        faulty.fail(StoreFailure.Reason.TOO_FAR_BEHIND);
         assertThat(region.anyone().get("/readyz").status()).isEqualTo(200);
     }
 
