@@ -326,7 +326,8 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
     }
 
     private synchronized void divideCapacity() {
-        joins.values().forEach(join -> join.shareWith(joins.size()));
+        List<FeedbackJoin> all = List.copyOf(joins.values());
+        all.forEach(join -> join.shareWith(all.size()));
     }
 
     EarlyFeedback early(ModelName model) {
