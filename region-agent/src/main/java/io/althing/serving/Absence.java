@@ -9,11 +9,14 @@ import java.time.Duration;
 final class Absence {
     private static final Duration STEADY = Duration.ofMinutes(1);
     private static final Duration LONGEST = Duration.ofSeconds(30);
+    /** Fewer requests in a row may each have met an absence of its own, however far apart they came. */
+    private static final int FEW = 10;
 
     private final Duration longest;
     private volatile boolean away;
     private long thereSince;
     private volatile long awaySince;
+    private long turnedAway;
     private boolean restarting;
 
     Absence(long now) {
@@ -45,9 +48,11 @@ final class Absence {
     synchronized boolean lasts(long now) {
         if (!away) {
             awaySince = now;
+            turnedAway = 0;
             away = true;
         }
-        return now - awaySince < longest.toNanos();
+        turnedAway++;
+        return turnedAway < FEW || now - awaySince < longest.toNanos();
     }
 
     /** It answers. */

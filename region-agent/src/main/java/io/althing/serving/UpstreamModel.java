@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,9 +27,6 @@ final class UpstreamModel implements UpstreamRelay {
     /** What MLServer says meanwhile, with status 400. */
     private static final Pattern NOT_READY = Pattern.compile("Model \\S+( with version \\S+)? is not ready yet\\.");
 
-    /** Fewer refusals in a row may be chance, however far apart a seldom asked version gets them. */
-    private static final int REFUSALS = 10;
-
     private static final Logger LOG = LoggerFactory.getLogger(UpstreamModel.class);
 
     private final UpstreamRuntime runtime;
@@ -40,7 +36,6 @@ final class UpstreamModel implements UpstreamRelay {
     private final AtomicBoolean closed = new AtomicBoolean();
     private final Absence absence;
     private final Absence refusal;
-    private final AtomicLong refusals = new AtomicLong();
     private final Absence loading;
 
     UpstreamModel(UpstreamRuntime runtime, URI at, ModelSchema schema, Optional<Path> examples) {
@@ -78,7 +73,9 @@ final class UpstreamModel implements UpstreamRelay {
         }
         absence.answered(sent, runtime.now());
         int status = answer.statusCode();
-        boolean passing = passingRefusal(status);
+        if (status != 503) {
+            refusal.ends(runtime.now());
+        }
         String error = status == 200 ? "" : UpstreamErrors.in(answer.body());
         boolean unloaded = status == 404 || (status == 400 && NOT_READY.matcher(error).matches());
         if (!unloaded) {
@@ -86,7 +83,7 @@ final class UpstreamModel implements UpstreamRelay {
         }
         if (status != 200) {
             // one that does nothing else for long is not busy but out of order
-            if (status == 429 || passing) {
+            if (status == 429 || (status == 503 && refusal.lasts(runtime.now()))) {
                 throw new InferenceException(Fault.BUSY, "the model's server has too many requests: " + error);
             }
             if (unloaded && loading.lasts(runtime.now())) {
@@ -108,16 +105,6 @@ final class UpstreamModel implements UpstreamRelay {
             throw new InferenceException(Fault.UPSTREAM,
                     "the model's server gave an answer that cannot be used: " + e.getMessage(), e);
         }
-    }
-
-    private boolean passingRefusal(int status) {
-        if (status != 503) {
-            refusal.ends(runtime.now());
-            refusals.set(0);
-            return false;
-        }
-        boolean few = refusals.incrementAndGet() < REFUSALS;
-        return refusal.lasts(runtime.now()) || few;
     }
 
     @Override

@@ -17,14 +17,27 @@ class AbsenceTest {
 
     @Test
     void a_server_that_was_there_for_a_while_may_restart_but_not_for_ever() {
-        assertThat(absence.unreached(at(100), at(100))).isTrue();
-        assertThat(absence.unreached(at(129), at(129))).isTrue();
+        for (int second = 100; second < 130; second++) {
+            assertThat(absence.unreached(at(second), at(second))).isTrue();
+        }
         assertThat(absence.unreached(at(131), at(131))).isFalse();
     }
 
     @Test
+    void a_seldom_asked_server_may_have_restarted_for_each_of_a_few_requests() {
+        for (int hour = 1; hour <= 10; hour++) {
+            assertThat(absence.unreached(at(hour * 3600L), at(hour * 3600L))).isEqualTo(hour < 10);
+        }
+        absence.ends(at(40_000));
+        assertThat(absence.unreached(at(50_000), at(50_000))).isTrue();
+        assertThat(absence.unreached(at(60_000), at(60_000))).isTrue();
+    }
+
+    @Test
     void a_new_server_may_turn_requests_away_for_a_while_too() {
-        assertThat(absence.lasts(at(1))).isTrue();
+        for (int second = 1; second <= 30; second++) {
+            assertThat(absence.lasts(at(second))).isTrue();
+        }
         assertThat(absence.lasts(at(32))).isFalse();
         absence.ends(at(33));
         assertThat(absence.lasts(at(34))).isTrue();

@@ -32,6 +32,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The upstream is another gateway over ONNX Runtime. */
 class UpstreamRuntimeTest extends ModelRuntimeContract {
@@ -131,10 +133,12 @@ class UpstreamRuntimeTest extends ModelRuntimeContract {
         }
     }
 
-    @Test
-    void a_few_requests_that_are_shed_far_apart_are_no_failures_of_a_seldom_asked_canary() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {503, 404})
+    void a_few_requests_that_are_turned_away_far_apart_are_no_failures_of_a_seldom_asked_canary(int status)
+            throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> answer(exchange, 503));
+        server.createContext("/", exchange -> answer(exchange, status));
         server.start();
         var now = new AtomicLong();
         try (UpstreamRuntime runtime = new UpstreamRuntime(URI.create("http://127.0.0.1:1"), Duration.ofSeconds(5),
@@ -146,7 +150,7 @@ class UpstreamRuntimeTest extends ModelRuntimeContract {
                 assertThatThrownBy(
                         () -> model.relay(OipMessage.json(new byte[0]), Duration.ofSeconds(5), AnswerRoom.alone()))
                         .isInstanceOfSatisfying(InferenceException.class, e -> assertThat(e.fault()).isEqualTo(fault));
-                now.addAndGet(Duration.ofSeconds(31).toNanos());
+                now.addAndGet(Duration.ofHours(1).toNanos());
             }
         } finally {
             server.stop(0);
@@ -163,11 +167,12 @@ class UpstreamRuntimeTest extends ModelRuntimeContract {
                 now::get)) {
             var model = new UpstreamModel(runtime, URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
                     ModelSchema.UNKNOWN, Optional.empty());
-            for (Fault fault : List.of(Fault.BUSY, Fault.BUSY, Fault.UPSTREAM)) {
+            for (int seconds = 0; seconds <= 300; seconds += 20) {
+                Fault fault = seconds < 300 ? Fault.BUSY : Fault.UPSTREAM;
                 assertThatThrownBy(
                         () -> model.relay(OipMessage.json(new byte[0]), Duration.ofSeconds(5), AnswerRoom.alone()))
                         .isInstanceOfSatisfying(InferenceException.class, e -> assertThat(e.fault()).isEqualTo(fault));
-                now.addAndGet(Duration.ofMinutes(4).toNanos());
+                now.addAndGet(Duration.ofSeconds(20).toNanos());
             }
         } finally {
             server.stop(0);
