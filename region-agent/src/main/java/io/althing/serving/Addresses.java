@@ -9,8 +9,8 @@ import org.slf4j.LoggerFactory;
 final class Addresses {
     private static final Logger LOG = LoggerFactory.getLogger(Addresses.class);
     private static final Pattern USER = Pattern.compile("^([^/]*//)[^/?#]*@");
-    /** Clients send these as they are, and {@link URI} refuses them. */
-    private static final Pattern UNWISE = Pattern.compile("[\"<>\\\\^`{|}]|%(?!\\p{XDigit}{2})");
+    /** Clients send these as they are, and {@link URI} refuses them, or takes each byte of UTF-8 for a letter. */
+    private static final Pattern UNWISE = Pattern.compile("[\"<>\\\\^`{|}\\x80-\\xff]|%(?!\\p{XDigit}{2})");
 
     private Addresses() {}
 

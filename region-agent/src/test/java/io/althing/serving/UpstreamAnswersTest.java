@@ -185,8 +185,8 @@ class UpstreamAnswersTest {
 
     @Test
     void a_query_that_a_client_did_not_escape_reaches_the_server() throws Exception {
-        assertThat(ask("?tags=a|b%20{c}", "ann", ROW)).startsWith("HTTP/1.1 200");
-        assertThat(tags).isEqualTo("a|b {c}");
+        assertThat(ask("?tags=a|b%20{c}\u00fc\u20ac", "ann", ROW)).startsWith("HTTP/1.1 200");
+        assertThat(tags).isEqualTo("a|b {c}\u00fc\u20ac");
     }
 
     @Test
@@ -381,6 +381,6 @@ class UpstreamAnswersTest {
 
     @Test
     void a_query_that_cannot_be_passed_on_does_not_show_the_servers_address() throws Exception {
-        assertThat(ask("?tags=\u20ac", "ann", ROW)).startsWith("HTTP/1.1 400").doesNotContain("127.0.0.1");
+        assertThat(ask("?tags=a#b#c", "ann", ROW)).startsWith("HTTP/1.1 400").doesNotContain("127.0.0.1");
     }
 }
