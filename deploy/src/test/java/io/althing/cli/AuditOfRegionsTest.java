@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -233,5 +234,38 @@ class AuditOfRegionsTest {
                 .isEqualTo(ExitCode.USAGE);
         assertThat(home.resolve("1.entry")).content().contains("digits");
         assertThat(audit("verify", "--receipt", at("1.tlog-proof"))).isZero();
+    }
+
+    @Test
+    void a_node_that_lags_behind_a_balancer_is_neither_a_fork_nor_damage() throws IOException {
+        Site balancer = region("us-east", entries(5, "digits"));
+        List<Path> nodes = List.of(Path.of(published("lagging", entries(3, "digits"))), home.resolve("us-east"));
+        var turn = new AtomicInteger();
+        balancer.server().createContext("/audit/tile/", exchange -> {
+            Path file = nodes.get(turn.getAndIncrement() % nodes.size())
+                    .resolve(exchange.getRequestURI().getPath().substring("/audit/".length()));
+            byte[] body = Files.exists(file) ? Files.readAllBytes(file) : new byte[]{'{', '}'};
+            exchange.sendResponseHeaders(Files.exists(file) ? 200 : 404, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        String url = balancer.address() + "/audit";
+        assertThat(audit("watch", "--once", "--state", at("state"), "--dir", at("lagging"))).isZero();
+
+        assertThat(audit("watch", "--once", "--state", at("state"), "--url", url)).as(said.toString()).isZero();
+        assertThat(audit("verify")).as(said.toString()).isZero();
+        assertThat(audit("prove", "4", "--out", at("receipts"), "--url", url)).as(said.toString()).isZero();
+
+        Files.delete(home.resolve("us-east/tile/0/000.p/5"));
+        assertThat(audit("verify")).as("no node has it").isEqualTo(ExitCode.REFUSED);
+    }
+
+    @Test
+    void a_period_that_ends_before_it_begins_gives_no_empty_report() throws IOException {
+        region("us-east", entries(2, "digits"));
+        assertThat(audit("report", "--since", "2026-12-01", "--until", "2026-01-12", "--out", at("report.html")))
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(said.toString()).contains("--since must be before --until");
+        assertThat(home.resolve("report.html")).doesNotExist();
     }
 }

@@ -46,8 +46,12 @@ final class FilterOptions {
 
     /** The filter the options make. */
     EntryFilter filter() {
-        EntryFilter filter = EntryFilter.ALL.between(since.map(text -> time("--since", text)),
-                until.map(text -> time("--until", text)));
+        Optional<Instant> from = since.map(text -> time("--since", text));
+        Optional<Instant> to = until.map(text -> time("--until", text));
+        if (from.isPresent() && to.isPresent() && from.get().isAfter(to.get())) {
+            throw UserError.usage("--since must be before --until; swap them");
+        }
+        EntryFilter filter = EntryFilter.ALL.between(from, to);
         for (var field : fields().entrySet()) {
             if (field.getValue().isPresent()) {
                 filter = filter.with(field.getKey(), field.getValue().get());

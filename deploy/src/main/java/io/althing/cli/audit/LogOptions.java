@@ -153,7 +153,7 @@ final class LogOptions {
 
     /** A region's log over HTTP. */
     static Log region(ApiClient client, ApiClient.Place place, Optional<TrustPolicy> trusted) {
-        return new Log(place.region(), client.log(place), false, trusted);
+        return new Log(place.region(), new BalancedTiles(client.log(place)), false, trusted);
     }
 
     private static URI address(String text) {
@@ -170,7 +170,7 @@ final class LogOptions {
 
     private static Log remote(String name, URI prefix, Optional<TrustPolicy> trusted) {
         HttpClient client = Http.client();
-        return new Log(name, new HttpTiles(client, prefix), false, trusted);
+        return new Log(name, new BalancedTiles(new HttpTiles(client, prefix)), false, trusted);
     }
 
     private Optional<TrustPolicy> active(ClusterOptions cluster) {
