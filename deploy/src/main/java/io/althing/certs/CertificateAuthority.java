@@ -7,7 +7,6 @@ import io.althing.raft.transport.PemFiles;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -65,7 +64,7 @@ public final class CertificateAuthority {
     public static CertificateAuthority create(Path directory, String clusterId, Duration life, Sources sources)
             throws IOException {
         if (exists(directory)) {
-            throw new FileAlreadyExistsException(directory
+            throw new IOException(directory
                     + " holds an authority already; `althing certs rotate --authority begin` replaces it while nodes run");
         }
         var made = new CertificateAuthority(directory, clusterId, draw(clusterId, life, sources), sources);

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -25,6 +27,13 @@ public final class Trouble {
         return directory + " " + of(failure);
     }
 
+    /** The same for a failure that may name its own file; its message if that says more than the name. */
+    public static String with(IOException failure) {
+        return failure instanceof FileSystemException bare && bare.getFile() != null && bare.getReason() == null
+                ? bare.getFile() + " " + of(failure)
+                : Optional.ofNullable(failure.getMessage()).orElseGet(failure::toString);
+    }
+
     /** Whether the disk has no room. */
     public static boolean isFull(IOException failure) {
         return String.valueOf(failure.getMessage()).endsWith(FULL);
@@ -33,6 +42,7 @@ public final class Trouble {
     private static String of(IOException failure) {
         return switch (failure) {
             case NoSuchFileException missing -> "does not exist; check the path";
+            case NotDirectoryException file -> "is no directory; name one";
             case AccessDeniedException denied -> "may not be used by this user; change its permissions";
             case FileAlreadyExistsException there -> "cannot be made: " + there.getFile() + " is there already";
             case CharacterCodingException binary -> "is not UTF-8 text; save it in UTF-8";

@@ -9,8 +9,10 @@ import io.althing.keys.SigningKey;
 import io.althing.registry.Region;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -38,13 +40,24 @@ public record TrustChange(Path home) {
     }
 
     /**
-     * Writes the new key, then the next version.
+     * Writes the new key, then the next version; one command after the other.
      *
      * @return all versions
      * @throws ConfigException if the files are broken, or the step makes no sense
      */
     public TrustVersions write(Step step) throws ConfigException, IOException {
         String origin = GenesisFiles.read(home.resolve("genesis.json")).origin();
+        // a file's lock keeps out other processes only
+        synchronized (TrustChange.class) {
+            try (FileChannel turn = FileChannel.open(home.resolve("trust.lock"), StandardOpenOption.CREATE,
+                    StandardOpenOption.WRITE)) {
+                turn.lock();
+                return write(step, origin);
+            }
+        }
+    }
+
+    private TrustVersions write(Step step, String origin) throws ConfigException, IOException {
         TrustVersions now = TrustFiles.in(home).read(origin);
         SortedMap<Region, Witness> cosigners = cosigners(now);
         LogKey log = now.active().logs().stream().filter(key -> key.key().name().equals(origin)).findFirst()

@@ -3,11 +3,13 @@ package io.althing.node;
 import io.althing.audit.note.NoteKey;
 import io.althing.audit.note.TrustPolicy;
 import io.althing.checkpoint.TrustVersions;
+import io.althing.client.Trouble;
 import io.althing.files.DurableFiles;
 import io.althing.files.EditedText;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -49,6 +51,8 @@ public record TrustFiles(Path directory) {
         } catch (NoSuchFileException e) {
             throw new ConfigException("there is no directory " + directory
                     + " with the audit log's trust policy; `althing cluster init` makes it beside genesis.json", e);
+        } catch (FileSystemException e) {
+            throw new ConfigException(Trouble.with(e), e);
         } catch (IOException | IllegalArgumentException e) {
             throw new ConfigException(directory + ": " + e.getMessage(), e);
         }

@@ -148,4 +148,11 @@ class CertsCommandsTest {
         assertThat(node.files().authorities()).hasContent(trusted);
         assertThat(PemFiles.certificates(other.resolve("authorities.pem"))).hasSize(1);
     }
+
+    @Test
+    void a_file_in_place_of_a_directory_is_told_in_words() throws IOException {
+        Files.createFile(Path.of(ca));
+        assertThat(certs("init", ca, "--cluster-id", "town")).isEqualTo(ExitCode.USAGE);
+        assertThat(err.toString()).contains(ca + " is there already");
+    }
 }

@@ -14,6 +14,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -176,5 +179,27 @@ class AuditKeysTest {
         assertThat(less.cosigner(US)).isEmpty();
         assertThatThrownBy(() -> new TrustChange(home).write(new Step.Remove(US))).isInstanceOf(ConfigException.class)
                 .hasMessageContaining("us-east does not cosign");
+    }
+
+    @Test
+    void changes_at_the_same_moment_each_get_a_version() throws Exception {
+        Callable<TrustVersions> cosigner = () -> new TrustChange(home).write(new Step.ReplaceCosigner(US));
+        Callable<TrustVersions> log = () -> new TrustChange(home).write(new Step.ReplaceLog());
+        var versions = new ArrayList<Integer>();
+        try (var commands = Executors.newCachedThreadPool()) {
+            for (Future<TrustVersions> written : commands.invokeAll(List.of(cosigner, log))) {
+                versions.add(written.get().newest());
+            }
+        }
+
+        assertThat(versions).containsExactlyInAnyOrder(2, 3);
+        AuditKeys keys = keys("us-east.cosigner");
+        assertThat(keys.trust().isActive(keys.log().key())).isTrue();
+    }
+
+    @Test
+    void one_policy_in_place_of_their_directory_is_told_in_words() {
+        assertThatThrownBy(() -> new TrustFiles(home.resolve("trust/1.tlog-policy")).read("althing.io/demo"))
+                .hasMessageEndingWith("1.tlog-policy is no directory; name one");
     }
 }
