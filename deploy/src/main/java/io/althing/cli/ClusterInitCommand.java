@@ -98,7 +98,7 @@ final class ClusterInitCommand implements Callable<Integer> {
                         .usage("--seed " + seed.peer() + ": a machine uses four ports in a row; choose a lower one");
             }
             String host = HostPort.parse(seed.peer()).host().toLowerCase(Locale.ROOT);
-            if (WILDCARDS.contains(host)) {
+            if (WILDCARDS.contains(host) || MachinePort.API.at("https", seed.peer()).getHost() == null) {
                 throw UserError
                         .usage("--seed " + seed.peer() + ": name the address at which the others reach the node");
             }

@@ -48,7 +48,8 @@ abstract class JoiningCommand extends GuidedCommand {
         }
         HostPort address = HostPort.parse(parts.group(2));
         if (Set.of("0.0.0.0", "[::]").contains(address.host())
-                || MachinePort.OPERATIONS.of(address.toString()) > 65_535) {
+                || MachinePort.OPERATIONS.of(address.toString()) > 65_535
+                || MachinePort.API.at("https", address.toString()).getHost() == null) {
             throw UserError.usage(address
                     + " will not do: give the address at which the others reach the machine, and the first of four ports");
         }

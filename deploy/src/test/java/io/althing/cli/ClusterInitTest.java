@@ -131,4 +131,10 @@ class ClusterInitTest {
                 "a.us@127.0.0.1:7700")).isEqualTo(ExitCode.USAGE);
         assertThat(empty).isEmptyDirectory();
     }
+
+    @Test
+    void an_address_that_lacks_a_number_is_refused_before_anything_is_written(@TempDir Path town) {
+        assertThat(init(town, "us-1.us-east@10.0.1:7700")).isEqualTo(ExitCode.USAGE);
+        assertThat(town).isEmptyDirectory();
+    }
 }
