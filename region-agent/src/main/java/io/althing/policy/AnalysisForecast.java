@@ -72,7 +72,24 @@ public record AnalysisForecast(Map<Integer, Duration> steps, List<Metric> metric
             return new Metric(rule, Optional.ofNullable(sound.passed.get(rule.name())).map(at -> later(at, rule)),
                     harmful.failed.map(at -> later(at, rule)));
         }).toList();
-        return new AnalysisForecast(sound.steps, metrics);
+        boolean goesOn = policy.analysis().onInconclusive() == RegionPolicy.OnInconclusive.PROMOTE;
+        return new AnalysisForecast(goesOn ? withinMaxDuration(policy, sound.steps) : sound.steps, metrics);
+    }
+
+    /** Once the time for a result is up, steps last as long as their pauses. */
+    private static Map<Integer, Duration> withinMaxDuration(RegionPolicy policy, Map<Integer, Duration> needed) {
+        Map<Integer, Duration> steps = new HashMap<>();
+        long left = policy.analysis().maxDurationMillis();
+        OptionalInt next = Policies.nextWeightStep(policy, -1);
+        while (next.isPresent() && Policies.weightAt(policy, next.getAsInt()) < StepStart.FULL) {
+            int step = next.getAsInt();
+            long stay = Math.max(Policies.pauseAfter(policy, step),
+                    Math.min(left, needed.getOrDefault(step, LONGEST).toMillis()));
+            steps.put(step, Duration.ofMillis(stay));
+            left -= stay;
+            next = Policies.nextWeightStep(policy, step);
+        }
+        return steps;
     }
 
     /** What a region's people should change, a sentence each, by what is known of the traffic. */

@@ -113,4 +113,16 @@ class AnalysisForecastTest {
         assertThat(forecast.metrics().getFirst().rule().name()).isEqualTo("accuracy");
         assertThat(forecast.metrics().getFirst().passes()).isEqualTo(Optional.of(Duration.ofMinutes(11)));
     }
+
+    @Test
+    void a_region_that_promotes_without_a_result_goes_on_when_the_time_is_up() {
+        RegionPolicy policy = policy("eu-west", "{analysis: {maxDuration: 2h, onInconclusive: promote}}");
+        Duration pause = Duration.ofMinutes(20);
+
+        assertThat(AnalysisForecast.of(policy, 0.05).steps())
+                .isEqualTo(Map.of(0, Duration.ofHours(2), 2, pause, 4, pause));
+        assertThat(AnalysisForecast.of(policy, 0.05).warnings(policy)).singleElement().asString()
+                .contains("before a good version can pass");
+        assertThat(AnalysisForecast.of(policy, 100).steps()).isEqualTo(Map.of(0, pause, 2, pause, 4, pause));
+    }
 }
