@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 /** What a region's file may say, but most likely does not mean. */
 public final class PolicyDoubts {
     private static final BigDecimal HALF = new BigDecimal("0.5");
+    private static final BigDecimal TENTH = new BigDecimal("0.1");
     private static final Duration YEAR = Duration.ofDays(365);
     private static final int MOST_WINDOWS = 2_000;
     private static final Pattern PERCENTILE = Pattern.compile("latency_p([1-9][0-9]|99[0-9]{1,2})");
@@ -34,8 +35,7 @@ public final class PolicyDoubts {
         Stream<String> metrics = policies.stream()
                 .flatMap(policy -> policy.analysis().metrics().stream().flatMap(rule -> Stream
                         .of(percent(rule), availability(rule), latency(rule), percentile(rule), noMargin(rule),
-                                beyondCap(rule),
-                                tooLate(policy.analysis(), rule))
+                                beyondCap(rule), withinCap(rule), mistakes(rule), tooLate(policy.analysis(), rule))
                         .flatMap(Function.identity())));
         Stream<String> overrides = policies.stream().flatMap(policy -> policy.testers().stream())
                 .flatMap(PolicyDoubts::unsendable);
@@ -43,7 +43,9 @@ public final class PolicyDoubts {
                 .filter(PolicyDoubts::neverOpen)
                 .map(closed -> "gates.windows allow no step within a year, so every rollout waits for"
                         + " `rollout promote --reason`; shorten a deny window, or move an allow window");
-        return Stream.of(required, metrics, overrides, windows, twice(file, "models", RegionPolicy.Selector::models),
+        Stream<String> intervals = policies.stream().map(RegionPolicy::analysis).flatMap(PolicyDoubts::tooRare);
+        return Stream.of(required, metrics, intervals, overrides, windows,
+                twice(file, "models", RegionPolicy.Selector::models),
                 twice(file, "tags", RegionPolicy.Selector::tags)).flatMap(Function.identity()).distinct().toList();
     }
 
@@ -64,6 +66,29 @@ public final class PolicyDoubts {
                 .filter(bound -> bound instanceof Boundary.Absolute && bound.value().compareTo(cap) >= 0).isPresent())
                 .map(cap -> rule.name() + " cannot get worse by more than its cap of " + cap.toPlainString()
                         + ", so it never rolls back; write a smaller rollbackBeyond");
+    }
+
+    private static Stream<String> withinCap(MetricRule rule) {
+        return rule.cap().stream().filter(cap -> rule.promoteWithin()
+                .filter(bound -> bound instanceof Boundary.Absolute && bound.value().compareTo(cap) >= 0).isPresent())
+                .map(cap -> rule.name() + " cannot get worse by more than its cap of " + cap.toPlainString()
+                        + ", so every version is within the margin; write a smaller promoteWithin");
+    }
+
+    private static Stream<String> mistakes(MetricRule rule) {
+        return rule.slo().stream()
+                .filter(slo -> MetricNames.source(rule) == MetricNames.Source.LABELS && slo.compareTo(TENTH) <= 0)
+                .map(slo -> "the slo of " + rule.name() + " is the least share of right answers; for at most "
+                        + slo.toPlainString() + " wrong ones write slo: "
+                        + BigDecimal.ONE.subtract(slo).toPlainString());
+    }
+
+    private static Stream<String> tooRare(RegionPolicy.Analysis analysis) {
+        return analysis.intervalMillis() > analysis.maxDurationMillis()
+                ? Stream.of("metrics are checked every " + PolicyRanges.duration(analysis.intervalMillis())
+                        + " (interval), but maxDuration is " + PolicyRanges.duration(analysis.maxDurationMillis())
+                        + "; make interval shorter")
+                : Stream.empty();
     }
 
     private static Stream<String> wrongWay(RegionPolicy.Requirement need) {

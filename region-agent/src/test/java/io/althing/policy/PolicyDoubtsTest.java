@@ -24,10 +24,12 @@ class PolicyDoubtsTest {
     @CsvSource(delimiter = '|', textBlock = """
             {name: error_rate, kind: rate, bad: increase, rollbackBeyond: {absolute: 2}} | write {absolute: 0.02}
             {name: error_rate, kind: rate, bad: increase, slo: 0.999} | write slo: 0.001
+            {name: accuracy, kind: rate, bad: decrease, slo: 0.05, labelWindow: 1m} | write slo: 0.95
             {name: latency_p95, kind: quantile, quantile: 0.95, bad: decrease} | write bad: increase
             {name: latency_p99, kind: quantile, quantile: 0.95, bad: increase} | write quantile: 0.99
             {name: latency_p999, kind: quantile, quantile: 0.999, bad: increase, promoteWithin: {ratio: 0.2}} | write {ratio: 1.2}
             {name: revenue, kind: mean, cap: 5, bad: decrease, rollbackBeyond: {absolute: 10}} | write a smaller rollbackBeyond
+            {name: revenue, kind: mean, cap: 5, bad: decrease, promoteWithin: {absolute: 10}} | write a smaller promoteWithin
             {name: bought, kind: rate, bad: decrease, promoteWithin: {relative: 0}} | write {ratio: 0.8}
             {name: bought, kind: rate, bad: decrease, promoteWithin: {relative: 0.02}, labelWindow: 24h} | make maxDuration longer
             """)
@@ -74,5 +76,11 @@ class PolicyDoubtsTest {
             """)
     void only_windows_that_never_open_get_a_warning(String windows, int warnings) {
         assertThat(doubts("{gates: {windows: [" + windows + "]}}")).hasSize(warnings);
+    }
+
+    @Test
+    void checks_that_are_further_apart_than_the_analysis_lasts_get_a_warning() {
+        assertThat(doubts("{analysis: {interval: 24h, maxDuration: 2h}}")).singleElement().asString()
+                .endsWith("make interval shorter");
     }
 }
