@@ -77,7 +77,10 @@ public final class FeatureLevel {
      */
     public static final int LEAVING = 12;
 
-    private static final int OF_BUILD = Math.max(LEAVING, CommandRules.newest(Command.class));
+    /** From this level on, a person's pass ends when the windows that allow steps close, and a region that leaves a rollout changes its revision. */
+    public static final int AS_SEEN = 13;
+
+    private static final int OF_BUILD = Math.max(AS_SEEN, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param rollbackVote the rollback vote that is open or decided it
  * @param why the reason of its present state, in words
  * @param commit the commit that has the file which asks for it
- * @param revision log index of the last change, the steps of its regions included
+ * @param revision log index of the last change, including the steps of its regions and those that leave it while it runs
  */
 public record Rollout(RolloutId id, ModelName model, VersionId version, Kind kind, long policySet, List<Region> scope,
         String salt, State state, String requestedBy, List<String> requesters, String reason, List<Approval> approvals,

@@ -50,6 +50,24 @@ public final class Windows {
                 .orElse(Instant.MAX);
     }
 
+    /**
+     * When the windows that allow steps close next; if they are closed then, they must have opened first. {@link Instant#MAX} if there are none, or none
+     * opens within a year. Of more than 1,000 that follow one another without a gap, the later ones do not count.
+     */
+    public static Instant allowsUntil(List<Window> windows, Instant at) {
+        List<Window> allowing = windows.stream().filter(w -> w.kind() == Window.Kind.ALLOW).toList();
+        Instant end = allowing.isEmpty() ? Instant.MAX : closed(allowing, at).map(Closed::until).orElse(at);
+        for (int i = 0; i < MOST && !end.equals(Instant.MAX); i++) {
+            Instant from = end;
+            long open = allowing.stream().mapToLong(w -> w.openUntil(from, FeatureLevel.RULES)).max().orElseThrow();
+            if (open == 0) {
+                break;
+            }
+            end = Instant.ofEpochSecond(open);
+        }
+        return end;
+    }
+
     /** When steps are forbidden next, seen from a time at which they are allowed; empty if not within a year. */
     public static Optional<Instant> closes(List<Window> windows, Instant from) {
         Instant at = from;

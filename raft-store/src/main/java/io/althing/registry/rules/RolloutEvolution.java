@@ -260,6 +260,10 @@ final class RolloutEvolution {
     static void back(Draft draft, Event.RegionRolledBack e, Applied at) {
         part(draft, e.rollout(), e.region(), p -> p.back(e.why(), e.gradual(),
                 e.watching() ? RegionRollout.Recovery.WATCHING : unwatched(draft, p), e.check(), at.index()));
+        if (FeatureLevel.agreed(draft) >= FeatureLevel.AS_SEEN) {
+            draft.get(Table.ROLLOUTS, e.rollout().value()).filter(r -> r.state().analysed())
+                    .ifPresent(r -> draft.put(Table.ROLLOUTS, r.id().value(), r.in(r.state(), r.why(), at.index())));
+        }
         draft.get(Table.ROLLOUTS, e.rollout().value()).filter(r -> e.watching())
                 .ifPresent(r -> draft.update(Table.SERVED, Table.key(r.model(), e.region(), r.version()),
                         Served::retire));

@@ -16,6 +16,7 @@ import io.althing.registry.Table;
 import io.althing.registry.Windows;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -215,10 +216,13 @@ final class RolloutSteps {
 
     /** A person's word is for the windows that are closed when it is given. */
     private static Instant passEnds(DecisionContext asked, RegionPolicy policy, Windows.Closed shut) {
-        Instant next = asked.follows(FeatureLevel.SERVED_BEFORE)
+        Instant denied = asked.follows(FeatureLevel.SERVED_BEFORE)
                 ? Windows.deniesNext(policy.gates().windows(), asked.at().time())
                 : Instant.MAX;
-        return next.isBefore(shut.until()) ? next : shut.until();
+        Instant allowed = asked.follows(FeatureLevel.AS_SEEN)
+                ? Windows.allowsUntil(policy.gates().windows(), asked.at().time())
+                : Instant.MAX;
+        return Collections.min(List.of(shut.until(), denied, allowed));
     }
 
     static Outcome withRollout(DecisionContext asked, RolloutId id, Function<Rollout, Outcome> then) {
