@@ -3,11 +3,13 @@ package io.althing.telemetry;
 import io.althing.canary.Arm;
 import io.althing.serving.Answered;
 import io.althing.serving.ArmKey;
+import io.althing.serving.FeedbackSink;
 import io.althing.serving.TrafficObserver;
 import io.althing.serving.TrafficSplit.Cause;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Counts the requests of one arm. */
@@ -168,7 +170,7 @@ final class Counting implements TrafficObserver.ArmObserver {
         FeedbackJoin.Part part = switch (meeting) {
             case NEW -> mirrored ? FeedbackJoin.Part.MIRRORED : FeedbackJoin.Part.EVIDENCE;
             case LABEL_LOST -> mirrored ? FeedbackJoin.Part.MIRRORED : FeedbackJoin.Part.RESUMED;
-            case RETURNED -> FeedbackJoin.Part.RETURNED;
+            case RETURNED, RETURN_LOST -> FeedbackJoin.Part.RETURNED;
             case FURTHER, LEFT_OUT -> FeedbackJoin.Part.FURTHER;
         };
         if (meeting == StepUnits.Meeting.NEW) {
@@ -180,24 +182,39 @@ final class Counting implements TrafficObserver.ArmObserver {
             sighted(request);
         } else if (meeting == StepUnits.Meeting.RETURNED) {
             counters.countReturned();
-        } else if (part == FeedbackJoin.Part.RESUMED) {
-            telemetry.join(key.model()).unevenReturns(
-                    telemetry.units(key.model(), key.rollout().orElseThrow()).returnsUnevenly(key.arm().orElseThrow()));
         }
         if ((meeting == StepUnits.Meeting.NEW || meeting == StepUnits.Meeting.RETURNED)
                 && key.arm().orElseThrow() == Arm.CANARY) {
             key.rollout().ifPresent(rollout -> telemetry.units(key.model(), rollout).visits.met(replaced(request)));
         }
-        if (meeting != StepUnits.Meeting.LEFT_OUT) {
+        if (part == FeedbackJoin.Part.RESUMED) {
+            resumed(request);
+        } else if (meeting != StepUnits.Meeting.LEFT_OUT) {
             telemetry.join(key.model()).predicted(prediction(request), part, telemetry.now());
         }
     }
 
+    /** The request takes the place of one that a restart lost, whose values came first. */
+    private void resumed(Answered request) {
+        StepUnits units = telemetry.units(key.model(), key.rollout().orElseThrow());
+        FeedbackJoin join = telemetry.join(key.model());
+        join.unevenReturns(units.returnsUnevenly(key.arm().orElseThrow()));
+        Map<String, Double> lost = units.lostValues(request.unit());
+        Map<String, Double> own = new TreeMap<>(request.measures().values());
+        own.keySet().removeAll(lost.keySet());
+        join.predicted(prediction(request, Map.copyOf(own)), FeedbackJoin.Part.RESUMED, telemetry.now());
+        join.outcome(new FeedbackSink.Key.ByUnit(request.unit()), lost, false, telemetry.now());
+    }
+
     private FeedbackJoin.Prediction prediction(Answered request) {
+        return prediction(request, request.measures().values());
+    }
+
+    private FeedbackJoin.Prediction prediction(Answered request, Map<String, Double> values) {
         boolean answered = request.counts() && !request.failed();
         return new FeedbackJoin.Prediction(request.requestId(), request.unit(), key.rollout(),
                 key.arm().orElseThrow(), answered ? request.prediction() : Optional.empty(),
-                request.name(), request.measures().values(), answered);
+                request.name(), values, answered);
     }
 
     private boolean mirrored() {

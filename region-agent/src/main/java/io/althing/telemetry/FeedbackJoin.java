@@ -349,13 +349,12 @@ public final class FeedbackJoin {
         return judged.take(rollout);
     }
 
-    /** The units of a rollout that are evidence in this step, under whichever of its weights, and not judged yet. */
-    synchronized List<String> awaited(RolloutId rollout) {
+    /** The units of a rollout that count in this step, under whichever of its weights, and are not judged yet. */
+    synchronized List<LostValues.Awaited> awaited(RolloutId rollout) {
         return undecided.stream()
-                .filter(request -> (request.live() || request.part == Part.MIRRORED)
-                        && request.split >= stepBegan
+                .filter(request -> request.counts() && request.split >= stepBegan
                         && request.prediction.rollout().equals(Optional.of(rollout)))
-                .map(request -> request.prediction.unit()).toList();
+                .map(request -> new LostValues.Awaited(request.prediction.unit(), judged.pending(request))).toList();
     }
 
     /** A rollout ended: its requests count for nobody any more, though labels still find the latest. The next one begins with all units. */

@@ -138,6 +138,17 @@ final class JudgedRequests {
         }
     }
 
+    /** The values for a request that stands in for this undecided one. Within a short window, those that came with it would count once more as later ones. */
+    Map<String, Double> pending(JoinedRequest request) {
+        if (!request.live() || request.values().isEmpty()) {
+            return Map.of();
+        }
+        Map<String, Double> values = new TreeMap<>(request.values());
+        values.keySet().removeIf(metric -> !(metrics.isEmpty() || metrics.contains(metric))
+                || (window <= PROMPT && !request.later(metric)));
+        return Map.copyOf(values);
+    }
+
     /** Those of the earliest split. */
     Map<Arm, Amount> take(Optional<RolloutId> rollout) {
         Map<Arm, Sum> old = atWindow.earliest(rollout);

@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -33,6 +34,8 @@ final class StepUnits {
         FURTHER,
         /** A further one of a unit whose label was awaited when the agent ended. */
         LABEL_LOST,
+        /** The same of a unit that proves nothing new. */
+        RETURN_LOST,
         /** One of a unit that is left out. */
         LEFT_OUT
     }
@@ -71,6 +74,7 @@ final class StepUnits {
     final StepVisits visits = new StepVisits();
     final DatedReports dated = new DatedReports();
     private final Returns returns = new Returns();
+    private final LostValues lostValues = new LostValues();
     private UnitSample sample = UnitSample.ALL;
     /** Where somebody else splits the traffic, requests that came before this time count for nothing. */
     private OptionalLong countsFrom = OptionalLong.empty();
@@ -89,7 +93,10 @@ final class StepUnits {
             return Meeting.LEFT_OUT;
         }
         if (step.contains(id)) {
-            return unlabelled.remove(id) ? Meeting.LABEL_LOST : Meeting.FURTHER;
+            if (!unlabelled.remove(id)) {
+                return Meeting.FURTHER;
+            }
+            return proves(id, unit) ? Meeting.LABEL_LOST : Meeting.RETURN_LOST;
         }
         step.add(id);
         if (step.size() >= MOST) {
@@ -184,6 +191,11 @@ final class StepUnits {
         return returns.uneven();
     }
 
+    /** The values that a unit had when its label was lost; once only. */
+    synchronized Map<String, Double> lostValues(String unit) {
+        return lostValues.take(id(unit));
+    }
+
     private void halve() {
         sample = sample.half();
         turnedAway.retain(this::sampled);
@@ -249,6 +261,7 @@ final class StepUnits {
         Stream.of(step, unlabelled, turnedAway, delayed, early).forEach(LongSet::clear);
         delays.clear();
         returns.clear();
+        lostValues.clear();
         dated.clear();
         visits.newStep();
     }
@@ -259,7 +272,7 @@ final class StepUnits {
     }
 
     /** @param awaited units of this step whose labels are awaited, and would be lost with the process */
-    synchronized byte[] snapshot(Collection<String> awaited) {
+    synchronized byte[] snapshot(Collection<LostValues.Awaited> awaited) {
         var bytes = new ByteArrayOutputStream();
         try (var out = new DataOutputStream(bytes)) {
             out.writeByte(FORMAT);
@@ -267,7 +280,13 @@ final class StepUnits {
             placement.save(out);
             var lost = new LongSet();
             unlabelled.forEach(lost::add);
-            awaited.forEach(unit -> lost.add(id(unit)));
+            var values = new LostValues();
+            values.addAll(lostValues);
+            for (LostValues.Awaited each : awaited) {
+                long id = id(each.unit());
+                lost.add(id);
+                values.add(id, each.values());
+            }
             for (LongSet set : new LongSet[]{earlier, step, lost}) {
                 set.save(out);
             }
@@ -276,6 +295,7 @@ final class StepUnits {
             delayed.save(out);
             visits.save(out);
             visits.crossings.save(out);
+            values.save(out);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -284,7 +304,7 @@ final class StepUnits {
 
     /**
      * Goes on from a snapshot; units met since the start are forgotten. One of a mirrored step says nothing once the candidate is live. Those of earlier
-     * builds end after the lost labels, the delayed units or the visits.
+     * builds end after the lost labels, the delayed units, the visits or the crossings.
      *
      * @throws IllegalArgumentException if the bytes are not one
      */
@@ -318,6 +338,9 @@ final class StepUnits {
                 }
                 if (in.available() > 0) {
                     visits.crossings.resume(in);
+                }
+                if (in.available() > 0) {
+                    lostValues.load(in);
                 }
             }
         } catch (IOException e) {

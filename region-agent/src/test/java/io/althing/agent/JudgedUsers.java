@@ -179,7 +179,12 @@ final class JudgedUsers {
 
     /** A check, two minutes later. */
     AnalysisState check() {
-        ArmWindows seen = counted();
+        passes(Duration.ofMinutes(2));
+        return checkAtOnce();
+    }
+
+    AnalysisState checkAtOnce() {
+        ArmWindows seen = telemetry.drain(MODEL, ROLLOUT);
         analysis.routed(share.weightBasisPoints());
         analysis.check(seen, telemetry.visits(MODEL, ROLLOUT), Optional.empty(), time());
         return analysis.state();

@@ -9,6 +9,7 @@ import io.althing.serving.Bucketing;
 import io.althing.serving.CanaryShare;
 import io.althing.telemetry.StepUnits.Meeting;
 import java.util.List;
+import java.util.Map;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -105,15 +106,15 @@ class StepUnitsTest {
         evidence(500);
         step(units, 2_500);
         units.meet("user-1");
-        units.meet("user-2");
-        byte[] kept = units.snapshot(List.of("user-2"));
+        boolean proves = units.meet("user-2") == Meeting.NEW;
+        byte[] kept = units.snapshot(List.of(new LostValues.Awaited("user-2", Map.of())));
 
         var again = new StepUnits();
         again.split(share(2_500));
         again.resume(kept);
 
         assertThat(again.meet("user-1")).isEqualTo(Meeting.FURTHER);
-        assertThat(again.meet("user-2")).isEqualTo(Meeting.LABEL_LOST);
+        assertThat(again.meet("user-2")).isEqualTo(proves ? Meeting.LABEL_LOST : Meeting.RETURN_LOST);
         assertThat(again.meet("user-2")).isEqualTo(Meeting.FURTHER);
         for (int u = 3; u < 500; u++) {
             assertThat(again.meet("user-" + u)).isEqualTo(units.meet("user-" + u));
