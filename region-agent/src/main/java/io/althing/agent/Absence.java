@@ -70,7 +70,7 @@ final class Absence {
     }
 
     /** Regular users are in the visits alone, a metrics server's requests in the window alone. */
-    private static long requests(ArmWindow window, Visits.Count visits) {
+    static long requests(ArmWindow window, Visits.Count visits) {
         return Math.max(window.requests(), visits.arrivals());
     }
 

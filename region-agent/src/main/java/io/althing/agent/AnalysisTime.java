@@ -2,6 +2,8 @@ package io.althing.agent;
 
 import io.althing.agent.plan.AgentTime;
 import io.althing.canary.CanaryAnalysis;
+import io.althing.telemetry.ArmWindows;
+import io.althing.telemetry.Visits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -25,6 +27,10 @@ final class AnalysisTime {
     private boolean counting;
     /** Time of the step whose numbers will never come. */
     private Duration missed = Duration.ZERO;
+    /** For each version, how long the step had lasted at the last check in which it had users. */
+    private Duration canarySeen = Duration.ZERO;
+    private Duration stableSeen = Duration.ZERO;
+    private Duration unseen = Duration.ZERO;
 
     /** @param awaited how long the labels that decide anything are waited for */
     AnalysisTime(CanaryAnalysis analysis, Duration awaited) {
@@ -53,22 +59,29 @@ final class AnalysisTime {
         completeAt = since;
         counting = false;
         missed = Duration.ZERO;
+        canarySeen = Duration.ZERO;
+        stableSeen = Duration.ZERO;
+        unseen = Duration.ZERO;
         watchedEarlier = earlier;
         beforeStep = analysis.lasted(now.wall());
         beforeStart = beforeStart.or(() -> Optional.of(beforeStep));
     }
 
-    /**
-     * A check is taken. The time that lacks its numbers is not watched until they come, and they come only if counting had begun.
-     *
-     * @param counted whether it has requests of the canary
-     */
-    void checked(AgentTime now, boolean complete, boolean counted) {
+    /** A check is taken. The time that lacks its numbers is not watched until they come, and they come only if counting had begun. */
+    void checked(AgentTime now, boolean complete, ArmWindows windows, Visits visits) {
         passes(now, false);
         missed = complete && !counting ? unwatched() : missed;
-        counting |= counted;
+        counting |= windows.canary().requests() > 0;
         lacking = !complete;
         completeAt = complete ? now.nanos() : completeAt;
+        canarySeen = Absence.requests(windows.canary(), visits.canary()) > 0 ? stepLasted() : canarySeen;
+        stableSeen = Absence.requests(windows.stable(), visits.stable()) > 0 ? stepLasted() : stableSeen;
+        unseen = stepLasted().minus(canarySeen.compareTo(stableSeen) < 0 ? canarySeen : stableSeen);
+    }
+
+    /** For how much of the step's time one of the versions had been without users at the last check. */
+    Duration unseen() {
+        return unseen;
     }
 
     /** Monotonic nanoseconds at which the step was entered. */

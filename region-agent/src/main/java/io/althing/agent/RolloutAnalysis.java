@@ -288,7 +288,7 @@ final class RolloutAnalysis {
             absence.check(windows, visits, now);
         }
         boolean absent = last.map(Check::totals).flatMap(absence::lacking).isPresent();
-        time.checked(now, lacking.isEmpty() && !absent, windows.canary().requests() > 0);
+        time.checked(now, lacking.isEmpty() && !absent, windows, visits);
         Feed.all(analysis, matter.policy(), windows.withoutOutage());
         PolicyTraits.step(matter.policy(), step, RegionPolicy.Step.Mirror.class)
                 .ifPresent(copies -> Feed.mirrored(analysis, matter.policy(), windows));
@@ -330,7 +330,7 @@ final class RolloutAnalysis {
                 last.filter(check -> check.verdict() instanceof Verdict.Rollback back && !back.critical()).isPresent(),
                 MetricWords.figures(metrics(), mirrored), !entered() || explored().isPresent() ? chosen : weight,
                 signals, finding(true),
-                lasted, time.stepLasted(), time.watchedEarlier());
+                lasted, time.stepLasted(), time.watchedEarlier(), time.unseen());
     }
 
     /** @param extended whether there is more time than the policy's {@code maxDuration} */

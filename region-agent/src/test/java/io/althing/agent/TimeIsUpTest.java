@@ -47,6 +47,24 @@ class TimeIsUpTest extends UsersStory {
     }
 
     @Test
+    void an_extended_step_whose_users_cease_to_come_is_rolled_back_if_the_policy_says_so() {
+        policy(QUARTER, BRISK + ", onNoData: rollback, onInconclusive: extend",
+                ERRORS);
+        users.regulars = 40;
+        RolloutId id = rollsOutFor(25);
+        users.perTick = 0;
+        world.passes(10_000);
+        world.pause(id);
+        world.passes(25_000);
+        world.resume(id);
+        world.passes(7_000);
+        assertThat(world.weight(AP)).isEqualTo(2_500);
+
+        world.passes(6_000);
+        assertThat(world.serves(AP, V1)).isTrue();
+    }
+
+    @Test
     void a_later_step_with_too_few_users_asks_a_person() {
         RolloutId id = usersLeaveInTheSecondStep("", 300);
         assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);

@@ -112,6 +112,9 @@ final class AnalysisPlan {
     /** Time is up, and the registry knows by the policy what follows. An analysis that may go on for ever does not do so without data. */
     private static Optional<List<AgentAction>> undecided(AgentPlan.Situation now, RegionView.Part part,
             AnalysisState state) {
+        if (deserted(part, state) && now.team().mayPass(part.rollout().id())) {
+            return Optional.of(FindingPlan.tell(now, part, Finding.NO_DATA, state.words()));
+        }
         boolean silent = Math.min(state.stepCanary(), state.stepStable()) == 0;
         boolean over = switch (state.finding()) {
             case INCONCLUSIVE -> !decided(part) || (!letGo(part) && !convinces(part, state) && stuck(part, state));
@@ -129,6 +132,12 @@ final class AnalysisPlan {
                 ? Optional.empty()
                 : Optional.of(FindingPlan.tell(now, part, silent ? Finding.NO_DATA : Finding.INCONCLUSIVE,
                         state.words()));
+    }
+
+    /** Whether a version has been without users for so long that the policy takes the canary back, even if the step had some before. */
+    private static boolean deserted(RegionView.Part part, AnalysisState state) {
+        return part.policy().analysis().onNoData() == RegionPolicy.OnNoData.ROLLBACK && !letGo(part)
+                && state.unseen().toMillis() >= longest(part) && stuck(part, state);
     }
 
     private static boolean overdue(RegionView.Part part, AnalysisState state) {

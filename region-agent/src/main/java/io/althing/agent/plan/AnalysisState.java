@@ -24,22 +24,23 @@ import java.util.Map;
  * @param lasted how long the analysis of the rollout had taken at its last check
  * @param stepLasted how much of the analysis' time this step has had since the agent started
  * @param watchedEarlier how much of the step's pause was over at {@code since}, by what the agent saw before it restarted; less the time whose numbers are missing
+ * @param unseen for how much of {@code stepLasted} one of the versions had been without users at the last check
  */
 public record AnalysisState(ModelName model, RolloutId rollout, int step, int weightBasisPoints, long since,
         RegionEvidence evidence, Finding finding, String words, long stepCanary, long stepStable,
         boolean minor, String figures, int chosen, Map<io.althing.registry.Finding, String> signals, Finding early,
-        Duration lasted, Duration stepLasted, Duration watchedEarlier) {
+        Duration lasted, Duration stepLasted, Duration watchedEarlier, Duration unseen) {
     /** One that says nothing beyond its checks. */
     public AnalysisState(ModelName model, RolloutId rollout, int step, int weightBasisPoints, long since,
             RegionEvidence evidence, Finding finding, String words, long stepCanary, long stepStable) {
         this(model, rollout, step, weightBasisPoints, since, evidence, finding, words, stepCanary, stepStable, false,
-                "", weightBasisPoints, Map.of(), finding, Duration.ZERO, Duration.ZERO, Duration.ZERO);
+                "", weightBasisPoints, Map.of(), finding, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO);
     }
 
     /** The same with more time. */
     AnalysisState extended() {
         return new AnalysisState(model, rollout, step, weightBasisPoints, since, evidence, early, words, stepCanary,
-                stepStable, minor, figures, chosen, signals, early, lasted, stepLasted, watchedEarlier);
+                stepStable, minor, figures, chosen, signals, early, lasted, stepLasted, watchedEarlier, unseen);
     }
 
     /** What the last verdict was. */
