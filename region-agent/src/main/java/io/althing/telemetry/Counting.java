@@ -198,8 +198,8 @@ final class Counting implements TrafficObserver.ArmObserver {
     private void resumed(Answered request) {
         StepUnits units = telemetry.units(key.model(), key.rollout().orElseThrow());
         FeedbackJoin join = telemetry.join(key.model());
-        join.unevenReturns(units.returnsUnevenly(key.arm().orElseThrow()));
         Map<String, Double> lost = units.lostValues(request.unit());
+        join.unevenReturns(units.returnsUnevenly(key.arm().orElseThrow()));
         Map<String, Double> own = new TreeMap<>(request.measures().values());
         own.keySet().removeAll(lost.keySet());
         join.predicted(prediction(request, Map.copyOf(own)), FeedbackJoin.Part.RESUMED, telemetry.now());

@@ -13,9 +13,15 @@ import java.util.TreeMap;
  */
 final class LostValues {
     private static final int MOST = 200_000;
+    /** Standard deviations. */
+    private static final double BEYOND_CHANCE = 3;
 
     private final Map<String, Map<Long, Double>> byMetric = new TreeMap<>();
+    /** For each metric, how many units had a value at the restart. */
+    private final Map<String, Integer> atRestart = new TreeMap<>();
     private int size;
+    private int lost;
+    private int returned;
 
     /** A unit that is not judged yet, and its values so far. */
     record Awaited(String unit, Map<String, Double> values) {}
@@ -34,7 +40,7 @@ final class LostValues {
         other.byMetric.forEach((metric, values) -> values.forEach((unit, value) -> add(unit, metric, value)));
     }
 
-    /** Gives a unit's values, and forgets them. */
+    /** A unit has come back: gives its values, and forgets them. */
     Map<String, Double> take(long unit) {
         Map<String, Double> taken = new TreeMap<>();
         byMetric.forEach((metric, values) -> {
@@ -44,12 +50,24 @@ final class LostValues {
             }
         });
         size -= taken.size();
+        returned++;
         return taken;
+    }
+
+    /** Whether units with a value come back clearly less often than all, as after a sign-up. The rest would speak for the version that won fewer. */
+    boolean stayAway() {
+        return atRestart.entrySet().stream().anyMatch(metric -> {
+            double share = metric.getValue() / (double) Math.max(lost, metric.getValue());
+            int came = metric.getValue() - byMetric.getOrDefault(metric.getKey(), Map.of()).size();
+            return returned * share - came > BEYOND_CHANCE * Math.sqrt(returned * share * (1 - share));
+        });
     }
 
     void clear() {
         byMetric.clear();
+        atRestart.clear();
         size = 0;
+        returned = 0;
     }
 
     void save(DataOutput out) throws IOException {
@@ -64,12 +82,15 @@ final class LostValues {
         }
     }
 
-    void load(DataInput in) throws IOException {
+    /** @param units how many were lost, with or without values */
+    void load(DataInput in, int units) throws IOException {
         for (int metrics = in.readInt(); metrics > 0; metrics--) {
             String metric = in.readUTF();
             for (int left = in.readInt(); left > 0; left--) {
                 add(in.readLong(), metric, in.readDouble());
             }
         }
+        lost = units;
+        byMetric.forEach((metric, values) -> atRestart.put(metric, values.size()));
     }
 }

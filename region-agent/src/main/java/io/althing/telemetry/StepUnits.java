@@ -185,10 +185,10 @@ final class StepUnits {
         return Admission.AT_ONCE;
     }
 
-    /** A unit whose label was lost has come back; whether such units have come to the arms at different rates. */
+    /** A unit whose label was lost has come back; whether such units have come to the arms at different rates, or those with values stay away. */
     synchronized boolean returnsUnevenly(Arm arm) {
         placement.share().ifPresent(share -> returns.add(arm, share));
-        return returns.uneven();
+        return returns.uneven() || lostValues.stayAway();
     }
 
     /** The values that a unit had when its label was lost; once only. */
@@ -340,7 +340,7 @@ final class StepUnits {
                     visits.crossings.resume(in);
                 }
                 if (in.available() > 0) {
-                    lostValues.load(in);
+                    lostValues.load(in, unlabelled.size());
                 }
             }
         } catch (IOException e) {
