@@ -18,6 +18,7 @@ import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
+import io.althing.registry.VersionId;
 import io.althing.store.ColdStoreFault;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -198,7 +200,8 @@ final class Letters {
         List<TakenBack> ended = rollbacks.endedBy(auditIndex, read);
         var last = new LinkedHashMap<RolloutId, Event.RolloutMoved>();
         unrecovered(read.events()).forEach(moved -> last.put(moved.rollout(), moved));
-        moves(read.events()).filter(this::matters).forEach(moved -> last.put(moved.rollout(), moved));
+        moves(read.events()).filter(this::matters).filter(moved -> !becomesWayBack(moved, read))
+                .forEach(moved -> last.put(moved.rollout(), moved));
         rollbacks.abortsConfirmedBy(read).forEach(abort -> last.put(abort.rollout(), abort));
         Stream<Trouble> moved = last.values().stream().map(move -> new Trouble(OF_ROLLOUT, move.rollout().value(),
                 severity(move.state()), move.why(), read.at().time(),
@@ -288,6 +291,23 @@ final class Letters {
         return moves(entry.events()).filter(moved -> moved.state() == Rollout.State.ROLLING_BACK)
                 .flatMap(moved -> about(moved.rollout().value()).stream())
                 .anyMatch(about(back)::equals);
+    }
+
+    /** Whether the rollout ends without harm, since a person's rollback, which has its own incident, makes its version the way back. */
+    private boolean becomesWayBack(Event.RolloutMoved moved, AuditEntryCodec.Entry entry) {
+        Set<Region> leaving = entry.events().stream().filter(Event.RegionRolledBack.class::isInstance)
+                .map(Event.RegionRolledBack.class::cast).filter(left -> left.rollout().equals(moved.rollout()))
+                .map(Event.RegionRolledBack::region).collect(Collectors.toSet());
+        List<Optional<String>> goals = entry.events().stream().filter(Event.TargetChanged.class::isInstance)
+                .map(Event.TargetChanged.class::cast).filter(target -> leaving.contains(target.region()))
+                .map(target -> target.stable().map(VersionId::value)).distinct().toList();
+        return moved.state() == Rollout.State.ROLLING_BACK
+                && entry.events().stream().anyMatch(Event.ModelRolledBack.class::isInstance)
+                && about(moved.rollout().value()).filter(tried -> goals.equals(List.of(tried.version())))
+                        .filter(tried -> entry.events().stream()
+                                .noneMatch(event -> event instanceof Event.VersionQuarantined failed
+                                        && tried.version().equals(Optional.of(failed.version().value()))))
+                        .isPresent();
     }
 
     private static Stream<Event.RolloutMoved> moves(List<Event> events) {

@@ -15,6 +15,7 @@ import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
+import io.althing.registry.Table;
 import io.althing.registry.Town;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.EntryLinks;
@@ -57,7 +58,8 @@ class IncidentsTest {
 
     private Letters leaderOf(String cluster) {
         return new Letters(() -> cluster, this::entry, codec,
-                rollout -> Optional.of(new RolloutSubjects.Subject("digits", "v2")),
+                rollout -> Optional.of(new RolloutSubjects.Subject("digits", town.state().get(Table.ROLLOUTS, rollout)
+                        .map(Rollout::version).orElse(Town.V2).value())),
                 new Present(rollout -> town.rollout(rollout).ended(town.state()), (model, index) -> false,
                         (model, version) -> Town.REGIONS.stream().map(town::target)
                                 .anyMatch(target -> target.names(version) || target.lingering().contains(version)),
@@ -209,6 +211,39 @@ class IncidentsTest {
 
         town.confirm(Town.AP);
         assertThat(actions()).containsExactly("trigger town/digits/v1", "resolve town/digits/v1");
+    }
+
+    @Test
+    void nobody_is_called_about_the_canary_that_a_rollback_gives_all_users() {
+        town.live(Town.V2);
+        town.advance(town.rollout(Town.V1, Town.AP), Town.AP);
+        town.confirmAll();
+        listen();
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        assertThat(actions()).containsExactly("trigger town/digits/v2");
+    }
+
+    @Test
+    void people_are_called_about_a_rollout_that_a_rollback_takes_from_one_region_although_another_gets_its_version() {
+        var rollout = new RolloutId(town.ulid());
+        tell(List.of(new Event.ModelRolledBack(Town.DIGITS, Town.V3, List.of(Town.AP, Town.EU), "harm"),
+                new Event.RegionRolledBack(rollout, Town.AP, false, false, 0, "harm"),
+                new Event.RegionRolledBack(rollout, Town.EU, false, false, 0, "harm"),
+                new Event.RolloutMoved(rollout, Rollout.State.ROLLING_BACK, "harm"),
+                new Event.TargetChanged(Town.DIGITS, Town.AP, Optional.of(Town.V2), Optional.empty(), "harm"),
+                new Event.TargetChanged(Town.DIGITS, Town.EU, Optional.of(Town.V1), Optional.empty(), "harm")));
+        assertThat(actions()).containsExactly("trigger town/" + rollout, "trigger town/digits/v3");
+    }
+
+    @Test
+    void people_are_called_about_a_canary_that_is_quarantined_as_a_rollback_gives_it_all_users() {
+        var rollout = new RolloutId(town.ulid());
+        tell(List.of(new Event.ModelRolledBack(Town.DIGITS, Town.V3, List.of(Town.AP), "harm"),
+                new Event.RegionRolledBack(rollout, Town.AP, false, false, 0, "harm"),
+                new Event.TargetChanged(Town.DIGITS, Town.AP, Optional.of(Town.V2), Optional.empty(), "harm"),
+                new Event.RolloutMoved(rollout, Rollout.State.ROLLING_BACK, "harm"),
+                new Event.VersionQuarantined(Town.DIGITS, Town.V2, "failed in eu-west")));
+        assertThat(actions()).contains("trigger town/" + rollout);
     }
 
     @Test
