@@ -97,6 +97,7 @@ public final class Periods {
     private Target target(LogEntry entry, Event.TargetChanged changed) {
         Optional<RolloutId> rollout = entry.events(Event.RegionAdvanced.class)
                 .filter(advanced -> advanced.region().equals(changed.region())).map(Event.RegionAdvanced::rollout)
+                .filter(id -> rollouts.containsKey(id) && rollouts.get(id).model().equals(model))
                 .findFirst().or(() -> Optional.ofNullable(targets.get(changed.region()))
                         .filter(before -> keepsStep(before.changed(), changed)).flatMap(Target::rollout));
         return new Target(entry, changed, rollout, entry.time());

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -53,14 +54,17 @@ class SuccessRatesTest {
     }
 
     private List<SuccessRate> rates(Optional<ModelName> model, Duration later) {
+        return asked(later, history -> history.success(model, Town.NOON.minusSeconds(1)));
+    }
+
+    private <T> T asked(Duration later, Function<History, T> question) {
         var registry = new Registry((key, statement, signature) -> true);
         try (var store = new MemoryStore(new NodeId("node-a"), registry, Codecs.create(),
                 InstantSource.fixed(Town.NOON))) {
             town.asked().forEach(proposal -> store.propose(proposal, Duration.ofSeconds(5)).join());
             var search = new AuditIndex(store.audit(), new StateSubjects(store), new MemoryKeyValue(),
                     System::nanoTime);
-            return new History(store, search, InstantSource.fixed(Town.NOON.plus(later)))
-                    .success(model, Town.NOON.minusSeconds(1));
+            return question.apply(new History(store, search, InstantSource.fixed(Town.NOON.plus(later))));
         }
     }
 
@@ -158,6 +162,28 @@ class SuccessRatesTest {
         assertThat(rates(Optional.of(FRAUD), Duration.ofDays(1)))
                 .extracting(rate -> rate.region().map(Region::value).orElse("all") + " " + rate.rollouts().good())
                 .containsExactly("all 0", "ap-south 1", "eu-west 0");
+    }
+
+    @Test
+    void a_way_back_is_not_told_as_brought_by_the_rollout_of_another_model_that_the_same_hold_promotes() {
+        town.does(Town.OPERATOR, new Command.CreateModel(FRAUD, "", "olga"));
+        fraudInAp(Town.V2);
+        RolloutId fraud = fraudIn(Town.V1, List.of(Town.AP));
+        confirmFraud(Town.AP);
+        while (town.part(fraud, Town.AP).open()) {
+            town.passes(2_000);
+            town.passed(fraud, Town.AP, true);
+            town.advance(fraud, Town.AP);
+            confirmFraud(Town.AP);
+        }
+        RolloutId digits = town.rollout(Town.V2, Town.AP);
+        town.promote(digits, Town.AP);
+        town.does(Town.OPERATOR, new Command.CallRollbackVote(digits, "doubts"));
+        town.does(Town.OPERATOR, new Command.HoldRegion(Town.AP, "maintenance"));
+        town.confirmAll();
+        List<Period> served = asked(Duration.ZERO, history -> history.periods(Town.DIGITS, Town.NOON));
+        assertThat(served).filteredOn(period -> period.region().equals(Town.AP)).singleElement()
+                .extracting(Period::version, Period::rollout).containsExactly(Town.V1, Optional.empty());
     }
 
     private void fraudInAp(VersionId version) {
