@@ -61,12 +61,17 @@ async function show() {
   showing = true;
   // what agents say of a running analysis is no event, so the page's tag does not tell of it
   const known = ++asked % 2 && content.querySelector('.figures article') ? '' : tag;
+  let refusal;
   try {
     const answer = await fetch(location.href, {
       headers: {Accept: 'text/html', 'Althing-Part': 'content', ...known && {'If-None-Match': known}}, signal: AbortSignal.timeout(PATIENCE),
     });
     name(answer.headers.get('Althing-Reader'), answer.headers.get('Althing-Reader-Roles'));
     if (answer.redirected) { if (!still()) location.href = answer.url; return; }
+    if (answer.headers.get('Content-Type')?.startsWith('application/problem+json')) {
+      refusal = (await answer.json()).detail;
+      throw new Error(refusal);
+    }
     if (answer.status !== 304) {
       const fresh = new DOMParser().parseFromString(await answer.text(), 'text/html').querySelector('#content');
       if (!fresh) throw new Error(`status ${answer.status}`);
@@ -78,9 +83,13 @@ async function show() {
     answered = Date.now();
     silence.hidden = true;
   } catch {
-    if (silence.hidden && Date.now() - answered > 2 * PAUSE) {
-      const since = new Date(answered).toLocaleTimeString();
-      silence.textContent = `This node has not answered since ${since}. What you see may be old: open the console of another region.`;
+    const since = new Date(answered).toLocaleTimeString();
+    const words = refusal
+      ? `This node has not renewed the page since ${since}, so what you see may be old. It says: `
+      : `This node has not answered since ${since}. What you see may be old: open the console of another region.`;
+    // screen readers say each change, and a refusal may name a new time or request each second
+    if ((silence.hidden || !silence.textContent.startsWith(words)) && Date.now() - answered > 2 * PAUSE) {
+      silence.textContent = words + (refusal ?? '');
       silence.hidden = false;
     }
   } finally {

@@ -370,10 +370,14 @@ class ConsoleTest {
     }
 
     @Test
-    void a_page_whose_node_is_gone_says_since_when_and_that_it_cannot_sign_out(@TempDir Path data) throws Exception {
+    void a_page_whose_node_fails_and_then_is_gone_says_so_and_that_it_cannot_sign_out(@TempDir Path data)
+            throws Exception {
         try (TestRegion other = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0))) {
             signIn(other, Town.OPERATOR.id());
             assertThat(browser.text()).doesNotContain("has not answered");
+            other.store().close();
+            browser.await("!document.querySelector('#silence').hidden");
+            assertThat(browser.text()).doesNotContain("has not answered").contains("It says: ");
         }
         browser.await("document.body.innerText.includes('This node has not answered since')");
         browser.press("Sign out");
