@@ -168,12 +168,8 @@ final class AnalysisPlan {
 
     /** The version has all traffic and was compared with the one before for as long as the policy wants. */
     private static List<AgentAction> monitored(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
-        long since = now.view().targets().stream()
-                .filter(t -> t.model().equals(part.rollout().model()) && t.confirmed())
-                .flatMap(t -> t.actual().stream()).map(actual -> actual.at().toEpochMilli()).findFirst()
-                .orElse(Long.MAX_VALUE);
         long wanted = part.policy().monitoring().map(RegionPolicy.Monitoring::durationMillis).orElse(0L);
-        boolean over = !now.halted(part.rollout()) && now.now().wall().toEpochMilli() - wanted >= since
+        boolean over = !now.halted(part.rollout()) && served(now, part, wanted)
                 && state.finding() != AnalysisState.Finding.ROLLBACK
                 && (!comparing(part) || watched(now, state) >= wanted);
         long check = Math.max(state.evidence().check(), part.part().lastCheck() + 1);
@@ -183,6 +179,15 @@ final class AnalysisPlan {
                                 state.evidence().metrics()),
                         true, state.figures())
                 : List.of();
+    }
+
+    /** Whether the confirmed target has been served for so long. Only the wall clock outlasts a restart, and it may have been ahead at the confirmation. */
+    private static boolean served(AgentPlan.Situation now, RegionView.Part part, long millis) {
+        boolean placedLongAgo = Optional.ofNullable(now.local().placed().get(part.rollout().model()))
+                .filter(placed -> now.now().since(placed.since().nanos()).toMillis() >= millis).isPresent();
+        return now.view().targets().stream().filter(t -> t.model().equals(part.rollout().model()) && t.confirmed())
+                .anyMatch(t -> now.now().wall().toEpochMilli() - millis >= t.actual().orElseThrow().at().toEpochMilli()
+                        || (placedLongAgo && TargetPlan.serves(now, t)));
     }
 
     /** The registry counts a pause from its order, also while the version loads or nobody watches. */

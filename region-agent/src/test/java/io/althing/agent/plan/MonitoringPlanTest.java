@@ -1,0 +1,110 @@
+package io.althing.agent.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.agent.journal.Outbox;
+import io.althing.policy.PolicyFile;
+import io.althing.registry.Command;
+import io.althing.registry.ModelName;
+import io.althing.registry.Region;
+import io.althing.registry.RegionEvidence;
+import io.althing.registry.RegionPolicy;
+import io.althing.registry.RegionRollout;
+import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.VersionId;
+import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.RegionView;
+import io.althing.serving.ActualWeights;
+import io.althing.serving.CanaryShare;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** When a region says that its monitoring is over. The version before is kept for an hour. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class MonitoringPlanTest {
+    private static final Region AP = new Region("ap-south");
+    private static final ModelName DIGITS = new ModelName("digits");
+    private static final VersionId V1 = new VersionId("v1");
+    private static final VersionId V2 = new VersionId("v2");
+    private static final RolloutId ROLLOUT = new RolloutId("01JAAAAAAAAAAAAAAAAAAAAAAA");
+    private static final AgentTime NOW = new AgentTime(Duration.ofDays(1).toNanos(),
+            Instant.parse("2026-01-01T12:00:00Z"));
+    private static final Instant NEXT_YEAR = NOW.wall().plus(Duration.ofDays(365));
+    private static final long INDEX = 20;
+
+    private RegionPolicy policy;
+
+    @BeforeEach
+    void policy(@TempDir Path directory) throws IOException {
+        policy = ((PolicyFile.Result.ForRegion) PolicyFile
+                .read(Files.writeString(directory.resolve("ap-south.yaml"), """
+                        apiVersion: althing.io/v1
+                        kind: RegionPolicy
+                        metadata: {region: ap-south}
+                        spec: {strategy: {blueGreen: {keep: 1h}}}
+                        """))).policy();
+    }
+
+    @Test
+    void a_clock_that_was_ahead_at_the_confirmation_does_not_prolong_it() {
+        assertThat(ends(NEXT_YEAR, INDEX, Duration.ofMinutes(59))).isFalse();
+        assertThat(ends(NEXT_YEAR, INDEX, Duration.ofMinutes(60))).isTrue();
+    }
+
+    @Test
+    void a_restart_does_not_prolong_it() {
+        assertThat(ends(NOW.wall().minus(Duration.ofHours(1)), INDEX, Duration.ofMinutes(1))).isTrue();
+    }
+
+    @Test
+    void the_time_under_an_earlier_target_does_not_count() {
+        assertThat(ends(NOW.wall(), INDEX - 1, Duration.ofHours(2))).isFalse();
+    }
+
+    private boolean ends(Instant confirmed, long servedIndex, Duration served) {
+        long since = NOW.nanos() - served.toNanos();
+        var actual = new ActualWeights(DIGITS, servedIndex, Optional.of(V1),
+                Optional.of(new CanaryShare(ROLLOUT, V2, 10_000, "salt")), Optional.empty());
+        var analysis = new AnalysisState(DIGITS, ROLLOUT, 0, 10_000, since, RegionEvidence.none(),
+                AnalysisState.Finding.CONTINUE, "", 500, 0);
+        var local = new LocalState(AP, Optional.empty(), new LocalState.Contact(NOW.nanos(), true, 0),
+                Map.of(DIGITS, new LocalState.Placed(actual, new AgentTime(since, confirmed))),
+                Set.of(new LocalState.Hosted(DIGITS, V1), new LocalState.Hosted(DIGITS, V2)), Map.of(),
+                Map.of(ROLLOUT, analysis), Outbox.empty(), Map.of(), Map.of(),
+                new LocalState.Asked(Set.of(), Set.of()));
+        return AgentPlan.plan(view(confirmed), local, NOW).actions().stream().anyMatch(
+                action -> action instanceof AgentAction.Tell tell
+                        && tell.command() instanceof Command.ReportStepPassed);
+    }
+
+    private RegionView view(Instant confirmed) {
+        var target = new ServingTarget(DIGITS, AP, Optional.of(V1),
+                Optional.of(new ServingTarget.CanaryShare(ROLLOUT, V2, 10_000, "salt")), INDEX,
+                Optional.of(new ServingTarget.Actual(INDEX, Optional.of(V1), Optional.of(V2), 10_000, confirmed)),
+                Optional.empty());
+        var rollout = new Rollout(ROLLOUT, DIGITS, V2, Rollout.Kind.CANARY, 1, List.of(AP), "salt",
+                Rollout.State.MONITORING, "olga", List.of("olga"), "", List.of(), Optional.empty(), Optional.empty(),
+                "",
+                Instant.EPOCH, Optional.empty(), INDEX);
+        RegionRollout part = RegionRollout.waiting(ROLLOUT, AP, Optional.of(V1), 0, 1).advanced(0, 10_000, 0,
+                RegionRollout.Phase.MONITORING, INDEX);
+        return new RegionView(AP, "town", INDEX, 0, 1, List.of(target),
+                List.of(new RegionView.Part(rollout, part, policy)), List.of(), Optional.empty(), List.of(),
+                Optional.empty(), Policies.builtInGlobal(List.of(AP)), new TreeMap<>());
+    }
+}
