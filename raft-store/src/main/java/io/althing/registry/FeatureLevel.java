@@ -77,7 +77,10 @@ public final class FeatureLevel {
      */
     public static final int LEAVING = 12;
 
-    /** From this level on, a person's pass ends when the windows that allow steps close, and a region that leaves a rollout changes its revision. */
+    /**
+     * From this level on, a person's pass ends when the windows that allow steps close, and a region that leaves a rollout changes its revision.
+     * A rollout's reason says if such a region serves the version all the same.
+     */
     public static final int AS_SEEN = 13;
 
     private static final int OF_BUILD = Math.max(AS_SEEN, CommandRules.newest(Command.class));

@@ -184,4 +184,18 @@ class WayBackStoryTest {
         rollsBack(Town.V2);
         serves(Town.V1, Town.AP, Town.EU, Town.US);
     }
+
+    @Test
+    void a_region_whose_canary_became_the_way_back_is_not_named_as_lacking_the_version() {
+        Town again = Town.serving();
+        again.live(Town.V2);
+        RolloutId id = again.rollout(Town.V1, Town.AP, Town.US);
+        again.advance(id, Town.AP);
+        again.does(Town.OPERATOR, again.rollback(Optional.of(Town.V2), Town.AP));
+        again.confirm(Town.AP);
+        again.promote(id, Town.US);
+
+        assertThat(again.rollout(id).why())
+                .isEqualTo("ap-south left the rollout and serves v1 all the same (rolled back: harm (by olga))");
+    }
 }

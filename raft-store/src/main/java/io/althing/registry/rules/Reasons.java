@@ -1,9 +1,17 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.RegionRollout;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
+import io.althing.registry.Table;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** A person's reason is repeated in up to three events of each region, and all of them must fit into one audit entry. */
+/** The words of reasons. A person's is repeated in up to three events of each region, and all of them must fit into one audit entry. */
 final class Reasons {
     /** Bytes of JSON for one event of every region. */
     private static final int ROOM = 8_000;
@@ -23,6 +31,19 @@ final class Reasons {
             end += Character.charCount(character);
         }
         return reason;
+    }
+
+    /** Why a rollout succeeded partly. A region that left it may serve its version, as a way back or from an earlier rollout. */
+    static String partly(RegistryState state, Rollout rollout, List<RegionRollout> left) {
+        Predicate<RegionRollout> serves = part -> FeatureLevel.agreed(state) >= FeatureLevel.AS_SEEN
+                && state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
+                        .filter(target -> target.serving(rollout.version())).isPresent();
+        String lacking = left.stream().filter(serves.negate()).map(part -> part.region() + " (" + part.why() + ")")
+                .collect(Collectors.joining(", "));
+        return Stream.concat(lacking.isEmpty() ? Stream.empty() : Stream.of("served everywhere but in " + lacking),
+                left.stream().filter(serves).map(part -> part.region() + " left the rollout and serves "
+                        + rollout.version() + " all the same (" + part.why() + ")"))
+                .collect(Collectors.joining("; "));
     }
 
     /** The most that the character takes in JSON. */

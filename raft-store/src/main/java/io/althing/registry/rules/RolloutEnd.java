@@ -281,8 +281,7 @@ public final class RolloutEnd {
                     .stream(), Departure.cleared(state, rollout, silent)).toList();
         }
         if (!back.isEmpty()) {
-            String why = "served everywhere but in "
-                    + back.stream().map(p -> p.region() + " (" + p.why() + ")").collect(Collectors.joining(", "));
+            String why = Reasons.partly(state, rollout, back);
             return Stream.concat(moved(rollout, Rollout.State.SUCCEEDED_PARTLY, why).stream(),
                     Departure.cleared(state, rollout, List.of())).toList();
         }
