@@ -3,6 +3,7 @@ package io.althing.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.client.ApiRequest;
+import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.registry.Region;
@@ -39,17 +40,27 @@ final class RegionDrainCommand extends GuidedCommand {
         }
         var unused = members.answeringOfSeveral(members.get(path));
         awaitLull(members, path);
-        for (String model : served(members.get(path))) {
+        for (String model : served(held(members, path))) {
             ObjectNode body = JsonNodes.object().put("reason", reason);
             body.putArray("regions").add(region.value());
             members.change(ApiRequest.post("/v1/models/" + model + "/stop", body));
             cluster.progress(model + " is stopped in " + region);
         }
-        until(region + " to confirm that it serves nothing", () -> members.get(path).path("serving").valueStream()
+        until(region + " to confirm that it serves nothing", () -> held(members, path).path("serving").valueStream()
                 .noneMatch(target -> target.path("actual").has("stable")));
         return cluster.print(members.get(path),
                 (json, out) -> out.println(region + " is drained. To retire it: althing region remove " + region
                         + " --reason TEXT; to use it again: althing region release " + region));
+    }
+
+    /** The region, unless somebody has put it back into service: its users may then return at any moment. */
+    private JsonNode held(Members members, String path) {
+        JsonNode now = members.get(path);
+        if (!now.path("paused").asBoolean() && !now.path("absent").asBoolean()) {
+            throw new UserError(ExitCode.REFUSED,
+                    region + " was released meanwhile, so the drain ends here. The same command holds it again");
+        }
+        return now;
     }
 
     /** The models that a region is meant to serve. */
@@ -64,7 +75,7 @@ final class RegionDrainCommand extends GuidedCommand {
         var idle = new AtomicBoolean();
         for (boolean first = true;; first = false) {
             await(() -> {
-                JsonNode now = members.get(path);
+                JsonNode now = held(members, path);
                 idle.set(served(now).isEmpty());
                 return idle.get() ? Optional.empty() : lull.look(now, agents(members));
             });
