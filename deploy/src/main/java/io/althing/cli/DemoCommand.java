@@ -7,7 +7,10 @@ import io.althing.demo.step.Console;
 import io.althing.files.Trees;
 import io.althing.local.ClusterFiles;
 import io.althing.local.LocalCluster;
+import io.althing.node.ConfigException;
+import io.althing.node.DataLock;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -72,7 +75,18 @@ final class DemoCommand implements Callable<Integer> {
                             && !(reported && REPORT.contains(name)),
                     "the demo needs a directory of its own: give --output a new or empty one");
         }
+        requireUnused(output.resolve("data"));
         Stream.concat(REPORT.stream(), WORK.stream()).forEach(name -> delete(output.resolve(name)));
+    }
+
+    private static void requireUnused(Path data) {
+        try {
+            if (Files.isDirectory(data)) {
+                DataLock.take(data, "with --output").close();
+            }
+        } catch (ConfigException | IOException e) {
+            throw new UserError(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
+        }
     }
 
     private static void delete(Path directory) {

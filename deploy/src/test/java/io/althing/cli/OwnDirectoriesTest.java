@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.client.ExitCode;
 import io.althing.client.GitIgnore;
+import io.althing.node.ConfigException;
+import io.althing.node.DataLock;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -59,6 +61,15 @@ class OwnDirectoriesTest {
         DemoCommand.clear(dir);
         assertThat(earlier).doesNotExist();
         assertThat(hidden).exists();
+    }
+
+    @Test
+    void the_demo_deletes_nothing_of_one_that_still_runs() throws IOException, ConfigException {
+        Path running = mine("data/us-east/node.json");
+        try (var unused = DataLock.take(dir.resolve("data"), "")) {
+            assertThatThrownBy(() -> DemoCommand.clear(dir)).hasMessageContainingAll("another process", "--output");
+        }
+        assertThat(running).exists();
     }
 
     @ParameterizedTest
