@@ -14,6 +14,7 @@ import io.althing.registry.VersionId;
 import io.althing.registry.rules.ActivePolicies;
 import io.althing.registry.rules.ModelPolicies;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,18 +72,14 @@ record PolicyPreview(ApiClient client, ModelName model, VersionId version) {
         return serving;
     }
 
-    /** Requests a second, as the region's agent told its node; empty if there are none or nobody tells. */
+    /** Requests a second at the agent that passes the steps: the leader, which hands over if it has no users. Empty if nobody tells of any. */
     private Optional<Double> traffic(Region region) {
         try {
-            for (JsonNode agent : client.only(region.value()).need(ApiRequest.get("/v1/agents")).json()
-                    .path("items")) {
-                for (JsonNode served : agent.path("serving")) {
-                    if (Views.text(served, "model").equals(model.value())) {
-                        return Optional.of(served.path("requestsPerSecond").asDouble()).filter(rate -> rate > 0);
-                    }
-                }
-            }
-            return Optional.empty();
+            return client.only(region.value()).need(ApiRequest.get("/v1/agents")).json().path("items").valueStream()
+                    .sorted(Comparator.comparing(agent -> !Views.text(agent, "role").equals("leader")))
+                    .flatMap(agent -> agent.path("serving").valueStream())
+                    .filter(served -> Views.text(served, "model").equals(model.value()))
+                    .map(served -> served.path("requestsPerSecond").asDouble()).filter(rate -> rate > 0).findFirst();
         } catch (UserError e) {
             return Optional.empty();
         }

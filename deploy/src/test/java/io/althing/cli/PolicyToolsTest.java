@@ -152,6 +152,20 @@ class PolicyToolsTest {
     }
 
     @Test
+    void a_preview_takes_the_traffic_of_the_agent_that_will_pass_the_steps() {
+        String agents = """
+                {"items": [{"role": "standby", "serving": [{"model": "digits", "requestsPerSecond": 3}]},
+                           {"role": "leader", "serving": [{"model": "digits", "requestsPerSecond": %d}]}]}""";
+        us.answer("GET /v1/agents", 200, agents.formatted(70));
+        assertThat(ask("policy", "preview", "digits", "v2", "--regions", "us-east")).isZero();
+        assertThat(out.toString()).containsPattern("us-east +error_rate +70 ");
+
+        us.answer("GET /v1/agents", 200, agents.formatted(0));
+        assertThat(ask("policy", "preview", "digits", "v2", "--regions", "us-east")).isZero();
+        assertThat(out.toString()).containsPattern("us-east +error_rate +3 ");
+    }
+
+    @Test
     void a_diff_tells_what_is_wrong_with_all_policies_together() throws IOException {
         String later = edited("ap-south.yaml", "approvals: {count: 1}",
                 "approvals: {count: 1}\n    requires: [{region: eu-west}]");
