@@ -12,7 +12,6 @@ import io.althing.codec.AuditEntryCodec;
 import io.althing.events.OpenRollbacks.TakenBack;
 import io.althing.page.Words;
 import io.althing.registry.Event;
-import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
@@ -257,7 +256,7 @@ final class Letters {
     }
 
     /**
-     * For each model the version that regions are to serve no more, unless a person or a vote has its rollout go back with that. Harm counts even if no target
+     * Each version that regions are to serve no more, unless a person or a vote has its rollout go back with that. Harm counts even if no target
      * changes: the region that found it may have been sent back while it was cut off.
      */
     private List<TakenBack> takenBack(AuditEntryCodec.Entry entry) {
@@ -269,8 +268,8 @@ final class Letters {
                 .map(back -> new TakenBack(back.model(), back.version(), back.why(), false, List.of()));
         boolean voted = entry.events().stream().anyMatch(event -> event instanceof Event.RollbackVoteSettled vote
                 && vote.result() == RollbackVote.Result.ROLLBACK);
-        var first = new LinkedHashMap<ModelName, TakenBack>();
-        Stream.concat(named, failed).forEach(back -> first.putIfAbsent(back.model(), back));
+        var first = new LinkedHashMap<About, TakenBack>();
+        Stream.concat(named, failed).forEach(back -> first.putIfAbsent(about(back), back));
         return first.values().stream().filter(back -> !((back.byPerson() || voted) && withRollout(back, entry)))
                 .toList();
     }

@@ -145,6 +145,31 @@ class IncidentsTest {
         assertThat(actions()).containsExactly("resolve town/digits/v2");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_version_that_is_quarantined_as_another_is_rolled_back_calls_people_while_it_is_served(boolean elected) {
+        town.live(Town.V2);
+        RolloutId newer = town.rollout(Town.V3, Town.AP, Town.US);
+        town.promote(newer, Town.AP);
+        town.promote(newer, Town.US);
+        RolloutId again = town.rollout(Town.V2, Town.AP, Town.US);
+        town.advance(again, Town.AP);
+        town.confirmAll();
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), again, Town.AP));
+        town.confirmAll();
+        town.passes(31_000);
+        listen();
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V3)));
+        town.confirmAll();
+        assertThat(actions()).contains("trigger town/digits/v2", "resolve town/digits/v3")
+                .doesNotContain("resolve town/digits/v2");
+
+        letters = elected ? leaderOf("town") : letters;
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "enough"));
+        town.confirmAll();
+        assertThat(actions()).contains("resolve town/digits/v2");
+    }
+
     @Test
     void a_new_leader_calls_people_about_a_rollback_while_the_cold_store_is_away() {
         listen();
