@@ -170,6 +170,7 @@ final class Counting implements TrafficObserver.ArmObserver {
         FeedbackJoin.Part part = switch (meeting) {
             case NEW -> mirrored ? FeedbackJoin.Part.MIRRORED : FeedbackJoin.Part.EVIDENCE;
             case LABEL_LOST -> mirrored ? FeedbackJoin.Part.MIRRORED : FeedbackJoin.Part.RESUMED;
+            case LABEL_LOST_MOVED -> mirrored ? FeedbackJoin.Part.MIRRORED : FeedbackJoin.Part.MOVED;
             case RETURNED, RETURN_LOST -> FeedbackJoin.Part.RETURNED;
             case FURTHER, LEFT_OUT -> FeedbackJoin.Part.FURTHER;
         };

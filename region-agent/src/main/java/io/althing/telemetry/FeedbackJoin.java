@@ -71,6 +71,8 @@ public final class FeedbackJoin {
         EVIDENCE,
         /** The same in place of a request that a restart lost; by its label alone if such units come back unevenly: see {@link Returns}. */
         RESUMED,
+        /** The same by its label alone: its unit's values may be of both versions. */
+        MOVED,
         /** The same by its label alone: users of both arms got stable's answers, so what they did then says nothing. */
         MIRRORED,
         /** The first of a unit in this step that proves nothing new; the step counts it. */
@@ -351,10 +353,10 @@ public final class FeedbackJoin {
 
     /** The units of a rollout that count in this step, under whichever of its weights, and are not judged yet. */
     synchronized List<LostValues.Awaited> awaited(RolloutId rollout) {
-        return undecided.stream()
-                .filter(request -> request.counts() && request.split >= stepBegan
-                        && request.prediction.rollout().equals(Optional.of(rollout)))
-                .map(request -> new LostValues.Awaited(request.prediction.unit(), judged.pending(request))).toList();
+        return undecided.stream().filter(request -> request.counts() && request.split >= stepBegan)
+                .filter(request -> request.prediction.rollout().equals(Optional.of(rollout)))
+                .map(each -> new LostValues.Awaited(each.prediction.unit(), each.live(), judged.pending(each)))
+                .toList();
     }
 
     /** A rollout ended: its requests count for nobody any more, though labels still find the latest. The next one begins with all units. */
@@ -385,7 +387,7 @@ public final class FeedbackJoin {
             oldest.decide();
             decided.addLast(oldest);
             if (oldest.counts()) {
-                judged.add(oldest, oldest.part == Part.MIRRORED || (oldest.part == Part.RESUMED && unevenReturns));
+                judged.add(oldest, oldest.labelOnly(unevenReturns));
             }
         }
     }

@@ -75,7 +75,14 @@ final class JoinedRequest {
 
     /** Whether it is evidence, and its unit got the answer of its own arm. */
     boolean live() {
-        return part == FeedbackJoin.Part.EVIDENCE || part == FeedbackJoin.Part.RESUMED;
+        return part == FeedbackJoin.Part.EVIDENCE || part == FeedbackJoin.Part.RESUMED
+                || part == FeedbackJoin.Part.MOVED;
+    }
+
+    /** Whether its business metrics say nothing of its version. */
+    boolean labelOnly(boolean unevenReturns) {
+        return part == FeedbackJoin.Part.MIRRORED || part == FeedbackJoin.Part.MOVED
+                || (part == FeedbackJoin.Part.RESUMED && unevenReturns);
     }
 
     /** Whether it counts for the size of a step alone. */

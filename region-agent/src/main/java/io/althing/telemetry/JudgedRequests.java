@@ -140,7 +140,7 @@ final class JudgedRequests {
 
     /** The values for a request that stands in for this undecided one. Within a short window, those that came with it would count once more as later ones. */
     Map<String, Double> pending(JoinedRequest request) {
-        if (!request.live() || request.values().isEmpty()) {
+        if (request.values().isEmpty()) {
             return Map.of();
         }
         Map<String, Double> values = new TreeMap<>(request.values());

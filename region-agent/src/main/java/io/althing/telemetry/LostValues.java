@@ -1,6 +1,6 @@
 package io.althing.telemetry;
 
-import java.io.DataInput;
+import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.HashMap;
@@ -17,16 +17,20 @@ final class LostValues {
     private static final double BEYOND_CHANCE = 3;
 
     private final Map<String, Map<Long, Double>> byMetric = new TreeMap<>();
-    /** For each metric, how many units had a value at the restart. */
+    /** For each metric, how many units had a value above 0 at the restart. */
     private final Map<String, Integer> atRestart = new TreeMap<>();
+    /** How many of these have come back. */
+    private final Map<String, Integer> came = new TreeMap<>();
     private int size;
+    /** Units that were evidence, with or without values. */
     private int lost;
     private int returned;
 
     /** A unit that is not judged yet, and its values so far. */
-    record Awaited(String unit, Map<String, Double> values) {}
+    record Awaited(String unit, boolean evidence, Map<String, Double> values) {}
 
     void add(long unit, Map<String, Double> values) {
+        lost++;
         values.forEach((metric, value) -> add(unit, metric, value));
     }
 
@@ -37,6 +41,7 @@ final class LostValues {
     }
 
     void addAll(LostValues other) {
+        lost += Math.max(0, other.lost - other.returned);
         other.byMetric.forEach((metric, values) -> values.forEach((unit, value) -> add(unit, metric, value)));
     }
 
@@ -47,6 +52,7 @@ final class LostValues {
             Double value = values.remove(unit);
             if (value != null) {
                 taken.put(metric, value);
+                came.merge(metric, value > 0 ? 1 : 0, Integer::sum);
             }
         });
         size -= taken.size();
@@ -54,19 +60,21 @@ final class LostValues {
         return taken;
     }
 
-    /** Whether units with a value come back clearly less often than all, as after a sign-up. The rest would speak for the version that won fewer. */
-    boolean stayAway() {
+    /** Whether units with a value above 0 come back clearly less or more often than all. Among those who come, the versions then differ otherwise than they do. */
+    boolean uneven() {
         return atRestart.entrySet().stream().anyMatch(metric -> {
             double share = metric.getValue() / (double) Math.max(lost, metric.getValue());
-            int came = metric.getValue() - byMetric.getOrDefault(metric.getKey(), Map.of()).size();
-            return returned * share - came > BEYOND_CHANCE * Math.sqrt(returned * share * (1 - share));
+            double excess = came.getOrDefault(metric.getKey(), 0) - returned * share;
+            return Math.abs(excess) > BEYOND_CHANCE * Math.sqrt(returned * share * (1 - share));
         });
     }
 
     void clear() {
         byMetric.clear();
         atRestart.clear();
+        came.clear();
         size = 0;
+        lost = 0;
         returned = 0;
     }
 
@@ -80,17 +88,19 @@ final class LostValues {
                 out.writeDouble(value.getValue());
             }
         }
+        out.writeInt(lost);
     }
 
-    /** @param units how many were lost, with or without values */
-    void load(DataInput in, int units) throws IOException {
+    /** @param units how many were lost, if the snapshot does not say it */
+    void load(DataInputStream in, int units) throws IOException {
         for (int metrics = in.readInt(); metrics > 0; metrics--) {
             String metric = in.readUTF();
             for (int left = in.readInt(); left > 0; left--) {
                 add(in.readLong(), metric, in.readDouble());
             }
         }
-        lost = units;
-        byMetric.forEach((metric, values) -> atRestart.put(metric, values.size()));
+        lost = in.available() > 0 ? in.readInt() : units;
+        byMetric.forEach((metric, values) -> values.values().stream().filter(value -> value > 0)
+                .forEach(value -> atRestart.merge(metric, 1, Integer::sum)));
     }
 }

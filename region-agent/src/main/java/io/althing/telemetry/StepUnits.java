@@ -34,6 +34,8 @@ final class StepUnits {
         FURTHER,
         /** A further one of a unit whose label was awaited when the agent ended. */
         LABEL_LOST,
+        /** The same once the step's weight has changed: the unit may have had the other version since its first request. */
+        LABEL_LOST_MOVED,
         /** The same of a unit that proves nothing new. */
         RETURN_LOST,
         /** One of a unit that is left out. */
@@ -96,7 +98,8 @@ final class StepUnits {
             if (!unlabelled.remove(id)) {
                 return Meeting.FURTHER;
             }
-            return proves(id, unit) ? Meeting.LABEL_LOST : Meeting.RETURN_LOST;
+            Meeting lost = placement.moved() ? Meeting.LABEL_LOST_MOVED : Meeting.LABEL_LOST;
+            return proves(id, unit) ? lost : Meeting.RETURN_LOST;
         }
         step.add(id);
         if (step.size() >= MOST) {
@@ -185,10 +188,10 @@ final class StepUnits {
         return Admission.AT_ONCE;
     }
 
-    /** A unit whose label was lost has come back; whether such units have come to the arms at different rates, or those with values stay away. */
+    /** A unit whose label was lost has come back; whether such units have come to the arms at different rates, or by whether they had values. */
     synchronized boolean returnsUnevenly(Arm arm) {
         placement.share().ifPresent(share -> returns.add(arm, share));
-        return returns.uneven() || lostValues.stayAway();
+        return returns.uneven() || lostValues.uneven();
     }
 
     /** The values that a unit had when its label was lost; once only. */
@@ -285,7 +288,9 @@ final class StepUnits {
             for (LostValues.Awaited each : awaited) {
                 long id = id(each.unit());
                 lost.add(id);
-                values.add(id, each.values());
+                if (each.evidence()) {
+                    values.add(id, each.values());
+                }
             }
             for (LongSet set : new LongSet[]{earlier, step, lost}) {
                 set.save(out);
@@ -296,6 +301,7 @@ final class StepUnits {
             visits.save(out);
             visits.crossings.save(out);
             values.save(out);
+            out.writeBoolean(placement.moved());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -304,7 +310,7 @@ final class StepUnits {
 
     /**
      * Goes on from a snapshot; units met since the start are forgotten. One of a mirrored step says nothing once the candidate is live. Those of earlier
-     * builds end after the lost labels, the delayed units, the visits or the crossings.
+     * builds end after the lost labels, the delayed units, the visits, the crossings or the values.
      *
      * @throws IllegalArgumentException if the bytes are not one
      */
@@ -341,6 +347,9 @@ final class StepUnits {
                 }
                 if (in.available() > 0) {
                     lostValues.load(in, unlabelled.size());
+                }
+                if (in.available() > 0 && in.readBoolean()) {
+                    placement.hasMoved();
                 }
             }
         } catch (IOException e) {

@@ -205,24 +205,6 @@ class InterruptedUsersTest {
                 .containsExactly(new Measured("value", List.of(new Measured.ValueCount(20, 400))));
     }
 
-    @ParameterizedTest
-    @CsvSource({"0, 1, false", "0.5, 0.5, true", "1, 0.5, true"})
-    void after_a_restart_the_users_who_come_back_are_not_judged_if_those_who_bought_stay_away(double buyers,
-            double others, boolean judged) {
-        JudgedUsers users = atQuarter(REVENUE);
-        List<String> all = newUsers(1_000);
-        all.forEach(user -> {
-            String request = users.ask(user);
-            if (user.endsWith("0")) {
-                users.value(request, 20);
-            }
-        });
-        users.restart(2_500);
-        all.stream().filter(user -> random.nextDouble() < (user.endsWith("0") ? buyers : others)).forEach(users::ask);
-
-        assertThat(users.counted().stable().outcomes().entered() > 0).isEqualTo(judged);
-    }
-
     @Test
     void what_users_bought_before_a_restart_does_not_count_in_the_next_step() {
         JudgedUsers users = atQuarter(REVENUE);

@@ -107,7 +107,7 @@ class StepUnitsTest {
         step(units, 2_500);
         units.meet("user-1");
         boolean proves = units.meet("user-2") == Meeting.NEW;
-        byte[] kept = units.snapshot(List.of(new LostValues.Awaited("user-2", Map.of())));
+        byte[] kept = units.snapshot(List.of(new LostValues.Awaited("user-2", true, Map.of())));
 
         var again = new StepUnits();
         again.split(share(2_500));

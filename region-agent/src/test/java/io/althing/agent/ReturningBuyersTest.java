@@ -1,0 +1,86 @@
+package io.althing.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.telemetry.ArmWindow;
+import io.althing.telemetry.ArmWindows;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** After a restart, the users who come back are evidence for business metrics only if they can stand for all. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class ReturningBuyersTest {
+    private static final String REVENUE = "{name: value, kind: mean, cap: 50, bad: decrease, labelWindow: 1m}";
+
+    private final List<String> all = IntStream.range(0, 4_000).mapToObj(each -> "user-" + each).toList();
+    private final Random random = new Random(5);
+    private final JudgedUsers users = new JudgedUsers("{abTest: {}}", REVENUE);
+
+    private void everyFifthBuys(boolean zerosSent) {
+        for (String user : all) {
+            String request = users.ask(user);
+            if (buys(user) || zerosSent) {
+                users.value(request, buys(user) ? 20 : 0);
+            }
+        }
+    }
+
+    private static boolean buys(String user) {
+        return user.endsWith("0") || user.endsWith("5");
+    }
+
+    private void comeBack(double buyers, double others) {
+        all.stream().filter(user -> random.nextDouble() < (buys(user) ? buyers : others)).forEach(users::ask);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1, false, false", "0.5, 0.5, false, true", "1, 0.5, false, false", "0.2, 1, true, false",
+            "0.5, 0.5, true, true"})
+    void users_are_judged_only_if_buyers_come_back_as_often_as_others(double buyers, double others, boolean zerosSent,
+            boolean judged) {
+        users.step(0, 2_500);
+        everyFifthBuys(zerosSent);
+        users.restart(2_500);
+        comeBack(buyers, others);
+
+        assertThat(users.counted().stable().outcomes().entered() > 0).isEqualTo(judged);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.2, 1, false", "1, 1, true", "1, 2, true"})
+    void so_it_is_in_a_step_in_which_most_users_prove_nothing_new(double buyers, int restarts, boolean judged) {
+        users.step(0, 4_000);
+        all.forEach(users::ask);
+        users.check();
+        users.step(2, 5_000);
+        everyFifthBuys(false);
+        for (int each = 0; each < restarts; each++) {
+            comeBack(0.5, 0.5);
+            users.restart(5_000);
+        }
+        comeBack(buyers, 1);
+
+        assertThat(users.counted().stable().outcomes().entered() > 0).isEqualTo(judged);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5000, 5000, 4000", "8000, 8000, 0", "5000, 8000, 0", "8000, 5000, 0"})
+    void once_a_bandit_has_changed_the_weight_they_are_judged_by_their_labels_alone(int before, int after,
+            long judged) {
+        users.step(0, 5_000);
+        everyFifthBuys(false);
+        users.route(before);
+        users.restart(after);
+        all.forEach(user -> users.label(users.ask(user), true));
+
+        ArmWindows counted = users.counted();
+        ArmWindow both = counted.stable().plus(counted.canary());
+        assertThat(both.outcomes().entered()).isEqualTo(judged);
+        assertThat(both.labels().labelled()).isEqualTo(all.size());
+    }
+}
