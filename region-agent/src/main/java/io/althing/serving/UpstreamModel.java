@@ -93,7 +93,8 @@ final class UpstreamModel implements UpstreamRelay {
                     ? new InferenceException(Fault.REQUEST, request.binary() && status != 400
                             ? error + "; the model's server may not read binary tensor data: send the tensors as JSON"
                             : error)
-                    : new InferenceException(Fault.UPSTREAM, "the model's server answers " + status + ": " + error);
+                    : new InferenceException(refusesCaller(status, request) ? Fault.REQUEST : Fault.UPSTREAM,
+                            "the model's server answers " + status + ": " + error);
         }
         try {
             OipMessage message = OipMessage.of(answer.body(), EndToEnd.answered(answer.headers().map()), "");
@@ -105,6 +106,11 @@ final class UpstreamModel implements UpstreamRelay {
             throw new InferenceException(Fault.UPSTREAM,
                     "the model's server gave an answer that cannot be used: " + e.getMessage(), e);
         }
+    }
+
+    /** Whether the server refuses headers that the caller sent. Without the caller's credentials, it refuses the gateway's. */
+    private static boolean refusesCaller(int status, OipMessage request) {
+        return status == 431 || ((status == 401 || status == 403) && request.headers().containsKey("authorization"));
     }
 
     @Override

@@ -33,6 +33,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The upstream is another gateway over ONNX Runtime. */
@@ -152,6 +153,28 @@ class UpstreamRuntimeTest extends ModelRuntimeContract {
                         .isInstanceOfSatisfying(InferenceException.class, e -> assertThat(e.fault()).isEqualTo(fault));
                 now.addAndGet(Duration.ofHours(1).toNanos());
             }
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"401, true, REQUEST", "403, true, REQUEST", "431, false, REQUEST", "401, false, UPSTREAM",
+            "403, false, UPSTREAM", "500, true, UPSTREAM"})
+    void a_caller_whose_own_headers_the_server_refuses_makes_no_version_fail(int status, boolean token, Fault fault)
+            throws Exception {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> answer(exchange, status));
+        server.start();
+        URI at = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+        try (UpstreamRuntime runtime = new UpstreamRuntime(at, Duration.ofSeconds(5))) {
+            var model = new UpstreamModel(runtime, at, ModelSchema.UNKNOWN, Optional.empty());
+            var request = new OipMessage(new byte[0], 0,
+                    token ? Map.of("authorization", List.of("Bearer expired")) : Map.of(), "");
+
+            assertThatThrownBy(() -> model.relay(request, Duration.ofSeconds(5), AnswerRoom.alone()))
+                    .hasMessageContaining("answers " + status)
+                    .isInstanceOfSatisfying(InferenceException.class, e -> assertThat(e.fault()).isEqualTo(fault));
         } finally {
             server.stop(0);
         }
