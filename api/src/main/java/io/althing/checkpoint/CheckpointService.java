@@ -172,8 +172,16 @@ public final class CheckpointService implements AutoCloseable {
         }
     }
 
+    /** Waits for a turn that is under way, since it reads the store and writes into the data directory. */
     @Override
     public void close() {
         thread.shutdownNow();
+        try {
+            if (!thread.awaitTermination(5, TimeUnit.SECONDS)) {
+                LOG.warn("an audit checkpoint was still being made after 5 s; the stop goes on without it");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }
