@@ -2,6 +2,8 @@ package io.althing.chaos.sim.promise;
 
 import io.althing.registry.Command;
 import io.althing.registry.Event;
+import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.Optional;
 final class RevisionCheck {
     private final Breaches breaches;
     private final Map<String, Long> revisions = new HashMap<>();
+    private final Map<RolloutId, Rollout.State> states = new HashMap<>();
 
     RevisionCheck(Breaches breaches) {
         this.breaches = breaches;
@@ -30,8 +33,14 @@ final class RevisionCheck {
             breaches.unless(expected.map(e -> e == actual).orElse(!needed), "a-stale-revision-is-refused",
                     happened + " named revision " + expected + " of " + subject + ", which is at " + actual);
         });
-        events.forEach(event -> changed(event)
-                .ifPresent(subject -> revisions.put(subject, happened.index())));
+        for (Event event : events) {
+            changed(event).ifPresent(subject -> revisions.put(subject, happened.index()));
+            if (event instanceof Event.RolloutRequested e) {
+                states.put(e.rollout(), e.state());
+            } else if (event instanceof Event.RolloutMoved e) {
+                states.put(e.rollout(), e.state());
+            }
+        }
         events.stream().filter(Event.TagDeleted.class::isInstance).map(Event.TagDeleted.class::cast)
                 .forEach(e -> revisions.remove("tag/" + e.model() + "/" + e.key()));
     }
@@ -46,7 +55,7 @@ final class RevisionCheck {
         };
     }
 
-    private static Optional<String> changed(Event event) {
+    private Optional<String> changed(Event event) {
         return switch (event) {
             case Event.AliasMoved e -> Optional.of("alias/" + Table.key(e.model(), e.alias()));
             case Event.TagSet e -> Optional.of("tag/" + Table.key(e.model(), e.key()));
@@ -55,6 +64,8 @@ final class RevisionCheck {
             case Event.RolloutMoved e -> Optional.of("rollout/" + e.rollout());
             case Event.RollbackVoteOpened e -> Optional.of("rollout/" + e.rollout());
             case Event.RegionAdvanced e -> Optional.of("rollout/" + e.rollout());
+            case Event.RegionRolledBack e -> Optional.ofNullable(states.get(e.rollout()))
+                    .filter(Rollout.State::analysed).map(state -> "rollout/" + e.rollout());
             case Event.PauseLifted e -> Optional.of("rollout/" + e.rollout());
             case Event.WindowPassed e -> Optional.of("rollout/" + e.rollout());
             default -> Optional.empty();
