@@ -103,7 +103,9 @@ public final class Sessions {
 
     /** Links on other sites lead to pages as for whoever is signed in; what those sites send by themselves comes without the session. */
     private Cookie cookie(HttpServerRequest request, String id) {
-        return Cookie.cookie(name(request), id).setPath("/").setHttpOnly(true).setSecure(request.isSSL())
+        String origin = request.getHeader("Origin");
+        boolean https = request.isSSL() || (origin != null && origin.startsWith("https://"));
+        return Cookie.cookie(name(request), id).setPath("/").setHttpOnly(true).setSecure(https)
                 .setSameSite(CookieSameSite.LAX);
     }
 }

@@ -43,6 +43,18 @@ class SignInTest {
     }
 
     @Test
+    void behind_a_proxy_with_tls_the_cookie_is_for_https_only(@TempDir Path data) throws IOException {
+        try (TestRegion region = TestRegion.start(data)) {
+            String token = "Authorization: " + region.as(Town.OPERATOR).headers().getLast() + "\r\n";
+
+            assertThat(answer(region, "POST /console/signin", token + "Origin: https://localhost:8001\r\n"))
+                    .contains("althing-session-").containsIgnoringCase("; Secure");
+            assertThat(answer(region, "POST /console/signin", token + "Origin: http://localhost:8001\r\n"))
+                    .contains("althing-session-").doesNotContainIgnoringCase("; Secure");
+        }
+    }
+
+    @Test
     void a_link_with_a_stray_percent_sign_is_refused_as_malformed(@TempDir Path data) throws IOException {
         try (TestRegion region = TestRegion.start(data)) {
             assertThat(answer(region, "GET /console/signin?next=%zz", "")).startsWith("HTTP/1.1 400")
