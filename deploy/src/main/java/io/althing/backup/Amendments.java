@@ -166,7 +166,7 @@ final class Amendments {
                 + fence.model() + " " + version + " now, and will serve " + target
                         .map(next -> next + ". If that was rolled back meanwhile, restore again with --rolled-back "
                                 + fence.model() + ":" + next)
-                        .orElse("no version of it. Register it and roll it out again")));
+                        .orElse("no version of it, at the latest after a restart of its agent. Register it and roll it out again")));
     }
 
     private Optional<VersionId> stable(ModelName model, Region region) {

@@ -219,6 +219,9 @@ public final class RegionAgent implements AutoCloseable {
                 .filter(target -> target.stable().isPresent()
                         && target.actual().flatMap(ServingTarget.Actual::stable).isPresent())
                 .map(ServingTarget::model).collect(Collectors.toSet()));
+        if (contacts.contact().linearizable()) {
+            parts.router().awaitOnly(view.targets().stream().map(ServingTarget::model).collect(Collectors.toSet()));
+        }
         for (ServingTarget target : view.targets()) {
             if (!doing.placed().containsKey(target.model())) {
                 troubles.attempt("learning the traffic of model " + target.model(), now,

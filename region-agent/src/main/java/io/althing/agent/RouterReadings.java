@@ -80,6 +80,11 @@ final class RouterReadings {
 
     /** Says so if the router serves a version beyond the target that the region has confirmed: the registry believes that nobody gets it. */
     static Optional<String> astray(RegionView view, ActualWeights served) {
+        if (view.targets().stream().noneMatch(target -> target.model().equals(served.model()))) {
+            return served.stable().map(version -> "the router serves " + served.model() + " " + version
+                    + ", which the restored registry lacks in this region: no rollback reaches it. Register it and "
+                    + "roll it out again");
+        }
         return view.targets().stream()
                 .filter(target -> target.model().equals(served.model()) && target.confirmed()
                         && target.index() >= served.index())

@@ -42,7 +42,7 @@ public final class Gateway implements TrafficRouter {
     /** Held while traffic changes or a version is taken out of the table, never while one is loaded or waited for. */
     private final Object changes = new Object();
     private final Map<String, ModelRoute> routes = new ConcurrentHashMap<>();
-    /** What was served before the gateway was started again, unless the model was withdrawn since. */
+    /** What was served before the gateway was started again, unless the model was withdrawn or lost by a restore since. */
     private final Set<String> known = ConcurrentHashMap.newKeySet();
     /** What the region serves. It does not grow while the gateway is ready, so that one more model keeps nobody from the others. */
     private volatile Set<String> expected = Set.of();
@@ -161,6 +161,11 @@ public final class Gateway implements TrafficRouter {
         boolean ready = ready();
         expected = models.stream().map(ModelName::value).filter(model -> !ready || expected.contains(model))
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    @Override
+    public void awaitOnly(Set<ModelName> models) {
+        known.retainAll(models.stream().map(ModelName::value).collect(Collectors.toSet()));
     }
 
     @Override

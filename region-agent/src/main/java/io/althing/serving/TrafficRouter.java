@@ -46,6 +46,9 @@ public interface TrafficRouter extends AutoCloseable {
     /** Names the models that the region serves, before they are loaded here; replaces the earlier set. */
     default void expect(Set<ModelName> models) {}
 
+    /** Names every model for which the region has a target. No other is loaded again, whatever was served before a restart. */
+    default void awaitOnly(Set<ModelName> models) {}
+
     /** What this router can do. */
     RouterCapabilities capabilities();
 

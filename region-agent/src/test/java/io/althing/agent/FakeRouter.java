@@ -22,6 +22,7 @@ final class FakeRouter implements TrafficRouter {
     private final List<ActualWeights> history = new ArrayList<>();
     private final Map<ModelName, FenceStore.Fence> fences = new HashMap<>();
     Set<ModelName> expected = Set.of();
+    Optional<Set<ModelName>> awaited = Optional.empty();
     private boolean broken;
     private boolean stuck;
     private Set<ModelName> hanging = Set.of();
@@ -49,6 +50,11 @@ final class FakeRouter implements TrafficRouter {
     @Override
     public void expect(Set<ModelName> models) {
         expected = models;
+    }
+
+    @Override
+    public void awaitOnly(Set<ModelName> models) {
+        awaited = Optional.of(models);
     }
 
     void breaks(boolean now) {

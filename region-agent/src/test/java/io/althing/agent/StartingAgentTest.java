@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.althing.registry.rules.RegionView;
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,30 @@ class StartingAgentTest {
 
             assertThat(second.router.actual(DIGITS).stable()).isEmpty();
             assertThat(second.router.expected).containsExactly(DIGITS);
+        }
+    }
+
+    @Test
+    void only_a_quorums_answer_tells_the_gateway_which_models_are_lost(@TempDir Path directory) {
+        try (World world = new World(directory)) {
+            world.serving();
+            World.Station second = world.second(EU, new FakeRouter());
+            second.link.now(FakeLink.Trouble.QUORUM_FAR);
+            world.passes(1_000);
+            assertThat(second.router.awaited).isEmpty();
+
+            assertThat(world.station(EU).router.awaited).contains(Set.of(DIGITS));
+        }
+    }
+
+    @Test
+    void an_agent_names_a_served_model_that_the_registry_has_lost(@TempDir Path directory) {
+        try (World world = new World(directory)) {
+            RegionView restored = world.read(state -> RegionView.of(state, EU, 1));
+            world.serving();
+
+            assertThat(RouterReadings.astray(restored, world.station(EU).router.actual(DIGITS)))
+                    .hasValueSatisfying(trouble -> assertThat(trouble).contains("digits v1", "roll it out again"));
         }
     }
 

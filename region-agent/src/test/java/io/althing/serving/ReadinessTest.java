@@ -93,6 +93,15 @@ class ReadinessTest {
     }
 
     @Test
+    void it_does_not_wait_for_a_model_that_a_restore_has_lost() throws Exception {
+        gateway.awaitOnly(Set.of(DIGITS, LETTERS));
+        assertThat(status("/v2/health/ready")).isEqualTo(503);
+        gateway.awaitOnly(Set.of(DIGITS));
+        assertThat(status("/v2/health/ready")).isEqualTo(200);
+        assertThat(status("/v2/models/letters")).isEqualTo(404);
+    }
+
+    @Test
     void a_model_that_does_not_load_keeps_callers_away_for_five_minutes_only() throws Exception {
         now.set(Duration.ofMinutes(5).toNanos() + 1);
         assertThat(status("/v2/health/ready")).isEqualTo(200);
