@@ -64,6 +64,10 @@ final class RegionCommands {
         String stays = keys.path(undo ? 1 : 0).asText();
         if (both && !force) {
             new AgentKeys(members, region, members.answeringOfSeveral(known), cluster::progress).require(stays);
+            if (!members.get(path).path("publicKeys").equals(keys)) {
+                throw new UserError(ExitCode.REFUSED, "somebody changed the keys of " + region
+                        + " meanwhile, so nothing was done; repeat the command if it is still needed");
+            }
         }
         ObjectNode body = JsonNodes.object();
         file.map(RegionCommands::newKey).ifPresent(body.withArray("publicKeys")::add);

@@ -100,6 +100,14 @@ class RegionKeyTest {
     }
 
     @Test
+    void a_key_that_somebody_took_out_during_the_wait_for_agents_is_not_brought_back() {
+        eu.answerOnce("GET /v1/regions/eu-west", 200, "{\"publicKeys\":[\"new\",\"stolen\"]}")
+                .answer("GET /v1/regions/eu-west", 200, "{\"publicKeys\":[\"new\"]}");
+        assertThat(key("--undo")).isEqualTo(ExitCode.REFUSED);
+        assertThat(eu.asked).extracting(FakeRegion.Asked::line).noneMatch(line -> line.startsWith("PUT"));
+    }
+
+    @Test
     void a_key_that_was_refused_is_not_left_for_the_agent_nor_called_the_only_one() {
         eu.answer("GET /v1/regions/eu-west", 200, "{\"publicKeys\":[\"former\"]}")
                 .answerOnce("PUT /v1/regions/eu-west/keys", 403, "{}");
