@@ -9,6 +9,7 @@ import io.althing.local.ClusterFiles;
 import io.althing.local.LocalCluster;
 import io.althing.node.ConfigException;
 import io.althing.node.DataLock;
+import io.althing.node.GenesisFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Spec;
 /** {@code althing demo}. */
 @Command(name = "demo", mixinStandardHelpOptions = true, description = "Tell the whole story with real processes and real models, and write target/demo/report.html. Exit code 0 only if every step held.")
 final class DemoCommand implements Callable<Integer> {
+    private static final String CLUSTER = "demo";
     private static final Path USUAL = Path.of(System.getProperty("althing.home", "."), "target", "demo");
     private static final List<String> REPORT = List.of("report.html", "report.json", "receipt", "requests.jsonl");
     private static final List<String> WORK = List.of("models", "audit", "data");
@@ -54,7 +56,7 @@ final class DemoCommand implements Callable<Integer> {
             clear(output);
         }
         boolean held;
-        try (LocalCluster cluster = LocalCluster.prepare("demo", files, UpCommand.policies(), console::say)) {
+        try (LocalCluster cluster = LocalCluster.prepare(CLUSTER, files, UpCommand.policies(), console::say)) {
             Runtime.getRuntime().addShutdownHook(new Thread(cluster::stop, "stop"));
             held = new Demo(cluster, UpCommand.policies(), output, console).run(quick, keep);
         }
@@ -67,7 +69,7 @@ final class DemoCommand implements Callable<Integer> {
     /** Removes what an earlier demo left. A person's own {@code data} or {@code models} must never be taken for that. */
     static void clear(Path output) {
         var directory = new NamedDirectory(output);
-        boolean worked = directory.has("data/us-east/node.json");
+        boolean worked = directory.has("data/us-east/node.json") && !isOtherCluster(output.resolve("data"));
         boolean reported = worked || (directory.has("report.html") && directory.has("report.json"));
         if (!output.equals(USUAL)) {
             directory.refuse(
@@ -77,6 +79,15 @@ final class DemoCommand implements Callable<Integer> {
         }
         requireUnused(output.resolve("data"));
         Stream.concat(REPORT.stream(), WORK.stream()).forEach(name -> delete(output.resolve(name)));
+    }
+
+    /** {@code althing up} lays its files out in the same way. */
+    private static boolean isOtherCluster(Path data) {
+        try {
+            return !GenesisFiles.read(data.resolve("genesis.json")).clusterId().equals(CLUSTER);
+        } catch (ConfigException partlyDeleted) {
+            return false;
+        }
     }
 
     private static void requireUnused(Path data) {

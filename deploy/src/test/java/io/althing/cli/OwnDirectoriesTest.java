@@ -2,11 +2,13 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.althing.client.ExitCode;
 import io.althing.client.GitIgnore;
 import io.althing.node.ConfigException;
 import io.althing.node.DataLock;
+import io.althing.node.GenesisFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -61,6 +63,16 @@ class OwnDirectoriesTest {
         DemoCommand.clear(dir);
         assertThat(earlier).doesNotExist();
         assertThat(hidden).exists();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"demo", "local"})
+    void the_demo_deletes_the_data_of_no_other_cluster(String cluster) throws IOException {
+        Path config = mine("data/us-east/node.json");
+        GenesisFiles.create(cluster, "althing.io/" + cluster, List.of("us-east-1.us-east@127.0.0.1:7700"))
+                .write(dir.resolve("data"));
+        var unused = catchThrowable(() -> DemoCommand.clear(dir));
+        assertThat(Files.exists(config)).isEqualTo(!cluster.equals("demo"));
     }
 
     @Test
