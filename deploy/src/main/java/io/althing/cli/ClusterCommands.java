@@ -1,12 +1,14 @@
 package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.checkpoint.TrustVersions;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.TextTable;
 import io.althing.client.UserError;
+import io.althing.node.ConfigException;
 import io.althing.node.MachinePort;
 import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
@@ -25,6 +27,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "cluster", mixinStandardHelpOptions = true, description = "Form a cluster and change its members.", subcommands = {
         ClusterInitCommand.class, ClusterAddCommand.class, ClusterReplaceCommand.class, ClusterTrustCommand.class})
 final class ClusterCommands {
+    private static final int NOT_THE_COSIGNER = 421;
+
     @Command(description = "Show the members as a region sees them.")
     int status(@Mixin ClusterOptions cluster) {
         return cluster.print(cluster.reader().need(ApiRequest.get("/v1/cluster?consistency=local")), (json, out) -> {
@@ -69,13 +73,40 @@ final class ClusterCommands {
         gone.flatMap(members::beforeRemoving).ifPresent(step -> {
             throw new UserError(ExitCode.REFUSED, "first " + step);
         });
+        boolean hadAgents = members.portsInARow()
+                && gone.filter(old -> members.runs(old) && !members.agents(old).isEmpty()).isPresent();
         ApiResponse answer = members.remove(node, acceptLoss);
-        Optional<Genesis.Member> next = gone.flatMap(old -> before.stream()
-                .filter(member -> member.region().equals(old.region()) && !member.equals(old)).findFirst());
-        if (next.isPresent()) {
-            cluster.directory().move(gone.orElseThrow(), next.get(), Set.of(MachinePort.API));
+        if (gone.isPresent()) {
+            Region region = gone.get().region();
+            List<Genesis.Member> left = before.stream()
+                    .filter(member -> member.region().equals(region) && !member.node().equals(node)).toList();
+            if (hadAgents) {
+                cluster.progress("warning: agents at " + node + " hear of no rollback any more. Give each a node of "
+                        + region + " as `api` and restart it, or send its users elsewhere");
+            }
+            if (lacksCosigner(cluster, members, region, left)) {
+                cluster.progress("warning: no node that answers cosigns the audit log for " + region
+                        + ". Give one keys/" + region + ".cosigner.key as `audit.cosigner`; see deploy/AUDIT.md");
+            }
+            if (!left.isEmpty()) {
+                cluster.directory().move(gone.get(), left.getFirst(), Set.of(MachinePort.API));
+            }
         }
         return done(cluster, answer);
+    }
+
+    /** False also without the directory of {@code althing cluster init}, since single nodes cannot be asked then. */
+    private static boolean lacksCosigner(ClusterOptions cluster, Members members, Region region,
+            List<Genesis.Member> nodes) {
+        try {
+            TrustVersions trust = cluster.directory().trust();
+            return members.portsInARow() && trust.cosigner(region).isPresent()
+                    && nodes.stream()
+                            .flatMap(node -> members.ask(node, "/audit/" + trust.originHash() + "/checkpoint").stream())
+                            .allMatch(answer -> answer.status() == NOT_THE_COSIGNER);
+        } catch (ConfigException noDirectory) {
+            return false;
+        }
     }
 
     private static Members everyNode(ClusterOptions cluster) {

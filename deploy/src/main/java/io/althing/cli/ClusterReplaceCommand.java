@@ -80,16 +80,32 @@ final class ClusterReplaceCommand extends JoiningCommand {
             throw new UserError(ExitCode.REFUSED, old.node()
                     + " is the only node, and a cluster never shrinks to one voter; first: althing cluster add NODE.REGION@HOST:PORT");
         }
-        for (Genesis.Member other : members.in(old.region())) {
-            if (predecessors(other.node()).contains(old.node())) {
-                throw new UserError(ExitCode.REFUSED, other.node() + " replaces " + old.node()
-                        + " already; replace that one, or first: althing cluster remove " + other.node());
-            }
-        }
+        requireOnlySuccessor(members.in(old.region()).stream().map(Genesis.Member::node).toList(), old.node());
         List<String> keys = members.get("/v1/regions/" + old.region()).path("publicKeys").valueStream()
                 .map(JsonNode::asText).toList();
         return new NewMachine(cluster.directory(), fresh, template, others).asReplacement(keys,
                 members.find("/v1/policies/" + old.region()).map(members::text));
+    }
+
+    /** The new node waits only for the old one to leave: it would cosign beside another node that has the same key. */
+    private void requireOnlySuccessor(List<NodeId> inRegion, NodeId old) throws ConfigException {
+        for (NodeId other : inRegion) {
+            if (predecessors(old).contains(other)) {
+                throw unfinished(old, other);
+            }
+            if (predecessors(other).contains(old)) {
+                throw inRegion.contains(old)
+                        ? unfinished(other, old)
+                        : new UserError(ExitCode.REFUSED, other + " replaces " + old
+                                + " already; replace that one, or first: althing cluster remove " + other);
+            }
+        }
+    }
+
+    private static UserError unfinished(NodeId successor, NodeId old) {
+        return new UserError(ExitCode.REFUSED, successor + " has not finished replacing " + old
+                + ". Repeat that command, or take " + successor + " out (althing cluster remove " + successor
+                + ") and then replace " + old);
     }
 
     /** The node that it replaced, the one before that, and so on. */

@@ -96,7 +96,7 @@ final class Members {
         return all().stream().filter(member -> member.region().equals(region)).toList();
     }
 
-    private boolean portsInARow() {
+    boolean portsInARow() {
         return Files.isDirectory(cluster.home().resolve("machines"));
     }
 

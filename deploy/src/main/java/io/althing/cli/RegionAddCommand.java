@@ -118,7 +118,7 @@ final class RegionAddCommand extends JoiningCommand {
                         file -> "you to correct policy.yaml on the new machine: " + file.at("/leftOut/why").asText());
     }
 
-    /** Asks only when it can succeed, since each refusal is an audit entry. */
+    /** Asks only when it can succeed, since each refusal is an audit entry. A region that has served was released before: its hold is another one. */
     private boolean release(Members members) {
         JsonNode now = members.get("/v1/regions/" + region);
         long active = members.get("/v1/regions/" + region + "/view").path("policySet").asLong();
@@ -126,7 +126,7 @@ final class RegionAddCommand extends JoiningCommand {
                 || (active > 0 && !members.get("/v1/policy-sets/" + active).path("files").has(region.value()))) {
             return false;
         }
-        return !now.path("paused").asBoolean() || members
+        return !now.path("paused").asBoolean() || !now.path("serving").isEmpty() || members
                 .change(ApiRequest.post("/v1/regions/" + region + "/release", JsonNodes.object().put("reason", reason)))
                 .ok();
     }
