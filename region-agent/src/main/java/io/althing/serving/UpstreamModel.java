@@ -21,6 +21,9 @@ final class UpstreamModel implements UpstreamRelay {
     /** What servers answer when the request is at fault. */
     private static final Set<Integer> CALLERS = Set.of(400, 413, 415, 422);
 
+    /** What they answer to wrong or missing credentials. */
+    private static final Set<Integer> DENIED = Set.of(401, 403);
+
     /** So long a server that has restarted may load a version, and know none of that name meanwhile. */
     private static final Duration LOADING = Duration.ofMinutes(5);
 
@@ -108,9 +111,19 @@ final class UpstreamModel implements UpstreamRelay {
         }
     }
 
-    /** Whether the server refuses headers that the caller sent. Without the caller's credentials, it refuses the gateway's. */
-    private static boolean refusesCaller(int status, OipMessage request) {
-        return status == 431 || ((status == 401 || status == 403) && request.headers().containsKey("authorization"));
+    /** Whether the server refuses headers that the caller sent, or asks for credentials that the caller left out. */
+    private boolean refusesCaller(int status, OipMessage request) {
+        return status == 431
+                || (DENIED.contains(status) && (request.headers().containsKey("authorization") || !refusesGateway()));
+    }
+
+    /** It answered this question when the version was loaded, and no caller has a part in it. */
+    private boolean refusesGateway() {
+        try {
+            return DENIED.contains(runtime.ready(at));
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     @Override

@@ -114,6 +114,15 @@ class UpstreamAnswersTest {
     }
 
     @Test
+    void a_version_whose_server_asks_callers_for_a_key_is_served() throws Exception {
+        metadata = "{'inputs':[{'name':'x','datatype':'FP32','shape':[-1,1]}]}";
+        status = 403;
+
+        assertThat(ask("", "ann", ROW)).startsWith("HTTP/1.1 400").contains("answers 403");
+        assertThat(seen.getLast().failed()).isFalse();
+    }
+
+    @Test
     void a_started_server_that_has_metadata_before_it_is_ready_is_not_asked_yet() throws Exception {
         var wanted = new Hosting.Wanted(DIGITS, V1, FILE, ModelSchema.UNKNOWN);
         ready = 400;

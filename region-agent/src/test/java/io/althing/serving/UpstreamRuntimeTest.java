@@ -159,12 +159,14 @@ class UpstreamRuntimeTest extends ModelRuntimeContract {
     }
 
     @ParameterizedTest
-    @CsvSource({"401, true, REQUEST", "403, true, REQUEST", "431, false, REQUEST", "401, false, UPSTREAM",
-            "403, false, UPSTREAM", "500, true, UPSTREAM"})
-    void a_caller_whose_own_headers_the_server_refuses_makes_no_version_fail(int status, boolean token, Fault fault)
-            throws Exception {
+    @CsvSource({"401, true, 401, REQUEST", "403, true, 403, REQUEST", "431, false, 431, REQUEST",
+            "401, false, 200, REQUEST", "403, false, 200, REQUEST", "403, false, 503, REQUEST",
+            "401, false, 401, UPSTREAM", "403, false, 403, UPSTREAM", "500, true, 200, UPSTREAM"})
+    void a_caller_whom_the_server_refuses_makes_no_version_fail_unless_it_refuses_the_gateway(int status, boolean token,
+            int ready, Fault fault) throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> answer(exchange, status));
+        server.createContext("/ready", exchange -> answer(exchange, ready));
         server.start();
         URI at = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         try (UpstreamRuntime runtime = new UpstreamRuntime(at, Duration.ofSeconds(5))) {
