@@ -185,16 +185,25 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
                         + " until a person ends the pause", "/console/rollouts/" + rollout.id()));
     }
 
-    /** A rollout that went back in some regions only, or was aborted, never escalates. */
+    /** A rollout that went back in some regions only, or was aborted, never escalates; one that escalates for a silent region names only that. */
     private static Optional<Need> unrecovered(RegistryState state, Rollout rollout) {
-        String regions = state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
-                .filter(part -> part.recovery() == RegionRollout.Recovery.NOT_RECOVERED)
+        List<RegionRollout> parts = state.all(Table.REGION_ROLLOUTS, rollout.id() + "/");
+        String regions = parts.stream().filter(part -> part.recovery() == RegionRollout.Recovery.NOT_RECOVERED)
                 .map(part -> part.region().value())
                 .collect(Collectors.joining(", "));
-        return regions.isEmpty() || rollout.state() == Rollout.State.ESCALATED
-                ? Optional.empty()
-                : Optional.of(new Need(rollout.model() + " " + rollout.version() + ": users did not recover in "
-                        + regions + " after its rollback; a person must check", "/console/rollouts/" + rollout.id()));
+        return regions.isEmpty() || (rollout.state() == Rollout.State.ESCALATED
+                && (rollout.why().startsWith("users did not recover") || !ownReports(state, rollout, parts)))
+                        ? Optional.empty()
+                        : Optional.of(new Need(rollout.model() + " " + rollout.version() + ": users did not recover in "
+                                + regions + " after its rollback; a person must check",
+                                "/console/rollouts/" + rollout.id()));
+    }
+
+    /** Whether it is certain that regions themselves said how users did: the next rollout ends all watches as not recovered. */
+    private static boolean ownReports(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
+        return parts.stream().anyMatch(part -> part.recovery() == RegionRollout.Recovery.WATCHING)
+                || state.get(Table.LATEST_ROLLOUTS, rollout.model().value())
+                        .filter(latest -> latest.rollout().equals(rollout.id())).isPresent();
     }
 
     /** A region whose users get what they should not, or nothing, and that no rollout looks after. */
