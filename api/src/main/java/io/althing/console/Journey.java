@@ -8,6 +8,7 @@ import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.ModelPolicies;
@@ -85,8 +86,14 @@ public record Journey(Rollout rollout, List<Part> parts) {
                         .orElse("not confirmed yet");
             }
             return state.get(Table.VERSIONS, Table.key(rollout.model(), version)).flatMap(ModelVersion::quarantine)
-                    .map(why -> "serves " + version + ", which is quarantined: " + why).orElse("");
+                    .map(why -> "serves " + version + ", which is quarantined: " + why)
+                    .or(() -> target.actual().flatMap(actual -> next(actual, version))).orElse("");
         }).orElse("");
+    }
+
+    private static Optional<String> next(ServingTarget.Actual actual, VersionId version) {
+        return actual.canary().filter(canary -> !canary.equals(version) && actual.answersWith(canary))
+                .map(canary -> canary + " has " + Words.share(actual.weightBasisPoints()) + " of the users now");
     }
 
     private static List<Step> steps(RegionPolicy policy, RegionRollout part) {

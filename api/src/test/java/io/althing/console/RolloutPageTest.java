@@ -129,4 +129,14 @@ class RolloutPageTest {
         assertThat(notes(town, rollout)).containsExactly("serves v1 now",
                 "is to serve v1 now; not confirmed yet, may still serve v2", "");
     }
+
+    @Test
+    void a_rollout_that_succeeded_tells_where_the_next_version_has_users() {
+        Town town = Town.serving();
+        RolloutId rollout = town.live(Town.V2);
+        town.advance(town.rollout(Town.V3), Town.AP);
+        assertThat(notes(town, rollout)).containsOnly("");
+        town.confirm(Town.AP);
+        assertThat(notes(town, rollout)).containsExactly("v3 has 10 % of the users now", "", "");
+    }
 }
