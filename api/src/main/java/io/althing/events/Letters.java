@@ -292,7 +292,7 @@ final class Letters {
                 .anyMatch(about(back)::equals);
     }
 
-    /** Whether the rollout ends without harm, since a person's rollback, which has its own incident, makes its version the way back. */
+    /** Whether the rollout ends without harm, since the rollback of another version, which has its own incident, makes its version the way back. */
     private boolean becomesWayBack(Event.RolloutMoved moved, AuditEntryCodec.Entry entry) {
         Set<Region> leaving = entry.events().stream().filter(Event.RegionRolledBack.class::isInstance)
                 .map(Event.RegionRolledBack.class::cast).filter(left -> left.rollout().equals(moved.rollout()))
@@ -301,7 +301,8 @@ final class Letters {
                 .map(Event.TargetChanged.class::cast).filter(target -> leaving.contains(target.region()))
                 .map(target -> target.stable().map(VersionId::value)).distinct().toList();
         return moved.state() == Rollout.State.ROLLING_BACK
-                && entry.events().stream().anyMatch(Event.ModelRolledBack.class::isInstance)
+                && entry.events().stream().anyMatch(
+                        event -> event instanceof Event.ModelRolledBack || event instanceof Event.VersionQuarantined)
                 && about(moved.rollout().value()).filter(tried -> goals.equals(List.of(tried.version())))
                         .filter(tried -> entry.events().stream()
                                 .noneMatch(event -> event instanceof Event.VersionQuarantined failed

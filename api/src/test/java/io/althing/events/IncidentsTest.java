@@ -249,6 +249,17 @@ class IncidentsTest {
     }
 
     @Test
+    void nobody_is_called_about_the_canary_that_gets_all_users_because_the_stable_version_did_harm() {
+        RolloutId ended = town.live(Town.V2);
+        town.advance(town.rollout(Town.V1, Town.AP), Town.AP);
+        town.confirmAll();
+        listen();
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), ended, Town.AP));
+        assertThat(town.target(Town.AP).words()).isEqualTo("v1");
+        assertThat(actions()).containsExactly("trigger town/digits/v2");
+    }
+
+    @Test
     void people_are_called_about_a_rollout_that_a_rollback_takes_from_one_region_although_another_gets_its_version() {
         var rollout = new RolloutId(town.ulid());
         tell(List.of(new Event.ModelRolledBack(Town.DIGITS, Town.V3, List.of(Town.AP, Town.EU), "harm"),
