@@ -29,6 +29,8 @@ class NoDataTest {
             world.passes(110_000);
             assertThat(world.weight(AP)).isEqualTo(1_000);
             world.until("back", () -> world.serves(AP, V1));
+            world.passes(2_000);
+            assertThat(world.station(AP).status().analyses()).as("analyses after the rollout's end").isEmpty();
         }
     }
 }

@@ -7,7 +7,6 @@ import io.althing.policy.AnalysisSettings;
 import io.althing.registry.Command;
 import io.althing.registry.RegionEvidence;
 import io.althing.registry.RegionRollout;
-import io.althing.registry.Rollout;
 import io.althing.registry.evidence.LogWealth;
 import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.RegionView;
@@ -32,12 +31,9 @@ final class AnalysisPlan {
     }
 
     private static boolean over(AgentPlan.Situation now, AnalysisState state) {
-        Optional<Rollout> rollout = now.view().rollouts().stream().map(RegionView.Part::rollout)
-                .filter(r -> r.id().equals(state.rollout())).findFirst();
-        boolean watching = now.view().rollouts().stream().map(RegionView.Part::part)
-                .anyMatch(p -> p.rollout().equals(state.rollout())
-                        && p.recovery() == RegionRollout.Recovery.WATCHING);
-        return rollout.filter(r -> !r.state().ended()).isEmpty() && !watching;
+        return now.view().rollouts().stream().filter(part -> part.rollout().id().equals(state.rollout()))
+                .allMatch(part -> part.rollout().ended(List.of(part.part()))
+                        && part.part().recovery() != RegionRollout.Recovery.WATCHING);
     }
 
     /** Whether the router serves the step's weight, live or mirrored as the step says; an analysis under another split would be wrong. */
@@ -181,13 +177,19 @@ final class AnalysisPlan {
                 : List.of();
     }
 
-    /** Whether the confirmed target has been served for so long. Only the wall clock outlasts a restart, and it may have been ahead at the confirmation. */
+    /** Whether the confirmed target has been served for so long. The wall clock may have been set since, so it counts only for what an earlier or another agent confirmed. */
     private static boolean served(AgentPlan.Situation now, RegionView.Part part, long millis) {
-        boolean placedLongAgo = Optional.ofNullable(now.local().placed().get(part.rollout().model()))
-                .filter(placed -> now.now().since(placed.since().nanos()).toMillis() >= millis).isPresent();
+        Optional<AgentTime> placed = Optional.ofNullable(now.local().placed().get(part.rollout().model()))
+                .map(LocalState.Placed::since);
+        boolean placedLongAgo = placed.filter(since -> now.now().since(since.nanos()).toMillis() >= millis).isPresent();
         return now.view().targets().stream().filter(t -> t.model().equals(part.rollout().model()) && t.confirmed())
-                .anyMatch(t -> now.now().wall().toEpochMilli() - millis >= t.actual().orElseThrow().at().toEpochMilli()
-                        || (placedLongAgo && TargetPlan.serves(now, t)));
+                .anyMatch(t -> {
+                    long confirmed = t.actual().orElseThrow().at().toEpochMilli();
+                    return placed.filter(since -> since.wall().toEpochMilli() == confirmed).isPresent()
+                            ? placedLongAgo
+                            : now.now().wall().toEpochMilli() - millis >= confirmed
+                                    || (placedLongAgo && TargetPlan.serves(now, t));
+                });
     }
 
     /** The registry counts a pause from its order, also while the version loads or nobody watches. */

@@ -67,8 +67,15 @@ class MonitoringPlanTest {
     }
 
     @Test
+    void a_clock_that_was_behind_at_the_confirmation_does_not_shorten_it() {
+        assertThat(ends(Instant.EPOCH, INDEX, Duration.ofMinutes(59))).isFalse();
+        assertThat(ends(Instant.EPOCH, INDEX, Duration.ofMinutes(60))).isTrue();
+    }
+
+    @Test
     void a_restart_does_not_prolong_it() {
-        assertThat(ends(NOW.wall().minus(Duration.ofHours(1)), INDEX, Duration.ofMinutes(1))).isTrue();
+        Instant restarted = NOW.wall().minus(Duration.ofMinutes(1));
+        assertThat(ends(NOW.wall().minus(Duration.ofHours(1)), restarted, INDEX, Duration.ofMinutes(1))).isTrue();
     }
 
     @Test
@@ -77,13 +84,17 @@ class MonitoringPlanTest {
     }
 
     private boolean ends(Instant confirmed, long servedIndex, Duration served) {
+        return ends(confirmed, servedIndex == INDEX ? confirmed : confirmed.minus(served), servedIndex, served);
+    }
+
+    private boolean ends(Instant confirmed, Instant placed, long servedIndex, Duration served) {
         long since = NOW.nanos() - served.toNanos();
         var actual = new ActualWeights(DIGITS, servedIndex, Optional.of(V1),
                 Optional.of(new CanaryShare(ROLLOUT, V2, 10_000, "salt")), Optional.empty());
         var analysis = new AnalysisState(DIGITS, ROLLOUT, 0, 10_000, since, RegionEvidence.none(),
                 AnalysisState.Finding.CONTINUE, "", 500, 0);
         var local = new LocalState(AP, Optional.empty(), new LocalState.Contact(NOW.nanos(), true, 0),
-                Map.of(DIGITS, new LocalState.Placed(actual, new AgentTime(since, confirmed))),
+                Map.of(DIGITS, new LocalState.Placed(actual, new AgentTime(since, placed))),
                 Set.of(new LocalState.Hosted(DIGITS, V1), new LocalState.Hosted(DIGITS, V2)), Map.of(),
                 Map.of(ROLLOUT, analysis), Outbox.empty(), Map.of(), Map.of(),
                 new LocalState.Asked(Set.of(), Set.of()));
