@@ -61,6 +61,15 @@ class AbsencesStoryTest {
     }
 
     @Test
+    void a_monitoring_that_the_next_rollout_ends_names_the_absent_region() {
+        town = monitoring(200);
+        RolloutId id = town.live(V2);
+        town.absent(EU);
+        town.rollout(V3);
+        assertThat(town.rollout(id).why()).contains("ended its monitoring; served everywhere but in eu-west");
+    }
+
+    @Test
     void harm_in_the_absent_region_keeps_the_quarantine() {
         RolloutId id = town.rollout(V2, AP, US);
         town.advance(id, AP);

@@ -137,6 +137,32 @@ class LeavingStoryTest {
         assertThat(town.rollout(town.rollbackVote(vote).rollout()).state()).isEqualTo(Rollout.State.PAUSED);
     }
 
+    @Test
+    void a_vote_for_the_rollback_of_a_wave_that_is_absent_pauses_a_monitoring() {
+        assertThat(votedDownInAnAbsentWave(FeatureLevel.AS_SEEN).state()).isEqualTo(Rollout.State.PAUSED);
+    }
+
+    @Test
+    void below_its_feature_level_such_a_vote_lets_the_monitoring_go_on() {
+        assertThat(votedDownInAnAbsentWave(FeatureLevel.LEAVING).state()).isEqualTo(Rollout.State.MONITORING);
+    }
+
+    private Rollout votedDownInAnAbsentWave(int level) {
+        town = Town.old(p -> p.with(new RegionPolicy.Monitoring(200, 60_000)),
+                g -> OtherRegionsStoryTest
+                        .byWave(new GlobalPolicy(List.of(List.of(AP), List.of(US, Town.EU)), g.barrier(),
+                                0, 1, g.policyQuorum(), g.rollbackVote())));
+        for (int next = FeatureLevel.RULES; next <= level; next++) {
+            town.does(Town.node(AP), new Command.RaiseFeatureLevel(next));
+        }
+        RolloutId id = town.live(V2);
+        var vote = new RollbackVoteId(town.ulid());
+        town.does(Town.agent(AP), Papers.failedAnalysis(town, vote, id, AP));
+        town.absent(AP);
+        town.does(Town.agent(US), Papers.vote(vote, US, Vote.Choice.ROLLBACK, Papers.evidence(9, 3)));
+        return town.rollout(id);
+    }
+
     private RollbackVoteId ofAbsentOpener(UnaryOperator<GlobalPolicy> global) {
         town = Town.serving(p -> new RegionPolicy(p.region(), p.owner(), p.strategy(), p.steps(), p.analysis(),
                 p.gates(), p.rollback(), p.partition(), p.accepts(), p.validation(), p.testers(), p.monitoring(),

@@ -370,8 +370,9 @@ final class RollbackVoteDecisions {
     }
 
     private static boolean goesOnUntouched(RegistryState state, Rollout rollout, Predicate<Region> concerned) {
-        return FeatureLevel.agreed(state) >= FeatureLevel.LEAVING
-                && state.get(Table.ROLLOUTS, rollout.id().value()).orElseThrow().state() == Rollout.State.RUNNING
+        Rollout.State now = state.get(Table.ROLLOUTS, rollout.id().value()).orElseThrow().state();
+        return ((now == Rollout.State.RUNNING && FeatureLevel.agreed(state) >= FeatureLevel.LEAVING)
+                || (now.analysed() && FeatureLevel.agreed(state) >= FeatureLevel.AS_SEEN))
                 && rollout.scope().stream().filter(concerned)
                         .allMatch(r -> state.get(Table.REGIONS, r.value()).map(RegionRecord::absent).orElse(true));
     }

@@ -18,6 +18,9 @@ import java.util.function.Predicate;
 
 /** What a rollout that starts ends of the model's rollout before. While it waits for approvals, the one before goes on. */
 final class Succession {
+    /** Characters; the entry of the next rollout must have room for them. */
+    private static final int LONGEST_WHY = 2_000;
+
     private Succession() {}
 
     /** The rollout before, if regions may still have something to do for it; while it has, the next one waits beside it. */
@@ -146,8 +149,11 @@ final class Succession {
     private static void monitored(Unfolding story, DecisionContext asked, Rollout former, RolloutId next) {
         Rollbacks.parts(asked.state(), former).stream().filter(p -> p.phase() == RegionRollout.Phase.MONITORING)
                 .forEach(part -> story.addAll(RolloutSteps.monitored(asked, former, part)));
-        boolean everywhere = Rollbacks.parts(story.state(), former).stream().allMatch(RegionRollout::full);
-        String why = "rollout " + next + " ended its monitoring";
+        List<RegionRollout> left = Rollbacks.parts(story.state(), former).stream().filter(p -> !p.full()).toList();
+        boolean everywhere = left.isEmpty();
+        String why = "rollout " + next + " ended its monitoring" + (everywhere || !asked.follows(FeatureLevel.AS_SEEN)
+                ? ""
+                : "; " + DecisionContext.brief(Reasons.partly(story.state(), former, left), LONGEST_WHY));
         story.add(new Event.RolloutMoved(former.id(),
                 everywhere ? Rollout.State.SUCCEEDED : Rollout.State.SUCCEEDED_PARTLY, why));
         if (everywhere && asked.follows(FeatureLevel.RULES)) {
