@@ -71,7 +71,8 @@ public final class RequestWatch {
      * What is shown of one comparison.
      *
      * @param quantity {@code score}, {@code anomaly} and {@code answers} compare the arms; {@code training: …} a quantity with training
-     * @param logEvidence ln of the largest evidence so far; without a difference it ever reaches ln E with probability at most 1/E
+     * @param logEvidence ln of the largest evidence so far; without a difference it ever reaches ln E with probability at most 1/E, which all
+     *        comparisons with training share
      * @param distance how far it has moved, as a population stability index; 0 where the arms are compared
      */
     public record Finding(String quantity, double logEvidence, double distance) {}
@@ -145,7 +146,7 @@ public final class RequestWatch {
         }
         OptionalDouble score = sighting.sight().score();
         score.ifPresent(s -> arms.record(sighting.arm(), SCORE, s));
-        boolean fits = row.length == features && Arrays.stream(row).allMatch(Double::isFinite);
+        boolean fits = row.length == features && Arrays.stream(row).allMatch(value -> Float.isFinite((float) value));
         if (fits && witness.get().ready()) {
             arms.record(sighting.arm(), ANOMALY, witness.get().score(row));
         }
@@ -275,7 +276,7 @@ public final class RequestWatch {
         findings.add(new Finding(ANSWERS, answers.peak(), 0));
         drifts.values().stream().sorted((a, b) -> b.peak().compareTo(a.peak())).limit(most)
                 .forEach(drift -> findings.add(new Finding("training: " + drift.reference().name(),
-                        drift.peak().toDouble(), drift.distance().psi())));
+                        Math.max(0, drift.peak().toDouble() - StrictMath.log(drifts.size())), drift.distance().psi())));
         return findings;
     }
 }

@@ -2,6 +2,7 @@ package io.althing.foresight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import io.althing.canary.AnswerShift;
 import io.althing.canary.Arm;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -82,6 +84,35 @@ class RequestWatchTest {
         Map<String, Double> evidence = evidence(new Shift(0, true, 0));
         assertThat(evidence).hasEntrySatisfying("anomaly", log -> assertThat(log).isGreaterThan(ALARM));
         assertThat(evidence.get("training: x[0]")).isLessThan(ALARM);
+    }
+
+    @Test
+    void inputs_beyond_single_precision_spoil_neither_a_check_nor_the_snapshot() {
+        RequestWatch watch = new RequestWatch(Optional.empty(), 1, Instant.EPOCH);
+        for (int check = 0; check < 3; check++) {
+            List<Sighting> seen = new ArrayList<>(check(check, new Shift(0, false, 0)));
+            seen.stream().filter(each -> each.arm() == Arm.STABLE).limit(3)
+                    .forEach(each -> each.sight().features()[0] = Double.MAX_VALUE);
+            watch.check(seen, Instant.EPOCH);
+        }
+        assertThat(RequestWatch.restore(json, watch.snapshot(json)).findings(0)).isEqualTo(watch.findings(0));
+    }
+
+    @Test
+    void the_quantities_of_a_profile_share_the_chance_of_a_false_alarm() {
+        assertThat(strongestAmong(1) - strongestAmong(100)).isCloseTo(Math.log(100), within(1e-6));
+    }
+
+    /** The evidence that the first of so many sketched features has moved. */
+    private static double strongestAmong(int sketches) {
+        double[] training = new Random(1).doubles(500).toArray();
+        var watch = new RequestWatch(Optional.of(ReferenceProfile.of(
+                IntStream.range(0, sketches).mapToObj(i -> ReferenceSketch.of("x[" + i + "]", training)).toList())), 1,
+                Instant.EPOCH);
+        var sight = new Measures.Sight("x", new double[]{0.5}, OptionalDouble.empty());
+        watch.check(IntStream.range(0, 50).mapToObj(i -> new Sighting("user-" + i, Arm.CANARY, sight)).toList(),
+                Instant.EPOCH);
+        return watch.findings(1).getLast().logEvidence();
     }
 
     @Test
