@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * How long a region's analysis takes at some traffic. The analysis itself is given what users would show on average ({@link ExpectedUsers}),
@@ -98,10 +99,13 @@ public record AnalysisForecast(Map<Integer, Duration> steps, List<Metric> metric
         RegionPolicy.Analysis analysis = policy.analysis();
         Optional<Duration> whole = metrics.stream().map(Metric::passes).reduce(Optional.of(Duration.ZERO),
                 (one, other) -> one.flatMap(a -> other.map(b -> a.compareTo(b) > 0 ? a : b)));
-        if (whole.filter(time -> time.toMillis() <= analysis.maxDurationMillis()).isEmpty()
+        if ((tooLate(whole, policy) || stepTooLong(policy))
                 && analysis.onInconclusive() != RegionPolicy.OnInconclusive.EXTEND) {
+            boolean goesOn = analysis.onInconclusive() == RegionPolicy.OnInconclusive.PROMOTE;
             warnings.add("the analysis ends after " + PolicyRanges.duration(analysis.maxDurationMillis())
-                    + " (maxDuration), before a good version can pass; make maxDuration longer or the first weights larger");
+                    + " (maxDuration), before a good version can pass"
+                    + (goesOn ? ", and the rollout then goes on without a result" : "")
+                    + "; make maxDuration longer or the first weights larger");
         }
         long shortest = steps.keySet().stream().mapToLong(step -> Policies.pauseAfter(policy, step))
                 .filter(pause -> pause > 0).min().orElse(Long.MAX_VALUE);
@@ -112,6 +116,19 @@ public record AnalysisForecast(Map<Integer, Duration> steps, List<Metric> metric
                         + " (labelWindow), but a step may end after " + PolicyRanges.duration(shortest)
                         + "; make its pause longer than labelWindow"));
         return warnings;
+    }
+
+    private static boolean tooLate(Optional<Duration> time, RegionPolicy policy) {
+        return time.filter(needed -> needed.toMillis() <= policy.analysis().maxDurationMillis()).isEmpty();
+    }
+
+    /** Whether a step waits for its users for longer than any step may, whatever is proven by then. */
+    private boolean stepTooLong(RegionPolicy policy) {
+        return AnalysisSettings.judges(policy) && Stream
+                .iterate(Policies.nextWeightStep(policy, -1), OptionalInt::isPresent,
+                        step -> Policies.nextWeightStep(policy, step.getAsInt()))
+                .map(OptionalInt::getAsInt).takeWhile(step -> Policies.weightAt(policy, step) < StepStart.FULL)
+                .anyMatch(step -> tooLate(Optional.ofNullable(steps.get(step)), policy));
     }
 
     private static boolean asked(MetricRule rule) {

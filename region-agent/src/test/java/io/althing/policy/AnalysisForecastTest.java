@@ -10,6 +10,7 @@ import io.althing.registry.RegionPolicy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -122,7 +123,17 @@ class AnalysisForecastTest {
         assertThat(AnalysisForecast.of(policy, 0.05).steps())
                 .isEqualTo(Map.of(0, Duration.ofHours(2), 2, pause, 4, pause));
         assertThat(AnalysisForecast.of(policy, 0.05).warnings(policy)).singleElement().asString()
-                .contains("before a good version can pass");
+                .contains("before a good version can pass, and the rollout then goes on without a result");
         assertThat(AnalysisForecast.of(policy, 100).steps()).isEqualTo(Map.of(0, pause, 2, pause, 4, pause));
+    }
+
+    @Test
+    void it_warns_of_a_step_that_cannot_get_its_users_in_time() {
+        RegionPolicy policy = policy("eu-west",
+                "{analysis: {maxDuration: 2h, metrics: [{name: error_rate, kind: rate, bad: increase}]}}");
+
+        assertThat(List.of(0.5, 0.001)).allSatisfy(users -> assertThat(AnalysisForecast.of(policy, users)
+                .warnings(policy)).singleElement().asString().contains("before a good version can pass"));
+        assertThat(AnalysisForecast.of(policy, 100).warnings(policy)).isEmpty();
     }
 }
