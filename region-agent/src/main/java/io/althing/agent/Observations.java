@@ -5,6 +5,7 @@ import io.althing.serving.ActualWeights;
 import io.althing.telemetry.Visits;
 import java.util.Locale;
 import io.althing.registry.Blob;
+import io.althing.registry.MetricRule;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.telemetry.ArmWindow;
@@ -93,7 +94,7 @@ public interface Observations {
     void labelWindow(ModelName model, Duration window);
 
     /** From now on no business metrics but these are needed of the model. */
-    default void judge(ModelName model, Set<String> metrics) {}
+    default void judge(ModelName model, List<MetricRule> metrics) {}
 
     /** A model is served like this from now on, whoever splits its traffic. */
     default void serves(ActualWeights actual) {}
@@ -192,8 +193,8 @@ public interface Observations {
             }
 
             @Override
-            public void judge(ModelName model, Set<String> metrics) {
-                telemetry.judge(model, metrics);
+            public void judge(ModelName model, List<MetricRule> metrics) {
+                telemetry.judgeBy(model, metrics);
             }
 
             @Override

@@ -200,7 +200,8 @@ final class Counting implements TrafficObserver.ArmObserver {
         StepUnits units = telemetry.units(key.model(), key.rollout().orElseThrow());
         FeedbackJoin join = telemetry.join(key.model());
         Map<String, Double> lost = units.lostValues(request.unit());
-        join.unevenReturns(units.returnsUnevenly(key.arm().orElseThrow()));
+        join.unevenReturns(units.returnsUnevenly(key.arm().orElseThrow(), telemetry.deciding(key.model()))
+                || telemetry.missesValues(key.model()));
         Map<String, Double> own = new TreeMap<>(request.measures().values());
         own.keySet().removeAll(lost.keySet());
         join.predicted(prediction(request, Map.copyOf(own)), FeedbackJoin.Part.RESUMED, telemetry.now());

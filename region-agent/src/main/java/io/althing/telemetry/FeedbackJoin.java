@@ -180,7 +180,7 @@ public final class FeedbackJoin {
         }
     }
 
-    /** Whether the units whose requests a restart lost come back to the arms at different rates. */
+    /** Whether the units whose requests a restart lost cannot stand for all: they come back unevenly, or lack values. */
     synchronized void unevenReturns(boolean uneven) {
         unevenReturns = uneven;
     }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The values that units had when a restart lost their requests; the unit's next request begins with them. Else whoever has done what users do once would
@@ -61,12 +62,16 @@ final class LostValues {
     }
 
     /** Whether units with a value above 0 come back clearly less or more often than all. Among those who come, the versions then differ otherwise than they do. */
-    boolean uneven() {
-        return atRestart.entrySet().stream().anyMatch(metric -> {
+    boolean uneven(Predicate<String> metrics) {
+        return atRestart.entrySet().stream().filter(metric -> metrics.test(metric.getKey())).anyMatch(metric -> {
             double share = metric.getValue() / (double) Math.max(lost, metric.getValue());
             double excess = came.getOrDefault(metric.getKey(), 0) - returned * share;
             return Math.abs(excess) > BEYOND_CHANCE * Math.sqrt(returned * share * (1 - share));
         });
+    }
+
+    Map<String, Integer> atRestart() {
+        return Map.copyOf(atRestart);
     }
 
     void clear() {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -189,9 +190,9 @@ final class StepUnits {
     }
 
     /** A unit whose label was lost has come back; whether such units have come to the arms at different rates, or by whether they had values. */
-    synchronized boolean returnsUnevenly(Arm arm) {
+    synchronized boolean returnsUnevenly(Arm arm, Predicate<String> metrics) {
         placement.share().ifPresent(share -> returns.add(arm, share));
-        return returns.uneven() || lostValues.uneven();
+        return returns.uneven() || lostValues.uneven(metrics);
     }
 
     /** The values that a unit had when its label was lost; once only. */
@@ -274,8 +275,11 @@ final class StepUnits {
         return sample.share();
     }
 
-    /** @param awaited units of this step whose labels are awaited, and would be lost with the process */
-    synchronized byte[] snapshot(Collection<LostValues.Awaited> awaited) {
+    /**
+     * @param awaited units of this step whose labels are awaited, and would be lost with the process
+     * @param incomplete whether they lack values, as {@link MissedValues#many} says
+     */
+    synchronized byte[] snapshot(Collection<LostValues.Awaited> awaited, boolean incomplete) {
         var bytes = new ByteArrayOutputStream();
         try (var out = new DataOutputStream(bytes)) {
             out.writeByte(FORMAT);
@@ -302,6 +306,7 @@ final class StepUnits {
             visits.crossings.save(out);
             values.save(out);
             out.writeBoolean(placement.moved());
+            out.writeBoolean(incomplete);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -310,11 +315,11 @@ final class StepUnits {
 
     /**
      * Goes on from a snapshot; units met since the start are forgotten. One of a mirrored step says nothing once the candidate is live. Those of earlier
-     * builds end after the lost labels, the delayed units, the visits, the crossings or the values.
+     * builds end after the lost labels, the delayed units, the visits, the crossings, the values or whether the weight has moved.
      *
      * @throws IllegalArgumentException if the bytes are not one
      */
-    synchronized void resume(byte[] snapshot) {
+    synchronized void resume(byte[] snapshot, MissedValues missed) {
         try (var in = new DataInputStream(new ByteArrayInputStream(snapshot))) {
             if (in.readByte() != FORMAT) {
                 throw new IllegalArgumentException("the snapshot of who was counted has an unknown format");
@@ -351,6 +356,9 @@ final class StepUnits {
                 if (in.available() > 0 && in.readBoolean()) {
                     placement.hasMoved();
                 }
+                LongSet lost = stored.unlabelled;
+                missed.resume(unit -> lost.contains(id(unit)), lostValues.atRestart(),
+                        in.available() > 0 && in.readBoolean());
             }
         } catch (IOException e) {
             throw new IllegalArgumentException("the snapshot of who was counted is damaged", e);

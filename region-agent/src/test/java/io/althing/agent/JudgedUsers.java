@@ -45,14 +45,22 @@ final class JudgedUsers {
     }
 
     private Telemetry telemetry(RolloutAnalysis.Matter matter) {
-        return new Telemetry(new FeedbackJoin.Settings(matter.labelWindow().orElse(Duration.ofMinutes(1)), 100_000),
-                () -> now);
+        var fresh = new Telemetry(
+                new FeedbackJoin.Settings(matter.labelWindow().orElse(Duration.ofMinutes(1)), 100_000), () -> now);
+        fresh.judgeBy(MODEL, matter.policy().analysis().metrics());
+        return fresh;
     }
 
     /** The telemetry starts again under a live split, with what it had stored. */
     void restart(int weight) {
+        restart(weight, () -> {});
+    }
+
+    /** @param loading what happens before the canary is served again */
+    void restart(int weight, Runnable loading) {
         byte[] counted = telemetry.counted(MODEL, ROLLOUT);
         telemetry = telemetry(analysis.matter());
+        loading.run();
         route(new CanaryShare(ROLLOUT, CANARY, weight, share.salt()));
         telemetry.resume(MODEL, ROLLOUT, counted);
     }
@@ -155,8 +163,11 @@ final class JudgedUsers {
     }
 
     FeedbackSink.Fate value(String request, double value) {
-        return telemetry.label(new FeedbackSink.Feedback(MODEL, new FeedbackSink.Key.ByRequest(request),
-                Optional.empty(), Map.of("value", value)));
+        return value(new FeedbackSink.Key.ByRequest(request), "value", value);
+    }
+
+    FeedbackSink.Fate value(FeedbackSink.Key key, String metric, double value) {
+        return telemetry.label(new FeedbackSink.Feedback(MODEL, key, Optional.empty(), Map.of(metric, value)));
     }
 
     FeedbackSink.Fate label(String request, boolean right) {

@@ -2,13 +2,16 @@ package io.althing.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.serving.FeedbackSink;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,10 +19,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ReturningBuyersTest {
     private static final String REVENUE = "{name: value, kind: mean, cap: 50, bad: decrease, labelWindow: 1m}";
+    private static final String TRIED = "{name: left, kind: rate, bad: increase, labelWindow: 1m, dryRun: true}";
 
     private final List<String> all = IntStream.range(0, 4_000).mapToObj(each -> "user-" + each).toList();
     private final Random random = new Random(5);
-    private final JudgedUsers users = new JudgedUsers("{abTest: {}}", REVENUE);
+    private final JudgedUsers users = new JudgedUsers("{abTest: {}}", REVENUE + ", " + TRIED);
 
     private void everyFifthBuys(boolean zerosSent) {
         for (String user : all) {
@@ -48,7 +52,7 @@ class ReturningBuyersTest {
         users.restart(2_500);
         comeBack(buyers, others);
 
-        assertThat(users.counted().stable().outcomes().entered() > 0).isEqualTo(judged);
+        assertThat(judged()).isEqualTo(judged);
     }
 
     @ParameterizedTest
@@ -65,7 +69,7 @@ class ReturningBuyersTest {
         }
         comeBack(buyers, 1);
 
-        assertThat(users.counted().stable().outcomes().entered() > 0).isEqualTo(judged);
+        assertThat(judged()).isEqualTo(judged);
     }
 
     @ParameterizedTest
@@ -82,5 +86,80 @@ class ReturningBuyersTest {
         ArmWindow both = counted.stable().plus(counted.canary());
         assertThat(both.outcomes().entered()).isEqualTo(judged);
         assertThat(both.labels().labelled()).isEqualTo(all.size());
+    }
+
+    private boolean judged() {
+        return users.counted().stable().outcomes().entered() > 0;
+    }
+
+    /** Everybody asks; gives the report of every fifth user's purchase. */
+    private Runnable purchases(boolean byUnit) {
+        List<FeedbackSink.Key> buyers = new ArrayList<>();
+        for (String user : all) {
+            String request = users.ask(user);
+            if (buys(user)) {
+                buyers.add(byUnit ? new FeedbackSink.Key.ByUnit(user) : new FeedbackSink.Key.ByRequest(request));
+            }
+        }
+        return () -> buyers.forEach(buyer -> users.value(buyer, "value", 20));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false, 1", "true, false, 1", "false, true, 1", "true, true, 1", "false, false, 2"})
+    void nobody_who_comes_back_is_judged_if_the_restart_has_lost_the_purchases(boolean byUnit, boolean whileLoading,
+            int restarts) {
+        users.step(0, 2_500);
+        Runnable report = purchases(byUnit);
+        users.restart(2_500, whileLoading ? report : () -> {});
+        if (!whileLoading) {
+            report.run();
+        }
+        for (int each = 1; each < restarts; each++) {
+            users.restart(2_500);
+        }
+        comeBack(1, 1);
+
+        assertThat(judged()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, true"})
+    void purchases_that_are_reported_in_the_next_step_are_found_only_by_their_users(boolean byUnit, boolean judged) {
+        users.step(0, 2_500);
+        Runnable report = purchases(byUnit);
+        users.restart(2_500);
+        comeBack(1, 1);
+        users.step(2, 5_000);
+        report.run();
+
+        assertThat(judged()).isEqualTo(judged);
+    }
+
+    @Test
+    void a_few_lost_purchases_and_those_of_strangers_leave_nobody_out() {
+        users.step(0, 2_500);
+        everyFifthBuys(false);
+        users.restart(2_500);
+        IntStream.range(0, 8).forEach(each -> users.value("lost-" + each, 20));
+        for (String user : all) {
+            users.value("lost-" + user, 0);
+            users.value(new FeedbackSink.Key.ByUnit("no-" + user), "value", 20);
+        }
+        comeBack(1, 1);
+
+        assertThat(judged()).isTrue();
+    }
+
+    @Test
+    void a_metric_under_dry_run_leaves_nobody_out() {
+        users.step(0, 2_500);
+        everyFifthBuys(false);
+        List<String> leaving = all.subList(0, 1_000);
+        leaving.forEach(user -> users.value(new FeedbackSink.Key.ByUnit(user), "left", 1));
+        users.restart(2_500);
+        leaving.forEach(user -> users.value(new FeedbackSink.Key.ByUnit(user), "left", 1));
+        all.subList(leaving.size(), all.size()).forEach(users::ask);
+
+        assertThat(judged()).isTrue();
     }
 }

@@ -79,11 +79,11 @@ class StepUnitsTest {
     void after_a_restart_before_a_steps_first_check_users_of_the_step_before_are_no_more_evidence_than_without() {
         step(units, 2_500);
         evidence(2_500);
-        byte[] kept = units.snapshot(List.of());
+        byte[] kept = units.snapshot(List.of(), false);
         step(units, 5_000);
         var again = new StepUnits();
         again.split(share(5_000));
-        again.resume(kept);
+        again.resume(kept, new MissedValues());
         again.newStep();
         for (int u = 0; u < 500; u++) {
             assertThat(again.meet("user-" + u)).isEqualTo(units.meet("user-" + u));
@@ -107,11 +107,11 @@ class StepUnitsTest {
         step(units, 2_500);
         units.meet("user-1");
         boolean proves = units.meet("user-2") == Meeting.NEW;
-        byte[] kept = units.snapshot(List.of(new LostValues.Awaited("user-2", true, Map.of())));
+        byte[] kept = units.snapshot(List.of(new LostValues.Awaited("user-2", true, Map.of())), false);
 
         var again = new StepUnits();
         again.split(share(2_500));
-        again.resume(kept);
+        again.resume(kept, new MissedValues());
 
         assertThat(again.meet("user-1")).isEqualTo(Meeting.FURTHER);
         assertThat(again.meet("user-2")).isEqualTo(proves ? Meeting.LABEL_LOST : Meeting.RETURN_LOST);
@@ -124,7 +124,8 @@ class StepUnitsTest {
         for (int u = 0; u < 500; u++) {
             assertThat(again.meet("user-" + u)).isEqualTo(units.meet("user-" + u));
         }
-        assertThatThrownBy(() -> again.resume(new byte[]{1})).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> again.resume(new byte[]{1}, new MissedValues()))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
@@ -138,6 +139,6 @@ class StepUnitsTest {
         }
         assertThat(units.share()).isEqualTo(0.25);
         assertThat(lastMillion).isBetween(240_000L, 500_000L);
-        assertThat(units.snapshot(List.of()).length).isLessThan(4 << 20);
+        assertThat(units.snapshot(List.of(), false).length).isLessThan(4 << 20);
     }
 }
