@@ -172,6 +172,8 @@ async function send() {
   ok.disabled = false;
   // 401 and 429 say nothing of an earlier try
   if (answer?.status < 500 && ![401, 429].includes(answer.status)) sent = {};
+  // closing the dialog does not take the request back, so whoever did must still learn what went wrong
+  if (!dialog.open && (!answer?.ok || said.remaining?.length)) dialog.showModal();
   if (answer?.ok && said.remaining?.length) {
     ok.disabled = true;
     dialog.querySelector('#ask-what').textContent = `${said.version} is rolled back in ${said.regions.join(', ')}.`;

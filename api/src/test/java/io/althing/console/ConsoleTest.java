@@ -194,8 +194,8 @@ class ConsoleTest {
             browser.open(other.base().resolve(succeeded).toString());
             browser.press("Emergency rollback");
             browser.type("#ask-words", "wrong answers");
-            browser.value("document.querySelector('#ask-ok').click()");
-            browser.await("document.querySelector('#ask-fault').textContent.includes('still served in eu-west')");
+            browser.value("document.querySelector('#ask-ok').click(); document.querySelector('#ask').close()");
+            browser.await("document.querySelector('#ask[open] #ask-fault')?.textContent.includes('served in eu-west')");
             assertThat(other.as(Town.OPERATOR).get(succeeded).body()).contains("serves v2, which is quarantined");
             browser.open("about:blank");
             browser.faults().clear();
