@@ -39,6 +39,7 @@ class LateVerdictTest {
 
         assertThat(town.target(Town.AP).words()).isEqualTo("v1");
         assertThat(town.part(next, Town.AP).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
+        assertThat(town.part(next, Town.AP).why()).as("v1 has not failed").startsWith("because of v2: analysis failed");
     }
 
     @Test

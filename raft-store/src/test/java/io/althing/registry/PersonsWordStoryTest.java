@@ -109,6 +109,25 @@ class PersonsWordStoryTest {
         assertThat(town.rollout(id).revision()).isEqualTo(seen);
     }
 
+    @Test
+    void a_canary_that_leaves_with_the_stable_version_is_not_given_that_versions_fault() {
+        assertThat(reasonOfTheCanary()).startsWith("because of v2: rolled back: ");
+    }
+
+    @Test
+    void below_its_feature_level_a_canary_that_leaves_with_the_stable_version_has_its_reason() {
+        atTheLevelBefore();
+        assertThat(reasonOfTheCanary()).startsWith("rolled back: ");
+    }
+
+    private String reasonOfTheCanary() {
+        town.live(V2);
+        RolloutId id = town.rollout(Town.V3, AP);
+        town.advance(id, AP);
+        town.does(ADMIN, town.rollback(Optional.of(V2)));
+        return town.rollout(id).why();
+    }
+
     private void atTheLevelBefore() {
         town = Town.old(p -> p, g -> g);
         for (int level = FeatureLevel.RULES; level < FeatureLevel.AS_SEEN; level++) {

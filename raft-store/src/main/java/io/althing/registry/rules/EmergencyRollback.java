@@ -267,7 +267,7 @@ final class EmergencyRollback {
             if (rollout.version().equals(version)) {
                 leaveOwn(story, rollout, reach, why);
             } else if (runs(rollout) && rollout.state() != Rollout.State.AWAITING_APPROVAL && !regions.isEmpty()) {
-                displace(story, rollout, regions, why);
+                displace(story, rollout, regions, Reasons.becauseOf(asked, version, rollout, why));
             }
         });
         Rollbacks.running(asked.state(), model).filter(r -> asked.follows(FeatureLevel.NAMED_WAY_BACK))

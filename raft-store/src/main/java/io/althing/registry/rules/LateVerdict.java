@@ -71,7 +71,8 @@ final class LateVerdict {
         next.filter(r -> goal.isEmpty() || goal.equals(Optional.of(r.version()))
                 || (asked.follows(FeatureLevel.REGIONAL_ROLLBACK) && r.version().equals(version)
                         && !trustsEveryRegion(story, r)))
-                .ifPresent(r -> EmergencyRollback.displace(story, r, List.of(command.region()), why));
+                .ifPresent(r -> EmergencyRollback.displace(story, r, List.of(command.region()),
+                        Reasons.becauseOf(asked, version, r, why)));
         story.add(new Event.TargetChanged(model, command.region(), goal,
                 target.canary().filter(c -> goal.isPresent() && !goal.equals(Optional.of(c.version()))), why));
         next.ifPresent(r -> next(story, r, version, why));

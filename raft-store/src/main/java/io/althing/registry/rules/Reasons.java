@@ -5,6 +5,7 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
+import io.althing.registry.VersionId;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Predicate;
@@ -54,5 +55,12 @@ final class Reasons {
         return character == '"' || character == '\\'
                 ? 2
                 : Character.toString(character).getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    /** Why a region leaves a rollout when the version is taken back: the rollout's own version must not seem to have the fault. */
+    static String becauseOf(DecisionContext asked, VersionId version, Rollout rollout, String why) {
+        return asked.follows(FeatureLevel.AS_SEEN) && !rollout.version().equals(version)
+                ? "because of " + version + ": " + why
+                : why;
     }
 }
