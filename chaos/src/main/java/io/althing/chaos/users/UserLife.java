@@ -155,6 +155,7 @@ final class UserLife {
     private void watch(Operator operator) {
         agenda.after(SECOND, "watch", () -> {
             Optional<Rollout> rollout = operator.rollout();
+            rollout.ifPresent(r -> account.read(r.why()));
             over = first().isPresent() || rollout.filter(r -> r.state().ended()).isPresent()
                     || agenda.now() - backSince > WATCHED;
             if (rollout.filter(r -> back(r.state())).isPresent()) {
