@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 record Divergence(Path file) {
     /** What an operator does about it. */
     static final String REMEDY = "Do not start it again on this data: move the data directory away for examination,"
-            + " remove the node from the cluster and add an empty one under a new node id; `althing audit diff` shows"
-            + " the first audit entry in which two regions differ";
+            + " remove the node from the cluster and add an empty one under a new node id (`althing cluster replace`"
+            + " does both); `althing audit diff` shows the first audit entry in which two regions differ";
 
     private static final Logger LOG = LoggerFactory.getLogger(Divergence.class);
 

@@ -88,7 +88,7 @@ final class ServerProcess {
             case LOG, SNAPSHOT, OTHER -> {
                 LOG.error(
                         "{} stopped itself after a fault: {} ({}). Restart it; if it stops again, remove it and "
-                                + "add an empty node under a new name",
+                                + "add an empty node under a new name (`althing cluster replace` does both)",
                         what, fatal.detail(), fatal.kind());
                 exit.reason = ProcessExit.FENCED;
             }
