@@ -1,15 +1,18 @@
 package io.althing.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
 import io.althing.local.ClusterHome;
 import io.althing.local.NewMachine;
 import io.althing.node.ConfigException;
+import io.althing.node.MachinePort;
 import io.althing.raft.formation.Member;
 import io.althing.registry.Genesis;
 import io.althing.registry.Region;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -25,14 +28,27 @@ final class ClusterAddCommand extends JoiningCommand {
         Genesis.Member member = member(node, region);
         ClusterHome home = cluster.directory().required();
         var members = new Members(cluster, "admin");
-        if (members.find("/v1/regions/" + region).isEmpty()) {
+        Optional<JsonNode> known = members.find("/v1/regions/" + region);
+        if (known.isEmpty()) {
             throw new UserError(ExitCode.REFUSED,
                     "there is no region " + region + "; to open it: althing region add " + region + " --node " + node);
+        }
+        boolean alone = known.get().path("nodes").valueStream()
+                .allMatch(other -> other.path("node").asText().equals(member.node().value()));
+        if (alone) {
+            cluster.progress("warning: " + region + " has no other node, and " + member.node()
+                    + " gets no agent and does not cosign. `althing cluster replace NODE --with NODE@HOST:PORT`"
+                    + " gives a machine both, also if the former node was removed");
         }
         if (!isWritten(members, member, Optional.empty())) {
             write(new NewMachine(home, member, template(members, region), running(members)), member);
         }
         join(members, member);
+        if (alone) {
+            for (Genesis.Member former : home.machinesOf(region)) {
+                home.move(former, member, Set.of(MachinePort.API));
+            }
+        }
         return done(members, region, member.node() + " is a member");
     }
 }

@@ -14,6 +14,7 @@ import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -90,6 +91,11 @@ final class ClusterCommands {
             }
             if (!left.isEmpty()) {
                 cluster.directory().move(gone.get(), left.getFirst(), Set.of(MachinePort.API));
+            }
+            for (Genesis.Member other : left) {
+                if (Files.exists(cluster.directory().machine(other.node()).resolve("agent.json"))) {
+                    cluster.directory().move(gone.get(), other, Set.of(MachinePort.GATEWAY, MachinePort.OPERATIONS));
+                }
             }
         }
         return done(cluster, answer);

@@ -15,11 +15,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -44,7 +45,13 @@ final class ClusterReplaceCommand extends JoiningCommand {
         Genesis.Member old = home.owner(template);
         Genesis.Member fresh = member(with, old.region());
         var members = new Members(cluster, "admin");
-        if (!isWritten(members, fresh, Optional.of(old.node()))) {
+        Consumer<List<Genesis.Member>> admit = all -> requireOnlySuccessor(all, old, fresh);
+        if (isWritten(members, fresh, Optional.of(old.node()))) {
+            await(() -> {
+                admit.accept(members.all());
+                return Optional.empty();
+            });
+        } else {
             write(directory(members, old, fresh, template), fresh);
         }
         boolean hasAgent = Files.exists(home.machine(fresh.node()).resolve("agent.json"));
@@ -54,7 +61,7 @@ final class ClusterReplaceCommand extends JoiningCommand {
             until("you to stop " + old.node() + " and its agent, whose address the new machine takes",
                     () -> members.runs(fresh) || !members.runs(old));
         }
-        join(members, fresh);
+        join(members, fresh, admit);
         if (hasAgent) {
             awaitAgent(members, fresh);
             await(() -> unserved(members, fresh));
@@ -80,7 +87,7 @@ final class ClusterReplaceCommand extends JoiningCommand {
             throw new UserError(ExitCode.REFUSED, old.node()
                     + " is the only node, and a cluster never shrinks to one voter; first: althing cluster add NODE.REGION@HOST:PORT");
         }
-        requireOnlySuccessor(members.in(old.region()).stream().map(Genesis.Member::node).toList(), old.node());
+        requireOnlySuccessor(members.all(), old, fresh);
         List<String> keys = members.get("/v1/regions/" + old.region()).path("publicKeys").valueStream()
                 .map(JsonNode::asText).toList();
         return new NewMachine(cluster.directory(), fresh, template, others).asReplacement(keys,
@@ -88,16 +95,25 @@ final class ClusterReplaceCommand extends JoiningCommand {
     }
 
     /** The new node waits only for the old one to leave: it would cosign beside another node that has the same key. */
-    private void requireOnlySuccessor(List<NodeId> inRegion, NodeId old) throws ConfigException {
+    private void requireOnlySuccessor(List<Genesis.Member> all, Genesis.Member leaving, Genesis.Member fresh) {
+        if (all.contains(fresh)) {
+            return;
+        }
+        NodeId old = leaving.node();
+        List<NodeId> inRegion = all.stream().filter(member -> member.region().equals(leaving.region()))
+                .map(Genesis.Member::node).toList();
         for (NodeId other : inRegion) {
             if (predecessors(old).contains(other)) {
                 throw unfinished(old, other);
             }
-            if (predecessors(other).contains(old)) {
-                throw inRegion.contains(old)
-                        ? unfinished(other, old)
-                        : new UserError(ExitCode.REFUSED, other + " replaces " + old
-                                + " already; replace that one, or first: althing cluster remove " + other);
+            if (inRegion.contains(old) && predecessors(other).contains(old)) {
+                throw unfinished(other, old);
+            }
+            for (NodeId replaced : predecessors(other)) {
+                if (!inRegion.contains(old) && (replaced.equals(old) || predecessors(old).contains(replaced))) {
+                    throw new UserError(ExitCode.REFUSED, other + " replaces " + replaced
+                            + " already; replace that one, or first: althing cluster remove " + other);
+                }
             }
         }
     }
@@ -109,8 +125,8 @@ final class ClusterReplaceCommand extends JoiningCommand {
     }
 
     /** The node that it replaced, the one before that, and so on. */
-    private Set<NodeId> predecessors(NodeId successor) throws ConfigException {
-        Set<NodeId> all = new HashSet<>();
+    private Set<NodeId> predecessors(NodeId successor) {
+        Set<NodeId> all = new LinkedHashSet<>();
         Optional<NodeId> next = replacedBy(successor);
         while (next.isPresent() && all.add(next.get())) {
             next = replacedBy(next.get());
@@ -118,9 +134,13 @@ final class ClusterReplaceCommand extends JoiningCommand {
         return all;
     }
 
-    private Optional<NodeId> replacedBy(NodeId successor) throws ConfigException {
+    private Optional<NodeId> replacedBy(NodeId successor) {
         Path config = cluster.directory().machine(successor).resolve("node.json");
-        return Files.exists(config) ? NodeConfig.read(config).raft().replaces() : Optional.empty();
+        try {
+            return Files.exists(config) ? NodeConfig.read(config).raft().replaces() : Optional.empty();
+        } catch (ConfigException e) {
+            throw new UserError(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
+        }
     }
 
     /** By the new agent's own status: the registry's confirmation may be the old agent's. */

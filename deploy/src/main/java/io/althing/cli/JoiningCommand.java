@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -70,6 +71,7 @@ abstract class JoiningCommand extends GuidedCommand {
                 throw UserError.usage(directory
                         + " was written for another machine. Choose another name; or, if that node was never started, delete the directory");
             }
+            from.ifPresent(unused -> tooLate("--from", member));
             return true;
         }
         List<Genesis.Member> all = members.all();
@@ -87,6 +89,13 @@ abstract class JoiningCommand extends GuidedCommand {
             }
         }
         return false;
+    }
+
+    /** Says that an option counts only when the directory is written. It may have been the same then, so the command goes on. */
+    void tooLate(String option, Genesis.Member member) {
+        cluster.progress(option + " changes nothing now: " + cluster.directory().machine(member.node())
+                + " was written before. If that was from other files, correct it there and on the machine;"
+                + " or, if the node was never started, delete the directory and repeat the command");
     }
 
     private static boolean sharePorts(Genesis.Member one, Genesis.Member other) {
@@ -122,12 +131,20 @@ abstract class JoiningCommand extends GuidedCommand {
 
     /** Waits for the node's start, makes it a learner, waits for log and files, and gives it a vote. */
     void join(Members members, Genesis.Member member) throws InterruptedException {
+        join(members, member, all -> {});
+    }
+
+    /** @param admit sees the members just before the node is added, and throws if it must not be */
+    void join(Members members, Genesis.Member member, Consumer<List<Genesis.Member>> admit)
+            throws InterruptedException {
         until("you to start the node: copy " + cluster.directory().machine(member.node()) + " to "
                 + HostPort.parse(member.peer()).host() + " and run there: althing node --config node.json",
                 () -> members.runs(member));
         ObjectNode named = JsonNodes.object().put("node", member.node().value());
         await(() -> {
-            if (!members.all().contains(member) || !members.record(member).has("voter")) {
+            List<Genesis.Member> all = members.all();
+            if (!all.contains(member) || !members.record(member).has("voter")) {
+                admit.accept(all);
                 members.change(ApiRequest.post("/v1/cluster/learners",
                         named.deepCopy().put("region", member.region().value()).put("peer", member.peer())));
             }

@@ -61,7 +61,12 @@ final class RegionAddCommand extends JoiningCommand {
         } else if (members.find("/v1/regions/" + region).isEmpty()) {
             throw UserError.usage(member.node() + " was a node of " + region
                     + " before the region was removed; give --node a name that the cluster has never had");
+        } else if (policy.isPresent()) {
+            tooLate("--policy", member);
         }
+        wave.ifPresent(wanted -> waves.of(region).filter(is -> !is.equals(wanted))
+                .ifPresent(is -> cluster.progress("--wave changes nothing: " + region + " stays in wave " + is
+                        + ". To move it, change the global policy and propose it: althing policy propose FILE")));
         waves.change(text -> Waves.with(text, region, wave.orElse(Integer.MAX_VALUE)));
         join(members, member);
         home.list(member);

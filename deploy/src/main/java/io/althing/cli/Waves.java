@@ -44,6 +44,14 @@ record Waves(ClusterOptions cluster, Members members) {
         }
     }
 
+    /** The region's wave, from 1. */
+    Optional<Integer> of(Region region) {
+        List<List<String>> waves = members.find(PATH).flatMap(policy -> find(text(policy))).map(Waves::read)
+                .orElse(List.of());
+        return waves.stream().filter(wave -> wave.contains(region.value())).findFirst()
+                .map(wave -> waves.indexOf(wave) + 1);
+    }
+
     /** @throws UserError if the global policy needs the region for more than its waves, as for a veto or a quorum */
     void requireDispensable(Region region) {
         members.find(PATH).map(this::text).ifPresent(text -> requireDispensable(text, region));

@@ -68,6 +68,21 @@ public record ClusterHome(Path endpoints) {
                         config.raft().advertise().orElse(config.raft().listen())));
     }
 
+    /** The region's nodes that have a directory here, whether they are members or not. */
+    public List<Genesis.Member> machinesOf(Region region) throws IOException {
+        try (Stream<Path> all = Files.list(path().resolve("machines"))) {
+            return all.flatMap(this::ownerIfAny).filter(owner -> owner.region().equals(region)).toList();
+        }
+    }
+
+    private Stream<Genesis.Member> ownerIfAny(Path machine) {
+        try {
+            return Stream.of(owner(machine));
+        } catch (ConfigException | IllegalArgumentException noMachine) {
+            return Stream.empty();
+        }
+    }
+
     /** Lists the member's region in {@code endpoints.json}, unless it is there. */
     public void list(Genesis.Member member) throws IOException {
         Endpoints now = Endpoints.read(endpoints);

@@ -6,6 +6,7 @@ import io.althing.client.Endpoints;
 import io.althing.local.ClusterHome;
 import io.althing.local.NewMachine;
 import io.althing.node.KeyFiles;
+import io.althing.node.MachinePort;
 import io.althing.node.TrustChange;
 import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
@@ -128,6 +129,96 @@ class MembersTest {
         }
     }
 
+    @Test
+    void a_second_successor_is_refused_whenever_its_directory_was_written(@TempDir Path town) throws Exception {
+        try (var us = new FakeRegion("us"); var late = new FakeRegion("us")) {
+            ClusterHome home = founded(town, us);
+            String key = KeyFiles.publicKey(home.key("us"));
+            for (var member : List.of(member("us-2", late), member("us-3", us))) {
+                machine(home, member).asReplacement(List.of(key), Optional.empty()).write();
+            }
+            us.answer("GET /v1/regions", 200, "{\"items\": [" + record(us).replace("us-1", "us-3") + "]}")
+                    .answer("GET /v1/cluster", 200, "{\"node\": \"us-3\"}")
+                    .answer("GET /v1/regions/us", 200, "{\"publicKeys\": [\"" + key + "\"]}");
+            String replace = "cluster replace us-1 --with us-2@" + member("us-2", late).peer() + " --timeout 0";
+
+            assertThat(ask(town, us, replace)).contains("us-3 replaces us-1 already");
+            assertThat(ask(town, us, "cluster replace us-2 --with us-4@127.0.0.1:24950 --timeout 0"))
+                    .contains("us-3 replaces us-1 already");
+
+            // the other one joins while this command waits for its node
+            late.answer("GET /v1/cluster", 200, "{\"node\": \"us-2\"}");
+            us.answerOnce("GET /v1/regions", 200, "{\"items\": [" + record(us) + "]}");
+            assertThat(ask(town, us, replace)).contains("us-3 replaces us-1 already");
+            assertThat(us.asked).noneMatch(asked -> asked.line().startsWith("POST"));
+        }
+    }
+
+    @Test
+    void a_repeated_command_names_the_options_that_come_too_late(@TempDir Path town) throws Exception {
+        try (var us = new FakeRegion("us"); var sa = new FakeRegion("sa")) {
+            machine(founded(town, us), member("sa-1", sa)).write();
+            us.answer("GET /v1/regions/sa", 200, "{}").answer("GET /v1/policies/global", 200, "{\"file\": \"f\"}")
+                    .answer("GET /v1/blobs/f", 200, "spec: {waves: [[us], [sa]]}");
+            sa.answer("GET /v1/cluster", 502, "<html>");
+            String add = "region add sa --node sa-1@" + member("sa-1", sa).peer() + " --timeout 0";
+
+            assertThat(ask(town, us, add + " --from copy --policy sa.yaml --wave 1")).contains(
+                    "--from changes nothing", "--policy changes nothing", "sa stays in wave 2", "start the node");
+            assertThat(ask(town, us, add + " --wave 2")).contains("start the node").doesNotContain("changes nothing");
+        }
+    }
+
+    @Test
+    void a_node_that_is_added_after_the_regions_last_one_is_asked_in_its_place(@TempDir Path town) throws Exception {
+        try (var us = new FakeRegion("us"); var eu = new FakeRegion("eu")) {
+            run("cluster init " + town
+                    + " --cluster-id town --seed us-1.us@127.0.0.1:7700 --seed eu-1.eu@127.0.0.1:24930");
+            var home = new ClusterHome(town.resolve("endpoints.json"));
+            machine(home, member("eu-2", eu)).write();
+            String region = record(eu).replace("eu-1", "eu-2");
+            us.answer("GET /v1/regions", 200, "{\"items\": [" + region + "]}").answer("GET /v1/regions/eu", 200,
+                    region);
+            eu.answer("GET /v1/cluster", 200, "{\"node\": \"eu-2\"}").answer("GET /v1/cluster/lacking", 200, "{}");
+            list(home, us.endpoint(), listed("eu", "127.0.0.1:24930"));
+
+            assertThat(run("cluster add eu-2.eu@" + member("eu-2", eu).peer() + " --timeout 0 --token secret --target "
+                    + home.endpoints())).contains("althing cluster replace", "eu-2 is a member");
+            assertThat(Endpoints.read(home.endpoints()).region("eu").api()).isEqualTo(eu.endpoint().api());
+        }
+    }
+
+    @Test
+    void a_replacement_that_is_given_up_leaves_no_address_behind(@TempDir Path town) throws Exception {
+        try (var us = new FakeRegion("us"); var fresh = new FakeRegion("us")) {
+            ClusterHome home = founded(town, us);
+            String old = member("us-1", us).peer();
+            String peer = member("us-2", fresh).peer();
+            String region = record(us).replace("}]", "}, {\"node\": \"us-2\", \"peer\": \"" + peer + "\"}]");
+            fresh.answer("GET /v1/regions", 200, "{\"items\": [" + region + "]}")
+                    .answer("GET /v1/regions/us", 200, region).answer("DELETE /v1/cluster/members/us-2", 200, "{}");
+            list(home, listed("us", peer));
+
+            run("cluster remove us-2 --token secret --target " + home.endpoints());
+
+            assertThat(Endpoints.read(home.endpoints()).regions()).containsExactly(listed("us", old));
+        }
+    }
+
+    private static Genesis.Member member(String node, FakeRegion at) {
+        return new Genesis.Member(new NodeId(node), new Region(at.name),
+                "127.0.0.1:" + (at.endpoint().api().getPort() - 1));
+    }
+
+    private static Endpoints.RegionEndpoint listed(String region, String peer) {
+        return new Endpoints.RegionEndpoint(region, MachinePort.API.at("http", peer),
+                MachinePort.GATEWAY.at("http", peer), Optional.empty(), 0, 0);
+    }
+
+    private static void list(ClusterHome home, Endpoints.RegionEndpoint... regions) throws IOException {
+        new Endpoints("town", List.of(regions), Optional.empty(), Optional.empty()).write(home.endpoints());
+    }
+
     private static ClusterHome founded(Path town, FakeRegion us) {
         run("cluster init " + town + " --cluster-id town --seed us-1.us@127.0.0.1:7700");
         us.answer("GET /v1/regions", 200, "{\"items\": [" + record(us) + "]}").answer("GET /v1/cluster", 200,
@@ -147,8 +238,8 @@ class MembersTest {
     }
 
     private static String ask(Path town, FakeRegion listed, String command) throws IOException {
-        Path file = town.resolve("endpoints.json");
-        new Endpoints("town", List.of(listed.endpoint()), Optional.empty(), Optional.empty()).write(file);
-        return run(command + " --token secret --target " + file);
+        var home = new ClusterHome(town.resolve("endpoints.json"));
+        list(home, listed.endpoint());
+        return run(command + " --token secret --target " + home.endpoints());
     }
 }
