@@ -196,6 +196,7 @@ class WayBackStoryTest {
         again.promote(id, Town.US);
 
         assertThat(again.rollout(id).why())
-                .isEqualTo("ap-south left the rollout and serves v1 all the same (rolled back: harm (by olga))");
+                .isEqualTo(
+                        "ap-south left the rollout and serves v1 all the same (because of v2: rolled back: harm (by olga))");
     }
 }
