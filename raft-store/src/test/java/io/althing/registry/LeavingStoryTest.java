@@ -253,6 +253,54 @@ class LeavingStoryTest {
                 "harm");
     }
 
+    @Test
+    void a_rollout_ends_when_a_region_that_left_it_and_never_confirmed_that_becomes_absent() {
+        RolloutId id = withoutAsia();
+        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.RUNNING);
+        town.absent(AP);
+        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
+        assertThat(town.rollout(id).why()).contains("served everywhere but in ap-south");
+        assertThat(targets()).containsExactly("v1", "v2", "v2");
+    }
+
+    @Test
+    void so_does_one_whose_monitoring_is_over_and_not_one_that_others_still_monitor() {
+        for (boolean over : new boolean[]{true, false}) {
+            town = Town.serving(p -> p.with(new RegionPolicy.Monitoring(200, 60_000)), g -> g);
+            RolloutId id = withoutAsia();
+            (over ? List.of(US, EU) : List.of(US)).forEach(region -> town.monitored(id, region));
+            List.of(US, EU).forEach(town::confirm);
+            town.absent(AP);
+            assertThat(town.rollout(id).state())
+                    .isEqualTo(over ? Rollout.State.SUCCEEDED_PARTLY : Rollout.State.MONITORING);
+        }
+    }
+
+    @Test
+    void one_that_the_absence_has_not_ended_ends_at_its_deadline() {
+        town = Town.old(p -> p, g -> g);
+        for (int level = FeatureLevel.RULES; level < FeatureLevel.AS_SEEN; level++) {
+            town.does(Town.node(AP), new Command.RaiseFeatureLevel(level));
+        }
+        RolloutId id = withoutAsia();
+        town.absent(AP);
+        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.RUNNING);
+        town.upgraded();
+        town.passes(GlobalPolicy.REGION_LOST_AFTER);
+        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
+    }
+
+    /** A person takes out ap-south, whose agent is gone, and the others promote v2. */
+    private RolloutId withoutAsia() {
+        RolloutId id = town.rollout(V2);
+        town.advance(id, AP);
+        town.does(OPERATOR, town.rollback(Optional.of(V2), AP));
+        town.promote(id, US);
+        town.passes(1_000);
+        town.promote(id, EU);
+        return id;
+    }
+
     private void cannotLoad(VersionId version) {
         town.does(Town.agent(AP), new Command.ReportUnservable(Town.DIGITS, AP, town.target(AP).index(), version,
                 "gone", Town.signed(AP)));

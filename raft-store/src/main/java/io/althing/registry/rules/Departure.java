@@ -43,6 +43,19 @@ final class Departure {
         }
     }
 
+    /**
+     * Rollouts that waited for a report of the region that the events make absent, even if it had left them. They may end now, as many as a tick
+     * would end; the others do at their deadlines.
+     */
+    static List<RolloutId> waitedForAbsent(RegistryState before, List<Event> events) {
+        return events.stream().filter(Event.RegionAbsent.class::isInstance).map(Event.RegionAbsent.class::cast)
+                .filter(absent -> FeatureLevel.agreed(before) >= FeatureLevel.AS_SEEN)
+                .flatMap(absent -> before.all(Table.LATEST_ROLLOUTS, "").stream()
+                        .flatMap(latest -> before.get(Table.ROLLOUTS, latest.rollout().value()).stream())
+                        .filter(r -> r.state().analysed() && RolloutEnd.silent(before, r).contains(absent.region())))
+                .map(Rollout::id).limit(Deadlines.AT_ONCE).toList();
+    }
+
     /** Whether the region is absent or on hold, and has rollouts still to leave. */
     static boolean remaining(RegistryState state, RegionRecord record) {
         return record.paused() && FeatureLevel.agreed(state) >= FeatureLevel.LATE_HARM

@@ -42,6 +42,7 @@ public final class RolloutEnd {
             // a rollback may have waited for nothing but its confirmation
             asked.state().all(Table.LATEST_ROLLOUTS, "").forEach(latest -> concerned.add(latest.rollout()));
         }
+        concerned.addAll(Departure.waitedForAbsent(asked.state(), events));
         if (concerned.isEmpty()) {
             return DecisionContext.accept(events);
         }
@@ -175,7 +176,7 @@ public final class RolloutEnd {
     }
 
     /** The regions whose reports are all that the rollout waits for. */
-    private static List<Region> silent(RegistryState state, Rollout rollout) {
+    static List<Region> silent(RegistryState state, Rollout rollout) {
         List<RegionRollout> parts = Rollbacks.parts(state, rollout);
         return switch (rollout.state()) {
             case RUNNING, MONITORING -> parts.stream().anyMatch(RegionRollout::open)
@@ -192,7 +193,8 @@ public final class RolloutEnd {
         Optional<Rollout> found = asked.state().get(Table.ROLLOUTS, id.value());
         List<Region> silent = found.map(r -> silent(asked.state(), r)).orElseGet(List::of);
         if (found.isEmpty() || silent.isEmpty()) {
-            return List.of();
+            // the regions that it waited for may be absent by now
+            return asked.follows(FeatureLevel.AS_SEEN) ? next(asked.state(), id) : List.of();
         }
         Rollout rollout = found.get();
         String who = today(asked.state()) && Regions.all(asked.state()).containsAll(silent)
