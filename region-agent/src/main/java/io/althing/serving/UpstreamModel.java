@@ -21,8 +21,11 @@ final class UpstreamModel implements UpstreamRelay {
     /** What servers answer when the request is at fault. */
     private static final Set<Integer> CALLERS = Set.of(400, 413, 415, 422);
 
-    /** What they answer to wrong or missing credentials. */
-    private static final Set<Integer> DENIED = Set.of(401, 403);
+    /** What they answer to the headers or the query that a caller sent. */
+    private static final Set<Integer> CALLERS_HEAD = Set.of(406, 412, 414, 431);
+
+    /** What they answer to wrong or missing credentials; the redirects lead to a page to sign in. */
+    private static final Set<Integer> DENIED = Set.of(302, 303, 401, 403);
 
     /** So long a server that has restarted may load a version, and know none of that name meanwhile. */
     private static final Duration LOADING = Duration.ofMinutes(5);
@@ -96,7 +99,7 @@ final class UpstreamModel implements UpstreamRelay {
                     ? new InferenceException(Fault.REQUEST, request.binary() && status != 400
                             ? error + "; the model's server may not read binary tensor data: send the tensors as JSON"
                             : error)
-                    : new InferenceException(refusesCaller(status, request) ? Fault.REQUEST : Fault.UPSTREAM,
+                    : new InferenceException(refusesCaller(status, request, patience) ? Fault.REQUEST : Fault.UPSTREAM,
                             "the model's server answers " + status + ": " + error);
         }
         try {
@@ -112,15 +115,15 @@ final class UpstreamModel implements UpstreamRelay {
     }
 
     /** Whether the server refuses headers that the caller sent, or asks for credentials that the caller left out. */
-    private boolean refusesCaller(int status, OipMessage request) {
-        return status == 431
-                || (DENIED.contains(status) && (request.headers().containsKey("authorization") || !refusesGateway()));
+    private boolean refusesCaller(int status, OipMessage request, Duration patience) {
+        return CALLERS_HEAD.contains(status) || (DENIED.contains(status)
+                && (request.headers().containsKey("authorization") || !refusesGateway(patience.dividedBy(2))));
     }
 
     /** It answered this question when the version was loaded, and no caller has a part in it. */
-    private boolean refusesGateway() {
+    private boolean refusesGateway(Duration patience) {
         try {
-            return DENIED.contains(runtime.ready(at));
+            return DENIED.contains(runtime.ready(at, patience));
         } catch (IOException e) {
             return false;
         }

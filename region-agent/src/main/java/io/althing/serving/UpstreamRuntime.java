@@ -91,7 +91,7 @@ public final class UpstreamRuntime implements ModelRuntime {
         }
         HttpResponse<byte[]> answer;
         try {
-            answer = get(at);
+            answer = get(at, timeout);
         } catch (IOException e) {
             throw ModelLoadException.forNow(model, version,
                     "its server " + at.resolve("/") + " does not answer (" + e.getMessage() + "); check that it runs",
@@ -156,7 +156,11 @@ public final class UpstreamRuntime implements ModelRuntime {
 
     /** The status of the server's word on whether a version is ready. */
     int ready(URI model) throws IOException {
-        return get(URI.create(model + "/ready")).statusCode();
+        return ready(model, timeout);
+    }
+
+    int ready(URI model, Duration patience) throws IOException {
+        return get(URI.create(model + "/ready"), patience).statusCode();
     }
 
     /** @throws InferenceException with the caller's fault if a header or the query cannot be passed on */
@@ -176,7 +180,7 @@ public final class UpstreamRuntime implements ModelRuntime {
         }
         var status = new AtomicInteger();
         try {
-            return send(request, patience.compareTo(timeout) < 0 ? patience : timeout, room, status::set);
+            return send(request, patience, room, status::set);
         } catch (IOException e) {
             // a server that closes without reading the request takes the rest of its answer with it
             if (status.get() == TOO_LONG) {
@@ -199,8 +203,8 @@ public final class UpstreamRuntime implements ModelRuntime {
         return base.replace("$model", model).replace(VERSION, version);
     }
 
-    private HttpResponse<byte[]> get(URI address) throws IOException {
-        return send(HttpRequest.newBuilder(address).GET(), timeout, AnswerRoom.alone(), status -> {});
+    private HttpResponse<byte[]> get(URI address, Duration patience) throws IOException {
+        return send(HttpRequest.newBuilder(address).GET(), patience, AnswerRoom.alone(), status -> {});
     }
 
     /**
@@ -208,8 +212,9 @@ public final class UpstreamRuntime implements ModelRuntime {
      *
      * @param status told as soon as the answer begins
      */
-    private HttpResponse<byte[]> send(HttpRequest.Builder question, Duration longest, AnswerRoom room,
+    private HttpResponse<byte[]> send(HttpRequest.Builder question, Duration patience, AnswerRoom room,
             IntConsumer status) throws IOException {
+        Duration longest = patience.compareTo(timeout) < 0 ? patience : timeout;
         HttpRequest request = question.timeout(longest).setHeader("accept-encoding", "identity").build();
         var answer = http.sendAsync(request, head -> {
             status.accept(head.statusCode());

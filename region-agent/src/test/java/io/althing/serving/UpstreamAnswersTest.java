@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UpstreamAnswersTest {
     private static final Path FILE = Path.of("MLmodel");
     private static final String ROW = "{'inputs':[{'name':'x','datatype':'FP32','shape':[1,1],'data':[1]}]}";
+    private static final int SILENT = 0;
 
     private volatile String metadata = "{}";
     private volatile int ready = 200;
@@ -62,7 +63,9 @@ class UpstreamAnswersTest {
     private void serve(HttpServerRequest request) {
         request.body().onSuccess(body -> {
             if (request.path().endsWith("/ready")) {
-                request.response().setStatusCode(ready).end();
+                if (ready != SILENT) {
+                    request.response().setStatusCode(ready).end();
+                }
             } else if (request.getParam("cut") != null) {
                 request.response().setStatusCode(status).putHeader("content-length", "22").write("too")
                         .onComplete(sent -> request.connection().close());
@@ -117,6 +120,17 @@ class UpstreamAnswersTest {
     void a_version_whose_server_asks_callers_for_a_key_is_served() throws Exception {
         metadata = "{'inputs':[{'name':'x','datatype':'FP32','shape':[-1,1]}]}";
         status = 403;
+
+        assertThat(ask("", "ann", ROW)).startsWith("HTTP/1.1 400").contains("answers 403");
+        assertThat(seen.getLast().failed()).isFalse();
+    }
+
+    @Test
+    void a_caller_without_a_key_is_refused_in_time_though_the_server_does_not_say_whether_it_is_ready()
+            throws Exception {
+        gateway.install(DIGITS, V1, FILE);
+        status = 403;
+        ready = SILENT;
 
         assertThat(ask("", "ann", ROW)).startsWith("HTTP/1.1 400").contains("answers 403");
         assertThat(seen.getLast().failed()).isFalse();

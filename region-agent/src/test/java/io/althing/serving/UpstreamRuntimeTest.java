@@ -161,7 +161,10 @@ class UpstreamRuntimeTest extends ModelRuntimeContract {
     @ParameterizedTest
     @CsvSource({"401, true, 401, REQUEST", "403, true, 403, REQUEST", "431, false, 431, REQUEST",
             "401, false, 200, REQUEST", "403, false, 200, REQUEST", "403, false, 503, REQUEST",
-            "401, false, 401, UPSTREAM", "403, false, 403, UPSTREAM", "500, true, 200, UPSTREAM"})
+            "406, false, 200, REQUEST", "412, false, 200, REQUEST", "414, false, 200, REQUEST",
+            "302, false, 200, REQUEST", "303, true, 200, REQUEST", "302, false, 302, UPSTREAM",
+            "307, false, 200, UPSTREAM", "405, true, 200, UPSTREAM", "401, false, 401, UPSTREAM",
+            "403, false, 403, UPSTREAM", "500, true, 200, UPSTREAM"})
     void a_caller_whom_the_server_refuses_makes_no_version_fail_unless_it_refuses_the_gateway(int status, boolean token,
             int ready, Fault fault) throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
