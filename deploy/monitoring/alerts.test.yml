@@ -59,6 +59,22 @@ tests:
             exp_annotations:
               summary: digits v2 fails 10% of its requests at a
               runbook: "deploy/monitoring/README.md#althingversionfails"
+  - name: a model that refuses all callers, and one that refuses half of them
+    interval: 15s
+    input_series:
+      - {series: 'althing_gateway_refused_total{instance="a", model="digits", version="v2", arm="stable"}', values: '0+10x60'}
+      - {series: 'althing_gateway_requests_total{instance="a", model="digits", version="v2", arm="stable"}', values: '7x60'}
+      - {series: 'althing_gateway_refused_total{instance="a", model="chat", version="v1", arm="stable"}', values: '0+10x60'}
+      - {series: 'althing_gateway_requests_total{instance="a", model="chat", version="v1", arm="stable"}', values: '0+10x60'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: AlthingModelRefusesCallers, exp_alerts: []}
+      - eval_time: 10m
+        alertname: AlthingModelRefusesCallers
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, model: digits}
+            exp_annotations:
+              summary: digits refuses 100% of its requests at a
+              runbook: "deploy/monitoring/README.md#althingmodelrefusescallers"
   - name: a node without a quorum, stopped, full, with a wrong clock, with a certificate that ends, and alone with its audit log
     interval: 15s
     input_series:

@@ -29,6 +29,15 @@ groups:
         annotations:
           summary: "{{ $labels.model }} {{ $labels.version }} fails {{ $value | humanizePercentage }} of its requests at {{ $labels.instance }}"
           runbook: "deploy/monitoring/README.md#althingversionfails"
+      - alert: AlthingModelRefusesCallers
+        expr: >-
+          sum by (instance, model) (rate(althing_gateway_refused_total[5m]))
+          / sum by (instance, model) (rate(althing_gateway_refused_total[5m]) + rate(althing_gateway_requests_total[5m])) > 0.9
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.model }} refuses {{ $value | humanizePercentage }} of its requests at {{ $labels.instance }}"
+          runbook: "deploy/monitoring/README.md#althingmodelrefusescallers"
       - alert: AlthingNoQuorum
         expr: althing_leader_silence_seconds > 10
         for: 15s

@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * The gateway's meters: {@code althing_gateway_requests_total}, {@code althing_gateway_errors_total} and
+ * The gateway's meters: {@code althing_gateway_requests_total}, {@code althing_gateway_errors_total}, {@code althing_gateway_refused_total} and
  * {@code althing_gateway_latency_seconds} by model, version and arm ({@code stable}, {@code canary}, {@code explicit}), and
  * {@code althing_gateway_answering_seconds}, the version's own part of it, with {@link Thinning} and without {@link QuickFailures};
  * {@code althing_gateway_overloaded_total} by model; {@code althing_gateway_mirrored_total} by model, and whether both versions answered the same; {@code althing_traffic_weight}, the share of each version between 0 and 1.
@@ -54,8 +54,11 @@ public final class TrafficMeters implements TrafficObserver {
     private final Map<ModelName, Thinning> thinnings = new ConcurrentHashMap<>();
     private final Map<ModelName, QuickFailures> failures = new ConcurrentHashMap<>();
 
-    private record ArmMeters(Counter requests, Counter errors, Timer latency, Timer answering) {
+    private record ArmMeters(Counter requests, Counter errors, Counter refused, Timer latency, Timer answering) {
         void answered(Answered request, boolean compared) {
+            if (request.part().refused()) {
+                refused.increment();
+            }
             if (!request.counts()) {
                 return;
             }
@@ -112,6 +115,9 @@ public final class TrafficMeters implements TrafficObserver {
                 .description("requests answered or failed").register(meters);
         Counter errors = Counter.builder("althing.gateway.errors").tags(tags)
                 .description("requests the version failed, even if stable answered in its place").register(meters);
+        Counter refused = Counter.builder("althing.gateway.refused").tags(tags)
+                .description("requests refused as their callers' mistakes, which count for no version")
+                .register(meters);
         Timer latency = Timer.builder("althing.gateway.latency").tags(tags)
                 .description("from the whole request received to the answer ready").publishPercentileHistogram()
                 .maximumExpectedValue(LAST_BUCKET)
@@ -121,7 +127,7 @@ public final class TrafficMeters implements TrafficObserver {
                 .minimumExpectedValue(FIRST_BUCKET).serviceLevelObjectives(CALLERS_FIRST_BUCKET)
                 .maximumExpectedValue(LAST_BUCKET)
                 .register(meters);
-        return new ArmMeters(requests, errors, latency, answering);
+        return new ArmMeters(requests, errors, refused, latency, answering);
     }
 
     /** Takes the arm's meters away, unless this gateway has the version: then its route still counts by them. */
@@ -148,7 +154,8 @@ public final class TrafficMeters implements TrafficObserver {
 
     private void remove(ArmKey key) {
         arms.computeIfPresent(key, (name, arm) -> {
-            Stream.of(arm.requests(), arm.errors(), arm.latency(), arm.answering()).forEach(meters::remove);
+            Stream.of(arm.requests(), arm.errors(), arm.refused(), arm.latency(), arm.answering())
+                    .forEach(meters::remove);
             return null;
         });
     }

@@ -7,6 +7,7 @@ import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
 import io.althing.serving.Answered;
 import io.althing.serving.ArmKey;
+import io.althing.serving.Measures;
 import io.althing.serving.TrafficSplit.Cause;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -56,5 +57,20 @@ class TrafficMetersTest {
 
         assertThat(meters.get("althing.gateway.errors").counter().count()).isOne();
         assertThat(meters.get("althing.gateway.answering").timer().count()).isZero();
+    }
+
+    @Test
+    void a_refused_request_is_counted_as_such_and_as_no_outcome_of_the_version() {
+        var meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        var arm = new TrafficMeters(meters)
+                .arm(new ArmKey(new ModelName("chat"), new VersionId("v1"), Optional.empty(), Optional.of(Arm.STABLE)));
+        for (boolean refused : new boolean[]{true, false}) {
+            arm.answered(new Answered("r", "u", Cause.BUCKET, false, 1_000, Optional.empty(), Optional.empty(),
+                    Optional.empty(), Measures.NONE, new Answered.Part(false, 0, Optional.empty(), refused)));
+        }
+
+        assertThat(meters.scrape()).contains(
+                "althing_gateway_refused_total{arm=\"stable\",model=\"chat\",version=\"v1\"} 1.0",
+                "althing_gateway_requests_total{arm=\"stable\",model=\"chat\",version=\"v1\"} 0.0");
     }
 }
