@@ -97,6 +97,9 @@ final class Counting implements TrafficObserver.ArmObserver {
 
     private void placed(Answered request, ArmCounters counters) {
         rate.count();
+        if (!request.measures().values().isEmpty()) {
+            telemetry.missed(key.model()).found(request.measures().values());
+        }
         telemetry.watchOf(key.model()).ifPresent(watch -> watch.answered(key, request));
         boolean named = key.rollout().isPresent() && !request.unit().equals(request.requestId());
         boolean belated = belated(request);
@@ -126,8 +129,18 @@ final class Counting implements TrafficObserver.ArmObserver {
             }
             return;
         }
+        if (belated && named && ofLostTime(request)) {
+            telemetry.misses(key.model(), new FeedbackSink.Key.ByUnit(request.unit()), request.measures().values());
+            return;
+        }
         boolean counts = !belated && (!named || admitted(request, counters));
         count(request, counts ? meet(request) : StepUnits.Meeting.FURTHER, counters);
+    }
+
+    /** Whether a late report is of a unit whose request a restart lost. It is not remembered, so that feedback for it is missed as well. */
+    private boolean ofLostTime(Answered request) {
+        return request.part().share().isEmpty()
+                && telemetry.units(key.model(), key.rollout().orElseThrow()).lost(request.unit());
     }
 
     /** Whether the request counts for this arm, while its caller acts on the other version's answer. */
@@ -200,7 +213,7 @@ final class Counting implements TrafficObserver.ArmObserver {
         StepUnits units = telemetry.units(key.model(), key.rollout().orElseThrow());
         FeedbackJoin join = telemetry.join(key.model());
         Map<String, Double> lost = units.lostValues(request.unit());
-        join.unevenReturns(units.returnsUnevenly(key.arm().orElseThrow(), telemetry.deciding(key.model()))
+        join.standIns.uneven(units.returnsUnevenly(key.arm().orElseThrow(), telemetry.deciding(key.model()))
                 || telemetry.missesValues(key.model()));
         Map<String, Double> own = new TreeMap<>(request.measures().values());
         own.keySet().removeAll(lost.keySet());

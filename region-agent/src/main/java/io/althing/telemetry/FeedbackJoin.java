@@ -69,7 +69,7 @@ public final class FeedbackJoin {
     enum Part {
         /** Its unit is judged by it. */
         EVIDENCE,
-        /** The same in place of a request that a restart lost; by its label alone if such units come back unevenly: see {@link Returns}. */
+        /** The same in place of a request that a restart lost; by its label alone if such units come back unevenly: see {@link StandIns}. */
         RESUMED,
         /** The same by its label alone: its unit's values may be of both versions. */
         MOVED,
@@ -99,6 +99,7 @@ public final class FeedbackJoin {
 
     private static final int ROOMY = 4;
 
+    final StandIns standIns = new StandIns();
     private final Settings settings;
     private final long window;
     private final RequestIndex index = new RequestIndex();
@@ -115,7 +116,6 @@ public final class FeedbackJoin {
     private int split;
     private int stepBegan;
     private long leftOut;
-    private boolean unevenReturns;
     private Optional<String> unequal = Optional.empty();
 
     /** Remembers nothing yet. */
@@ -178,11 +178,6 @@ public final class FeedbackJoin {
         if (!known || !sentTwice(prediction, part)) {
             note(known ? renamed(prediction) : prediction, part, new Moment(requests++, now, split));
         }
-    }
-
-    /** Whether the units whose requests a restart lost cannot stand for all: they come back unevenly, or lack values. */
-    synchronized void unevenReturns(boolean uneven) {
-        unevenReturns = uneven;
     }
 
     /** Takes note of a request that says nothing of its version, if its unit is being judged: a value may name it. */
@@ -362,6 +357,7 @@ public final class FeedbackJoin {
     /** A rollout ended: its requests count for nobody any more, though labels still find the latest. The next one begins with all units. */
     synchronized void forget(RolloutId rollout) {
         judged.forget(rollout);
+        standIns.clear();
         sample = UnitSample.ALL;
         undecided.stream().filter(request -> request.prediction.rollout().equals(Optional.of(rollout)))
                 .forEach(JoinedRequest::drop);
@@ -387,7 +383,7 @@ public final class FeedbackJoin {
             oldest.decide();
             decided.addLast(oldest);
             if (oldest.counts()) {
-                judged.add(oldest, oldest.labelOnly(unevenReturns));
+                judged.add(oldest, oldest.labelOnly(standIns));
             }
         }
     }

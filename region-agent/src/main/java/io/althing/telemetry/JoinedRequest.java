@@ -79,10 +79,10 @@ final class JoinedRequest {
                 || part == FeedbackJoin.Part.MOVED;
     }
 
-    /** Whether its business metrics say nothing of its version. */
-    boolean labelOnly(boolean unevenReturns) {
+    /** Whether its business metrics say nothing of its version; asked once, when it is judged. */
+    boolean labelOnly(StandIns standIns) {
         return part == FeedbackJoin.Part.MIRRORED || part == FeedbackJoin.Part.MOVED
-                || (part == FeedbackJoin.Part.RESUMED && unevenReturns);
+                || (part == FeedbackJoin.Part.RESUMED && standIns.leavesOut());
     }
 
     /** Whether it counts for the size of a step alone. */

@@ -26,6 +26,7 @@ final class LostValues {
     /** Units that were evidence, with or without values. */
     private int lost;
     private int returned;
+    private boolean overflowed;
 
     /** A unit that is not judged yet, and its values so far. */
     record Awaited(String unit, boolean evidence, Map<String, Double> values) {}
@@ -36,7 +37,9 @@ final class LostValues {
     }
 
     private void add(long unit, String metric, double value) {
-        if (size < MOST && byMetric.computeIfAbsent(metric, name -> new HashMap<>()).put(unit, value) == null) {
+        if (size >= MOST) {
+            overflowed |= value > 0;
+        } else if (byMetric.computeIfAbsent(metric, name -> new HashMap<>()).put(unit, value) == null) {
             size++;
         }
     }
@@ -70,6 +73,11 @@ final class LostValues {
         });
     }
 
+    /** Whether a value above 0 found no room. */
+    boolean overflowed() {
+        return overflowed;
+    }
+
     Map<String, Integer> atRestart() {
         return Map.copyOf(atRestart);
     }
@@ -81,6 +89,7 @@ final class LostValues {
         size = 0;
         lost = 0;
         returned = 0;
+        overflowed = false;
     }
 
     void save(DataOutput out) throws IOException {

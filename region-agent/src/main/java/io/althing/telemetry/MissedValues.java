@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Counts one model's values that found no request since the agent started. They may be of requests that a restart lost, whose users would count as 0 when
- * they come back. Those users are judged up to a window later, so the count outlasts their step. Safe for use by several threads.
+ * Counts one model's values that found no request since the agent started, or came before its analysis went on. They may be of users whose requests
+ * a restart lost, and who would count as 0 when they come back. Those users are judged up to a window later, so the count outlasts their step. Safe for use by several threads.
  */
 final class MissedValues {
     private static final int MOST_NAMES = 1_024;
@@ -25,7 +25,7 @@ final class MissedValues {
      *
      * @param lostUnits whose requests were lost
      * @param keptValues for each metric, how many of them had a value above 0
-     * @param many what {@link #many} said before the restart
+     * @param many whether they could not stand for all before this restart
      */
     synchronized void resume(Predicate<String> lostUnits, Map<String, Integer> keptValues, boolean many) {
         lost = lostUnits;
@@ -34,11 +34,22 @@ final class MissedValues {
         resumed = true;
     }
 
-    synchronized void add(FeedbackSink.Feedback feedback) {
-        if (feedback.key() instanceof FeedbackSink.Key.ByUnit named && !lost.test(named.unit())) {
-            return;
+    /** Values found no request. */
+    synchronized void add(FeedbackSink.Key key, Map<String, Double> values) {
+        if (!(key instanceof FeedbackSink.Key.ByUnit named) || lost.test(named.unit())) {
+            count(values);
         }
-        feedback.values().forEach((metric, value) -> {
+    }
+
+    /** Values found their request, which is dropped if a rollout goes on later. */
+    synchronized void found(Map<String, Double> values) {
+        if (!resumed) {
+            count(values);
+        }
+    }
+
+    private void count(Map<String, Double> values) {
+        values.forEach((metric, value) -> {
             if (value > 0 && (missed.size() < MOST_NAMES || missed.containsKey(metric))) {
                 missed.merge(metric, 1L, Long::sum);
             }

@@ -79,6 +79,7 @@ final class StepUnits {
     private final Returns returns = new Returns();
     private final LostValues lostValues = new LostValues();
     private UnitSample sample = UnitSample.ALL;
+    private boolean stepResumed;
     /** Where somebody else splits the traffic, requests that came before this time count for nothing. */
     private OptionalLong countsFrom = OptionalLong.empty();
 
@@ -189,6 +190,11 @@ final class StepUnits {
         return Admission.AT_ONCE;
     }
 
+    /** Whether a restart lost the unit's request, and no other has taken its place. */
+    synchronized boolean lost(String unit) {
+        return unlabelled.contains(id(unit));
+    }
+
     /** A unit whose label was lost has come back; whether such units have come to the arms at different rates, or by whether they had values. */
     synchronized boolean returnsUnevenly(Arm arm, Predicate<String> metrics) {
         placement.share().ifPresent(share -> returns.add(arm, share));
@@ -266,6 +272,7 @@ final class StepUnits {
         delays.clear();
         returns.clear();
         lostValues.clear();
+        stepResumed = false;
         dated.clear();
         visits.newStep();
     }
@@ -277,7 +284,7 @@ final class StepUnits {
 
     /**
      * @param awaited units of this step whose labels are awaited, and would be lost with the process
-     * @param incomplete whether they lack values, as {@link MissedValues#many} says
+     * @param incomplete whether those whose requests the last restart lost cannot stand for all; it holds only in the step of that restart
      */
     synchronized byte[] snapshot(Collection<LostValues.Awaited> awaited, boolean incomplete) {
         var bytes = new ByteArrayOutputStream();
@@ -306,7 +313,7 @@ final class StepUnits {
             visits.crossings.save(out);
             values.save(out);
             out.writeBoolean(placement.moved());
-            out.writeBoolean(incomplete);
+            out.writeBoolean((incomplete && stepResumed) || values.overflowed());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -338,6 +345,7 @@ final class StepUnits {
             }
             clearStep();
             if (!mirrored || !placement.live()) {
+                stepResumed = true;
                 placement.resume(stored.placement, mirrored);
                 stored.earlier.forEach(earlier::add);
                 stored.step.forEach(step::add);

@@ -155,14 +155,21 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
                 .orElse(Fate.UNKNOWN);
         if (outcome == Fate.UNKNOWN && !feedback.values().isEmpty()
                 && (join.isPresent() || missed.containsKey(feedback.model()) || missed.size() < MOST_MISSING)) {
-            missed(feedback.model()).add(feedback);
-            join.filter(known -> missesValues(feedback.model())).ifPresent(known -> known.unevenReturns(true));
+            misses(feedback.model(), feedback.key(), feedback.values());
+        } else if (outcome != Fate.UNKNOWN) {
+            missed(feedback.model()).found(feedback.values());
         }
         return join.flatMap(known -> feedback.label().map(label -> known.label(feedback.key(), label, now())))
                 .orElse(outcome);
     }
 
-    private MissedValues missed(ModelName model) {
+    void misses(ModelName model, Key key, Map<String, Double> values) {
+        missed(model).add(key, values);
+        Optional.ofNullable(joins.get(model)).filter(join -> missesValues(model))
+                .ifPresent(join -> join.standIns.uneven(true));
+    }
+
+    MissedValues missed(ModelName model) {
         return missed.computeIfAbsent(model, name -> new MissedValues());
     }
 
@@ -226,7 +233,8 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
 
     /** Who was counted in a rollout, for {@link #resume} after a restart. */
     public byte[] counted(ModelName model, RolloutId rollout) {
-        return units(model, rollout).snapshot(join(model).awaited(rollout), missesValues(model));
+        return units(model, rollout).snapshot(join(model).awaited(rollout),
+                missesValues(model) || join(model).standIns.anyLeftOut());
     }
 
     /**

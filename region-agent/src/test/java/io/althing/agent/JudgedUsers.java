@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Users of one rollout before the real telemetry and analysis, on a clock of their own. */
 final class JudgedUsers {
@@ -143,8 +144,14 @@ final class JudgedUsers {
     }
 
     void restartBehindOwnRouter() {
+        restartBehindOwnRouter(() -> {});
+    }
+
+    /** @param waiting what happens before the analysis goes on */
+    void restartBehindOwnRouter(Runnable waiting) {
         byte[] counted = telemetry.counted(MODEL, ROLLOUT);
         telemetry = telemetry(analysis.matter());
+        waiting.run();
         servedByOwnRouter();
         telemetry.resume(MODEL, ROLLOUT, counted);
     }
@@ -155,10 +162,20 @@ final class JudgedUsers {
     }
 
     String observed(String id, String user, boolean canary) {
+        return observed(id, user, canary, Measures.NONE, Answered.Part.NONE);
+    }
+
+    /** A report with {@code ageMillis}. */
+    String observed(String user, Duration age, Map<String, Double> values) {
+        return observed("request-" + requests++, user, onCanary(user), new Measures(values, Optional.empty()),
+                new Answered.Part(true, 0, Optional.empty(), false, OptionalLong.of(age.toNanos())));
+    }
+
+    private String observed(String id, String user, boolean canary, Measures measures, Answered.Part part) {
         VersionId version = canary ? CANARY : STABLE;
         telemetry.arm(new ArmKey(MODEL, version, Optional.of(ROLLOUT), Optional.of(canary ? Arm.CANARY : Arm.STABLE)))
                 .answered(new Answered(id, user, TrafficSplit.Cause.BUCKET, false, 10_000_000, Optional.of(version),
-                        Optional.of("1"), Optional.empty(), Measures.NONE));
+                        Optional.of("1"), Optional.empty(), measures, part));
         return id;
     }
 

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.serving.FeedbackSink;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** After a restart, the users who come back are evidence for business metrics only if they can stand for all. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -133,6 +136,71 @@ class ReturningBuyersTest {
         report.run();
 
         assertThat(judged()).isEqualTo(judged);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void once_buyers_were_left_out_so_are_those_who_come_later(boolean restartsAgain) {
+        users.step(0, 2_500);
+        everyFifthBuys(false);
+        users.restart(2_500);
+        comeBack(1, 0);
+        users.check();
+        if (restartsAgain) {
+            users.restart(2_500);
+        }
+        comeBack(0, 1);
+
+        assertThat(judged()).isFalse();
+    }
+
+    @Test
+    void what_a_restart_has_lost_leaves_nobody_out_in_a_later_step() {
+        users.step(0, 500);
+        Runnable report = purchases(false);
+        users.restart(500);
+        report.run();
+        comeBack(1, 1);
+        users.check();
+        users.step(2, 5_000);
+        everyFifthBuys(false);
+        users.restart(5_000);
+        comeBack(1, 1);
+
+        assertThat(judged()).isTrue();
+    }
+
+    /** Everybody is reported by an own router; gives the report of a further request of each buyer. */
+    private Runnable backlog(boolean inObservation) {
+        users.stepOfOwnRouter(2_500, false);
+        all.forEach(user -> users.observed(user, Duration.ZERO, Map.of()));
+        return () -> all.stream().filter(ReturningBuyersTest::buys).forEach(user -> {
+            String request = users.observed(user, Duration.ofSeconds(5),
+                    inObservation ? Map.of("value", 20.0) : Map.of());
+            if (!inObservation) {
+                users.value(request, 20);
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void purchases_are_lost_whose_requests_say_that_they_came_before_the_restart(boolean inObservation) {
+        Runnable report = backlog(inObservation);
+        users.restartBehindOwnRouter();
+        report.run();
+        all.forEach(user -> users.observed(user, Duration.ZERO, Map.of()));
+
+        assertThat(judged()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void purchases_before_the_analysis_goes_on_are_lost_even_if_they_find_a_request(boolean inObservation) {
+        users.restartBehindOwnRouter(backlog(inObservation));
+        all.forEach(user -> users.observed(user, Duration.ZERO, Map.of()));
+
+        assertThat(judged()).isFalse();
     }
 
     @Test

@@ -10,10 +10,13 @@ import io.althing.serving.CanaryShare;
 import io.althing.telemetry.StepUnits.Meeting;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class StepUnitsTest {
@@ -126,6 +129,18 @@ class StepUnitsTest {
         }
         assertThatThrownBy(() -> again.resume(new byte[]{1}, new MissedValues()))
                 .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"50000, false", "50001, true"})
+    void values_that_find_no_room_in_a_snapshot_are_missed(int users, boolean many) {
+        Map<String, Double> values = Map.of("a", 1.0, "b", 1.0, "c", 1.0, "d", 1.0);
+        var missed = new MissedValues();
+        new StepUnits().resume(units.snapshot(
+                IntStream.range(0, users).mapToObj(u -> new LostValues.Awaited("user-" + u, true, values)).toList(),
+                false), missed);
+
+        assertThat(missed.many(metric -> true)).isEqualTo(many);
     }
 
     @Test
