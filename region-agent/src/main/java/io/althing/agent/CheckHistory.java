@@ -23,6 +23,7 @@ final class CheckHistory {
     private final SharedAlpha alpha;
     private final List<CheckCounts> checks;
     private final long earlier;
+    private final double toFailed;
     /** By the index of the check, as the next. */
     private final SortedMap<Long, AgentStatus.Point> path = new TreeMap<>();
     private final SortedMap<Long, LogWealth> wealth = new TreeMap<>();
@@ -33,6 +34,8 @@ final class CheckHistory {
         this.alpha = matter.alpha();
         this.checks = new ArrayList<>(checks);
         this.earlier = earlier;
+        this.toFailed = Foresight.FAILED.toDouble()
+                - LogWealth.of(-StrictMath.log(matter.settings().alpha().rollback().doubleValue())).toDouble();
         EvidenceReplay.replay(matter.settings(), List.of(), checks).forEach(this::note);
     }
 
@@ -48,7 +51,7 @@ final class CheckHistory {
 
     private void note(Check check) {
         RegionEvidence evidence = evidence(check);
-        wealth.put(check.counts().index(), check.evidence().rollback());
+        wealth.put(check.counts().index(), LogWealth.of(check.evidence().rollback().toDouble() + toFailed));
         path.put(check.counts().index(), new AgentStatus.Point(evidence.check(), evidence.rollback().toDouble(),
                 -StrictMath.log(policy.analysis().alphaRollback().doubleValue()), evidence.promote().toDouble()));
     }
@@ -69,7 +72,7 @@ final class CheckHistory {
         return List.copyOf(path.values());
     }
 
-    /** Without the metrics of a dry run, since signals are made of it. */
+    /** Without the metrics of a dry run, since signals are made of it. The evidence is scaled so that any alpha fails at {@link Foresight#FAILED}. */
     Trace trace() {
         Set<String> gating = Gating.metrics(policy).stream().map(MetricRule::name).collect(Collectors.toSet());
         return new Trace(checks.stream().map(check -> check.only(gating)).toList(), List.copyOf(wealth.values()));

@@ -18,13 +18,16 @@ import org.slf4j.LoggerFactory;
  * early warning learns from them in the background. It is shown and logged; it moves nothing. For the agent's own thread.
  */
 final class Foresight {
+    /** The evidence at which a trace has failed. */
+    static final LogWealth FAILED = LogWealth.bound(10_000);
+
     private static final Logger LOG = LoggerFactory.getLogger(Foresight.class);
     private static final int FEWEST = 100;
     /** A quarter of an hour at the standard interval of half a minute. */
     private static final int HORIZON_CHECKS = 30;
     /** One false alarm a day at that interval. */
     private static final double FALSE_ALARMS_PER_CHECK = 1 / 2_880.0;
-    private static final EarlyWarning.Settings SETTINGS = new EarlyWarning.Settings(LogWealth.bound(10_000),
+    private static final EarlyWarning.Settings SETTINGS = new EarlyWarning.Settings(FAILED,
             HORIZON_CHECKS, FEWEST, FALSE_ALARMS_PER_CHECK, 1);
 
     private final RecordJson json;

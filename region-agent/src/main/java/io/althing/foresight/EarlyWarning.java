@@ -142,7 +142,9 @@ public final class EarlyWarning {
     public Warning assess(Trace soFar) {
         if (forecast.isEmpty()) {
             return new Warning(Level.NORMAL, 0, settings.horizonChecks(), List.of(),
-                    "not trained: " + seen + " of " + settings.fewest() + " rollouts seen");
+                    seen < settings.fewest()
+                            ? "not trained: " + seen + " of " + settings.fewest() + " rollouts seen"
+                            : "not trained: the older rollouts of the " + seen + " seen all ended alike");
         }
         Forecast trained = forecast.get();
         Map<String, Double> features = Features.of(soFar);

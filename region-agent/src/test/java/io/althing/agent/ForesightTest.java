@@ -2,6 +2,8 @@ package io.althing.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.agent.plan.AgentTime;
+import io.althing.agent.plan.AnalysisState;
 import io.althing.canary.ArmCounts;
 import io.althing.canary.CheckCounts;
 import io.althing.canary.MetricCounts;
@@ -10,14 +12,20 @@ import io.althing.foresight.EarlyWarning.Level;
 import io.althing.foresight.Trace;
 import io.althing.registry.RolloutId;
 import io.althing.registry.evidence.LogWealth;
+import io.althing.telemetry.ArmWindow;
+import io.althing.telemetry.ArmWindows;
+import io.althing.telemetry.LabelCounts;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ForesightTest {
@@ -42,6 +50,26 @@ class ForesightTest {
         foresight().finished(ROLLOUT, TRACE);
         assertThat(foresight().assess(TRACE).level()).isEqualTo(Level.NORMAL);
         assertThat(foresight().assess(TRACE).advice()).isEqualTo("not trained: 1 of 100 rollouts seen");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.0001", "0.01", "0.2"})
+    void a_rollout_is_learned_as_failed_when_it_fails_whatever_its_alpha(String alpha) {
+        var analysis = new RolloutAnalysis(JudgedUsers.matter("{abTest: {}}",
+                "{name: error_rate, kind: rate, bad: increase}", "30s, alpha: {rollback: " + alpha + "}"), 0);
+        var now = new AgentTime(0, Instant.EPOCH);
+        analysis.enter(0, 5_000, now);
+        boolean failed = false;
+        for (int check = 0; check < 100 && !failed; check++) {
+            analysis.check(new ArmWindows(errors(4), errors(8)), now);
+            failed = analysis.state().finding() == AnalysisState.Finding.ROLLBACK;
+            assertThat(analysis.trace().evidence().getLast().atLeast(Foresight.FAILED)).isEqualTo(failed);
+        }
+        assertThat(failed).isTrue();
+    }
+
+    private static ArmWindow errors(long errors) {
+        return new ArmWindow(200, errors, List.of(), LabelCounts.NONE);
     }
 
     @Test

@@ -31,6 +31,13 @@ class EarlyWarningTest {
     }
 
     @Test
+    void without_a_failed_rollout_it_says_that_it_lacks_one() {
+        EarlyWarning warning = EarlyWarning.train(SETTINGS, Collections.nCopies(50, trace(false)));
+        assertThat(warning.assess(trace(true).prefix(3)).advice())
+                .isEqualTo("not trained: the older rollouts of the 50 seen all ended alike");
+    }
+
+    @Test
     void it_warns_of_a_rollout_that_goes_the_way_of_those_that_failed() {
         List<Trace> past = IntStream.range(0, 240).mapToObj(i -> trace(i % 2 == 0)).toList();
         EarlyWarning warning = EarlyWarning.train(SETTINGS, past);
