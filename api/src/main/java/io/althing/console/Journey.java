@@ -87,12 +87,12 @@ public record Journey(Rollout rollout, List<Part> parts) {
             }
             return state.get(Table.VERSIONS, Table.key(rollout.model(), version)).flatMap(ModelVersion::quarantine)
                     .map(why -> "serves " + version + ", which is quarantined: " + why)
-                    .or(() -> target.actual().flatMap(actual -> next(actual, version))).orElse("");
+                    .or(() -> target.actual().flatMap(actual -> canary(actual, version))).orElse("");
         }).orElse("");
     }
 
-    private static Optional<String> next(ServingTarget.Actual actual, VersionId version) {
-        return actual.canary().filter(canary -> !canary.equals(version) && actual.answersWith(canary))
+    private static Optional<String> canary(ServingTarget.Actual actual, VersionId version) {
+        return actual.canary().filter(canary -> canary.equals(version) || actual.answersWith(canary))
                 .map(canary -> canary + " has " + Words.share(actual.weightBasisPoints()) + " of the users now");
     }
 

@@ -139,4 +139,15 @@ class RolloutPageTest {
         town.confirm(Town.AP);
         assertThat(notes(town, rollout)).containsExactly("v3 has 10 % of the users now", "", "");
     }
+
+    @Test
+    void a_rollout_that_succeeded_tells_where_its_version_is_only_a_canary_again() {
+        Town town = Town.serving();
+        RolloutId rollout = town.live(Town.V2);
+        town.live(Town.V3);
+        town.advance(town.rollout(Town.V2, Town.AP), Town.AP);
+        town.confirm(Town.AP);
+        assertThat(notes(town, rollout)).containsExactly("v2 has 10 % of the users now", "serves v3 now",
+                "serves v3 now");
+    }
 }
