@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.AnalysisState;
 import io.althing.agent.plan.AnalysisState.Finding;
+import io.althing.agent.plan.SafetyPlan;
+import io.althing.registry.VersionId;
+import io.althing.serving.ActualWeights;
+import io.althing.serving.CanaryShare;
 import io.althing.serving.FeedbackSink.Fate;
 import io.althing.telemetry.ArmWindows;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -202,6 +207,18 @@ class FairVerdictsTest {
             double millis = spell ? 60 : 20;
             assertThat(latency(users, spell ? then : usual, millis, millis)).isEqualTo(Finding.CONTINUE);
         }
+    }
+
+    @Test
+    void the_reason_of_a_rollback_tells_how_much_slower_the_version_was() {
+        var users = new JudgedUsers(STEPS, LATENCY);
+        users.step(0, 2_500);
+        AnalysisState state = decided(users, 8, user -> users.ask(user, users.onCanary(user) ? 200 : 40, true));
+        var served = new ActualWeights(state.model(), 1, Optional.of(new VersionId("v1")),
+                Optional.of(new CanaryShare(state.rollout(), new VersionId("v2"), 2_500, "salt")), Optional.empty());
+
+        assertThat(SafetyPlan.rollback(state, JudgedUsers.matter(STEPS, LATENCY, "30s").policy(), served).orElseThrow()
+                .why()).startsWith("latency_p95 is worse than allowed").containsPattern("latency_p95 x(4\\.9|5\\.0)");
     }
 
     @ParameterizedTest

@@ -127,7 +127,7 @@ final class AnalysisPlan {
         return waits
                 ? Optional.empty()
                 : Optional.of(FindingPlan.tell(now, part, silent ? Finding.NO_DATA : Finding.INCONCLUSIVE,
-                        state.words()));
+                        silent ? state.words() : state.basis()));
     }
 
     /** Whether a version has been without users for so long that the policy takes the canary back, even if the step had some before. */

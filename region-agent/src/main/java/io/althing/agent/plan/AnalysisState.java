@@ -30,11 +30,22 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
         RegionEvidence evidence, Finding finding, String words, long stepCanary, long stepStable,
         boolean minor, String figures, int chosen, Map<io.althing.registry.Finding, String> signals, Finding early,
         Duration lasted, Duration stepLasted, Duration watchedEarlier, Duration unseen) {
+    /** Characters; an audit entry repeats a region's reason several times. */
+    private static final int LONGEST_BASIS = 1_000;
+
     /** One that says nothing beyond its checks. */
     public AnalysisState(ModelName model, RolloutId rollout, int step, int weightBasisPoints, long since,
             RegionEvidence evidence, Finding finding, String words, long stepCanary, long stepStable) {
         this(model, rollout, step, weightBasisPoints, since, evidence, finding, words, stepCanary, stepStable, false,
                 "", weightBasisPoints, Map.of(), finding, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO);
+    }
+
+    /** The reason and as many figures as fit, for the audit log: the agent forgets an analysis when its rollout ends. */
+    String basis() {
+        String whole = figures.isEmpty() ? words : words + "; " + figures;
+        return whole.length() <= LONGEST_BASIS
+                ? whole
+                : whole.substring(0, Math.max(words.length(), whole.lastIndexOf("; ", LONGEST_BASIS)));
     }
 
     /** The same with more time. */

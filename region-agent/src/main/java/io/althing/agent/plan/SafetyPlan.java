@@ -52,7 +52,9 @@ public final class SafetyPlan {
             ActualWeights actual) {
         return actual.canary().flatMap(
                 share -> cause(state).map(cause -> new AgentAction.LocalRollback(state.model(), state.rollout(),
-                        share.version(), cause, state.words(), state.minor() ? Descent.below(policy, actual) : 0)));
+                        share.version(), cause,
+                        cause == JournalAct.Cause.FAILED_ANALYSIS ? state.basis() : state.words(),
+                        state.minor() ? Descent.below(policy, actual) : 0)));
     }
 
     /** A canary that cannot be compared is as little watched as one without a majority. */

@@ -152,7 +152,7 @@ class AgentPlanTest {
         judges(AnalysisState.Finding.INCONCLUSIVE, 1, 100);
         state.computeIfPresent(ROLLOUT, (id, s) -> new AnalysisState(s.model(), id, s.step(), s.weightBasisPoints(),
                 s.since(), s.evidence(), s.finding(), s.words(), s.stepCanary(), s.stepStable(), s.minor(),
-                s.figures(), s.chosen(), s.signals(), AnalysisState.Finding.CONTINUE,
+                "accuracy -4 points", s.chosen(), s.signals(), AnalysisState.Finding.CONTINUE,
                 Duration.ofMillis((long) (times * POLICY.analysis().maxDurationMillis())), Duration.ofSeconds(1),
                 Duration.ZERO, Duration.ZERO));
     }
@@ -382,6 +382,7 @@ class AgentPlanTest {
     }
 
     private boolean isInconclusive(AgentAction action) {
-        return action instanceof AgentAction.Tell tell && tell.command() instanceof Command.ReportFinding;
+        return action instanceof AgentAction.Tell tell && tell.command() instanceof Command.ReportFinding finding
+                && finding.basis().equals("because; accuracy -4 points");
     }
 }
