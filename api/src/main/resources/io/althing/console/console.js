@@ -155,9 +155,11 @@ async function send() {
   const request = sent;
   ok.disabled = true;
   fault.textContent = '';
+  const starts = post === '/v1/rollouts';
   const news = await unseenQuarantine(pressed, body);
+  // nothing is sent yet, so Cancel still counts
+  if (starts && (!dialog.open || sent !== request)) return;
   if (news) {
-    if (sent !== request) return;
     dialog.querySelector('#ask-what').textContent = news;
     fault.textContent = 'Cancel, or press again to roll it out all the same';
     ok.disabled = false;
@@ -184,7 +186,7 @@ async function send() {
   } else if (answer?.ok) {
     dialog.close();
     document.querySelector('#live').textContent = `${pressed.textContent}: done`;
-    if (post === '/v1/rollouts') location.href = `/console/rollouts/${said.id}`; else await show();
+    if (starts) location.href = `/console/rollouts/${said.id}`; else await show();
   } else {
     fault.textContent = answer ? REFUSALS[answer.status] ?? said.detail ?? `The node answers ${answer.status}` : 'This node does not answer; try again, or in the console of another region';
   }
