@@ -112,7 +112,8 @@ public final class ReplicaCheck implements AutoCloseable {
             }
             case Verdict.OthersDiffer differ -> {
                 LOG.error("the data of {} differs from the majority's; such a node stops itself. If one goes on, "
-                        + "stop it, remove it and add an empty node under a new name", differ.odd());
+                        + "stop it, remove it and add an empty node under a new name"
+                        + " (`althing cluster replace` leads through this)", differ.odd());
                 odd.clear();
                 doubtful(Optional.empty());
             }
@@ -127,7 +128,9 @@ public final class ReplicaCheck implements AutoCloseable {
 
     private void doubtful(Optional<String> now) {
         if (now.isPresent() && !now.equals(doubt)) {
-            LOG.error("{}: nothing is promoted until one is removed and replaced by an empty node under a new name",
+            LOG.error(
+                    "{}: nothing is promoted until one is removed and replaced by an empty node under a new name"
+                            + " (`althing cluster replace` leads through this)",
                     now.get());
         }
         doubt = now;

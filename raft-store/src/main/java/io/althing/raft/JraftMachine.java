@@ -160,7 +160,8 @@ final class JraftMachine<R> extends StateMachineAdapter {
             return false;
         } catch (IOException | RuntimeException e) {
             to.view.fence();
-            LOG.error("snapshot {} is damaged; remove this node and add an empty one under a new name", dir, e);
+            LOG.error("snapshot {} is damaged; remove this node and add an empty one under a new name"
+                    + " (`althing cluster replace` leads through this)", dir, e);
             to.events.fatal(new FatalError(FatalError.Kind.SNAPSHOT, String.valueOf(e.getMessage())));
             return false;
         }

@@ -216,7 +216,8 @@ final class RunningNode<R> {
                             .map(FatalError::detail)
                             .orElse("its log, votes or snapshot cannot be read; the log above says which")
                             + ". Restart once; if it stays, remove node '" + config.self().node()
-                            + "' and start an empty one under a new node id",
+                            + "' and start an empty one under a new node id"
+                            + " (`althing cluster replace` leads through this)",
                     e);
         }
         Appender<R> appender = new Appender<>(node, view, clock, task -> later(Groups.MOST_WAITED, task));

@@ -76,7 +76,8 @@ public abstract sealed class KeyValueFault extends RuntimeException {
                     + ". Nothing is damaged: start"
                     + " this node with the version of Althing that wrote it. To go on with this version, remove the node"
                     + " from the cluster, start it on an empty data directory under a new node id and add it as a"
-                    + " learner: it gets its state from the others. A cluster that was only tried out starts anew on an"
+                    + " learner (`althing cluster replace` leads through this): it gets its state from the others."
+                    + " A cluster that was only tried out starts anew on an"
                     + " empty directory", null);
         }
     }

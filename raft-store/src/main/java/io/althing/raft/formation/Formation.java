@@ -117,7 +117,8 @@ public final class Formation {
 
     private String remedy() {
         return "remove node '" + config.self().node()
-                + "' from the cluster, then start it on an empty directory under a new node id and add it as a learner";
+                + "' from the cluster, then start it on an empty directory under a new node id and add it as a learner"
+                + " (`althing cluster replace` leads through this)";
     }
 
     /**

@@ -36,7 +36,8 @@ final class IdentityFile {
                 || !lines.getLast().equals(seal(lines.subList(0, lines.size() - 1)))) {
             throw new StartRefused(StartRefused.Kind.DAMAGED,
                     "identity file " + file + " is damaged or of another version; "
-                            + "remove this node from the cluster and start it empty under a new node id");
+                            + "remove this node from the cluster and start it empty under a new node id"
+                            + " (`althing cluster replace` leads through this)");
         }
         try {
             return Optional.of(parse(lines.subList(1, lines.size() - 1)));
