@@ -1,5 +1,6 @@
 package io.althing.agent;
 
+import io.althing.agent.plan.AnalysisState;
 import io.althing.canary.Level;
 import io.althing.canary.MetricCounts;
 import io.althing.policy.AnalysisSettings;
@@ -26,6 +27,8 @@ final class Hindrances {
     private static final int USERS_PER_REPLACED = 10;
     private static final int COPIES_PER_LATE = 100;
     private static final int FEW = 10;
+    private static final Set<AnalysisState.Finding> UNDECIDED = Set.of(AnalysisState.Finding.CONTINUE,
+            AnalysisState.Finding.INCONCLUSIVE, AnalysisState.Finding.NO_DATA);
 
     private final RolloutAnalysis.Matter matter;
     /** The versions whose latest answers had no latencies; a check without answers changes nothing. */
@@ -41,6 +44,7 @@ final class Hindrances {
     private Optional<Duration> lastBucket = Optional.empty();
     private boolean used;
     private boolean counted;
+    private boolean restarted;
 
     Hindrances(RolloutAnalysis.Matter matter, LabelTrust labels) {
         this.matter = matter;
@@ -74,8 +78,22 @@ final class Hindrances {
         return counted && !used;
     }
 
-    void newStep() {
+    /** @param interrupted whether the step goes on after a restart */
+    void newStep(boolean interrupted) {
         canaryInStep = Visits.Count.NONE;
+        restarted = interrupted;
+    }
+
+    /** What an undecided step adds to its reason if a business metric has few users after a restart; else nothing. */
+    String lostValues(AnalysisState.Finding found, List<MetricCounts> ofStep) {
+        return Gating.metrics(matter.policy()).stream()
+                .filter(rule -> restarted && UNDECIDED.contains(found))
+                .filter(rule -> MetricNames.source(rule) == MetricNames.Source.BUSINESS)
+                .filter(rule -> ofStep.stream().noneMatch(counts -> counts.metric().equals(rule.name())
+                        && counts.canary().n() >= matter.policy().analysis().minSampleSize()))
+                .findFirst().map(rule -> "; the agent has restarted, so users whose " + rule.name()
+                        + " was awaited then are no evidence for it: if no new users come, start the rollout again")
+                .orElse("");
     }
 
     private Optional<String> hiddenFailures() {

@@ -5,7 +5,6 @@ import io.althing.serving.ActualWeights;
 import io.althing.telemetry.Visits;
 import java.util.Locale;
 import io.althing.registry.Blob;
-import io.althing.registry.MetricRule;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.telemetry.ArmWindow;
@@ -94,7 +93,7 @@ public interface Observations {
     void labelWindow(ModelName model, Duration window);
 
     /** From now on no business metrics but these are needed of the model. */
-    default void judge(ModelName model, List<MetricRule> metrics) {}
+    default void judge(ModelName model, Set<String> metrics) {}
 
     /** A model is served like this from now on, whoever splits its traffic. */
     default void serves(ActualWeights actual) {}
@@ -193,8 +192,8 @@ public interface Observations {
             }
 
             @Override
-            public void judge(ModelName model, List<MetricRule> metrics) {
-                telemetry.judgeBy(model, metrics);
+            public void judge(ModelName model, Set<String> metrics) {
+                telemetry.judge(model, metrics);
             }
 
             @Override

@@ -2,7 +2,6 @@ package io.althing.agent;
 
 import io.althing.agent.plan.AgentTime;
 import io.althing.registry.Blob;
-import io.althing.registry.MetricRule;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
@@ -276,7 +275,7 @@ public final class PrometheusObservations implements Observations {
     }
 
     @Override
-    public void judge(ModelName model, List<MetricRule> metrics) {
+    public void judge(ModelName model, Set<String> metrics) {
         parts.own().judge(model, metrics);
     }
 

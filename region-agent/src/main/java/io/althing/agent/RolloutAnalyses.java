@@ -2,6 +2,7 @@ package io.althing.agent;
 
 import io.althing.registry.rules.RegionView;
 import io.althing.telemetry.Visits;
+import io.althing.registry.MetricRule;
 import io.althing.agent.plan.AgentAction;
 import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.AnalysisState;
@@ -109,7 +110,8 @@ final class RolloutAnalyses {
     /** The model's labels and values are counted by this policy from now on. */
     void observe(ModelName model, RegionPolicy policy) {
         observations.labelWindow(model, PolicyTraits.labelWindow(policy).orElse(PolicyTraits.LABEL_WINDOW));
-        observations.judge(model, policy.analysis().metrics());
+        observations.judge(model,
+                policy.analysis().metrics().stream().map(MetricRule::name).collect(Collectors.toSet()));
     }
 
     /** Reads the stored analyses of rollouts that are voted on: a region votes by its own checks, also after a restart. */

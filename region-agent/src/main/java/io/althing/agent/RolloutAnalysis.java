@@ -178,7 +178,7 @@ final class RolloutAnalysis {
                         ? interrupted.flatMap(Running::watchedMillis).map(Duration::ofMillis).orElse(lasted)
                         : Duration.ZERO);
         interrupted = Optional.empty();
-        hindrances.newStep();
+        hindrances.newStep(goesOn);
         step = newStep;
         judgeAsIn(step);
         weight = newWeight;
@@ -317,14 +317,14 @@ final class RolloutAnalysis {
     AnalysisState state(Map<Finding, String> signals) {
         AnalysisState.Finding found = finding(false);
         Optional<Check.Totals> ofStep = last.filter(check -> current).map(Check::totals);
-        return new AnalysisState(matter.model(), matter.rollout(), step, weight, time.since(), evidence,
-                found,
+        return new AnalysisState(matter.model(), matter.rollout(), step, weight, time.since(), evidence, found,
                 lacking()
                         .or(() -> finding(true) == AnalysisState.Finding.DOUBTFUL
                                 ? Signals.doubt(differences())
                                 : Optional.empty())
                         .map(why -> why + "; ").orElse("")
-                        + last.map(check -> check.verdict().reason()).orElse("no check yet"),
+                        + last.map(check -> check.verdict().reason()).orElse("no check yet")
+                        + hindrances.lostValues(found, ofLastStep),
                 ofStep.map(Check.Totals::stepCanary).orElse(0L),
                 ofStep.map(Check.Totals::stepStable).orElse(0L),
                 last.filter(check -> check.verdict() instanceof Verdict.Rollback back && !back.critical()).isPresent(),

@@ -3,13 +3,11 @@ package io.althing.telemetry;
 import io.althing.canary.Arm;
 import io.althing.serving.Answered;
 import io.althing.serving.ArmKey;
-import io.althing.serving.FeedbackSink;
 import io.althing.serving.TrafficObserver;
 import io.althing.serving.TrafficSplit.Cause;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Counts the requests of one arm. */
@@ -97,9 +95,6 @@ final class Counting implements TrafficObserver.ArmObserver {
 
     private void placed(Answered request, ArmCounters counters) {
         rate.count();
-        if (!request.measures().values().isEmpty()) {
-            telemetry.missed(key.model()).found(request.measures().values());
-        }
         telemetry.watchOf(key.model()).ifPresent(watch -> watch.answered(key, request));
         boolean named = key.rollout().isPresent() && !request.unit().equals(request.requestId());
         boolean belated = belated(request);
@@ -129,18 +124,8 @@ final class Counting implements TrafficObserver.ArmObserver {
             }
             return;
         }
-        if (belated && named && ofLostTime(request)) {
-            telemetry.misses(key.model(), new FeedbackSink.Key.ByUnit(request.unit()), request.measures().values());
-            return;
-        }
         boolean counts = !belated && (!named || admitted(request, counters));
         count(request, counts ? meet(request) : StepUnits.Meeting.FURTHER, counters);
-    }
-
-    /** Whether a late report is of a unit whose request a restart lost. It is not remembered, so that feedback for it is missed as well. */
-    private boolean ofLostTime(Answered request) {
-        return request.part().share().isEmpty()
-                && telemetry.units(key.model(), key.rollout().orElseThrow()).lost(request.unit());
     }
 
     /** Whether the request counts for this arm, while its caller acts on the other version's answer. */
@@ -183,7 +168,6 @@ final class Counting implements TrafficObserver.ArmObserver {
         FeedbackJoin.Part part = switch (meeting) {
             case NEW -> mirrored ? FeedbackJoin.Part.MIRRORED : FeedbackJoin.Part.EVIDENCE;
             case LABEL_LOST -> mirrored ? FeedbackJoin.Part.MIRRORED : FeedbackJoin.Part.RESUMED;
-            case LABEL_LOST_MOVED -> mirrored ? FeedbackJoin.Part.MIRRORED : FeedbackJoin.Part.MOVED;
             case RETURNED, RETURN_LOST -> FeedbackJoin.Part.RETURNED;
             case FURTHER, LEFT_OUT -> FeedbackJoin.Part.FURTHER;
         };
@@ -201,35 +185,16 @@ final class Counting implements TrafficObserver.ArmObserver {
                 && key.arm().orElseThrow() == Arm.CANARY) {
             key.rollout().ifPresent(rollout -> telemetry.units(key.model(), rollout).visits.met(replaced(request)));
         }
-        if (part == FeedbackJoin.Part.RESUMED) {
-            resumed(request);
-        } else if (meeting != StepUnits.Meeting.LEFT_OUT) {
+        if (meeting != StepUnits.Meeting.LEFT_OUT) {
             telemetry.join(key.model()).predicted(prediction(request), part, telemetry.now());
         }
     }
 
-    /** The request takes the place of one that a restart lost, whose values came first. */
-    private void resumed(Answered request) {
-        StepUnits units = telemetry.units(key.model(), key.rollout().orElseThrow());
-        FeedbackJoin join = telemetry.join(key.model());
-        Map<String, Double> lost = units.lostValues(request.unit());
-        join.standIns.uneven(units.returnsUnevenly(key.arm().orElseThrow(), telemetry.deciding(key.model()))
-                || telemetry.missesValues(key.model()));
-        Map<String, Double> own = new TreeMap<>(request.measures().values());
-        own.keySet().removeAll(lost.keySet());
-        join.predicted(prediction(request, Map.copyOf(own)), FeedbackJoin.Part.RESUMED, telemetry.now());
-        join.outcome(new FeedbackSink.Key.ByUnit(request.unit()), lost, false, telemetry.now());
-    }
-
     private FeedbackJoin.Prediction prediction(Answered request) {
-        return prediction(request, request.measures().values());
-    }
-
-    private FeedbackJoin.Prediction prediction(Answered request, Map<String, Double> values) {
         boolean answered = request.counts() && !request.failed();
         return new FeedbackJoin.Prediction(request.requestId(), request.unit(), key.rollout(),
                 key.arm().orElseThrow(), answered ? request.prediction() : Optional.empty(),
-                request.name(), values, answered);
+                request.name(), request.measures().values(), answered);
     }
 
     private boolean mirrored() {

@@ -69,10 +69,8 @@ public final class FeedbackJoin {
     enum Part {
         /** Its unit is judged by it. */
         EVIDENCE,
-        /** The same in place of a request that a restart lost; by its label alone if such units come back unevenly: see {@link StandIns}. */
+        /** The same in place of a request that a restart lost, by its label alone: who comes back, and what they do then, depends on what they did before. */
         RESUMED,
-        /** The same by its label alone: its unit's values may be of both versions. */
-        MOVED,
         /** The same by its label alone: users of both arms got stable's answers, so what they did then says nothing. */
         MIRRORED,
         /** The first of a unit in this step that proves nothing new; the step counts it. */
@@ -99,7 +97,6 @@ public final class FeedbackJoin {
 
     private static final int ROOMY = 4;
 
-    final StandIns standIns = new StandIns();
     private final Settings settings;
     private final long window;
     private final RequestIndex index = new RequestIndex();
@@ -347,17 +344,16 @@ public final class FeedbackJoin {
     }
 
     /** The units of a rollout that count in this step, under whichever of its weights, and are not judged yet. */
-    synchronized List<LostValues.Awaited> awaited(RolloutId rollout) {
-        return undecided.stream().filter(request -> request.counts() && request.split >= stepBegan)
-                .filter(request -> request.prediction.rollout().equals(Optional.of(rollout)))
-                .map(each -> new LostValues.Awaited(each.prediction.unit(), each.live(), judged.pending(each)))
-                .toList();
+    synchronized List<String> awaited(RolloutId rollout) {
+        return undecided.stream()
+                .filter(request -> request.counts() && request.split >= stepBegan
+                        && request.prediction.rollout().equals(Optional.of(rollout)))
+                .map(request -> request.prediction.unit()).toList();
     }
 
     /** A rollout ended: its requests count for nobody any more, though labels still find the latest. The next one begins with all units. */
     synchronized void forget(RolloutId rollout) {
         judged.forget(rollout);
-        standIns.clear();
         sample = UnitSample.ALL;
         undecided.stream().filter(request -> request.prediction.rollout().equals(Optional.of(rollout)))
                 .forEach(JoinedRequest::drop);
@@ -383,7 +379,7 @@ public final class FeedbackJoin {
             oldest.decide();
             decided.addLast(oldest);
             if (oldest.counts()) {
-                judged.add(oldest, oldest.labelOnly(standIns));
+                judged.add(oldest);
             }
         }
     }

@@ -75,14 +75,12 @@ final class JoinedRequest {
 
     /** Whether it is evidence, and its unit got the answer of its own arm. */
     boolean live() {
-        return part == FeedbackJoin.Part.EVIDENCE || part == FeedbackJoin.Part.RESUMED
-                || part == FeedbackJoin.Part.MOVED;
+        return part == FeedbackJoin.Part.EVIDENCE || part == FeedbackJoin.Part.RESUMED;
     }
 
-    /** Whether its business metrics say nothing of its version; asked once, when it is judged. */
-    boolean labelOnly(StandIns standIns) {
-        return part == FeedbackJoin.Part.MIRRORED || part == FeedbackJoin.Part.MOVED
-                || (part == FeedbackJoin.Part.RESUMED && standIns.leavesOut());
+    /** Whether its business metrics say nothing of its version. */
+    boolean labelOnly() {
+        return part == FeedbackJoin.Part.MIRRORED || part == FeedbackJoin.Part.RESUMED;
     }
 
     /** Whether it counts for the size of a step alone. */

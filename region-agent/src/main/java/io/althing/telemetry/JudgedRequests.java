@@ -48,12 +48,12 @@ final class JudgedRequests {
         private long returned;
         private long refusedLabels;
 
-        void add(JoinedRequest request, boolean labelOnly, Set<String> metrics) {
+        void add(JoinedRequest request, Set<String> metrics) {
             refusedLabels += request.onlyRefused() && !request.provesNothing() ? 1 : 0;
             if (request.provesNothing()) {
                 returned++;
                 returnedLabelled += request.labels().labelled();
-            } else if (labelOnly) {
+            } else if (request.labelOnly()) {
                 labels = labels.plus(request.labels());
             } else {
                 labels = labels.plus(request.labels());
@@ -109,7 +109,6 @@ final class JudgedRequests {
         metrics = Set.copyOf(names);
     }
 
-    /** A request came. One that stands in for a request before a restart is left out, since that one's values may have counted. */
     void came(JoinedRequest request) {
         if (window > PROMPT && request.part == FeedbackJoin.Part.EVIDENCE) {
             young.addLast(request);
@@ -130,23 +129,11 @@ final class JudgedRequests {
         }
     }
 
-    /** @param labelOnly whether its business metrics say nothing of its version */
-    void add(JoinedRequest request, boolean labelOnly) {
-        atWindow.of(request).add(request, labelOnly, metrics);
-        if (window <= PROMPT && !labelOnly) {
+    void add(JoinedRequest request) {
+        atWindow.of(request).add(request, metrics);
+        if (window <= PROMPT && !request.labelOnly()) {
             prompt.of(request).addLater(request, metrics);
         }
-    }
-
-    /** The values for a request that stands in for this undecided one. Within a short window, those that came with it would count once more as later ones. */
-    Map<String, Double> pending(JoinedRequest request) {
-        if (request.values().isEmpty()) {
-            return Map.of();
-        }
-        Map<String, Double> values = new TreeMap<>(request.values());
-        values.keySet().removeIf(metric -> !(metrics.isEmpty() || metrics.contains(metric))
-                || (window <= PROMPT && !request.later(metric)));
-        return Map.copyOf(values);
     }
 
     /** Those of the earliest split. */

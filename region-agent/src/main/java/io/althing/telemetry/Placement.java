@@ -24,11 +24,9 @@ final class Placement {
     private int weight = NONE;
     private int atStep = NONE;
     private boolean mirrored;
-    private boolean moved;
 
     /** The traffic is split like this from now on; says whether that is news. */
     boolean split(CanaryShare share) {
-        moved = moved();
         boolean news = weight != share.weightBasisPoints() || goesLive(share);
         if (goesLive(share)) {
             earlier.clear();
@@ -64,16 +62,6 @@ final class Placement {
         return salt != null;
     }
 
-    /** Whether the weight is or was another than at the step's beginning. */
-    boolean moved() {
-        return moved || (atStep != NONE && weight != NONE && weight != atStep);
-    }
-
-    /** So it was before a restart. */
-    void hasMoved() {
-        moved = true;
-    }
-
     boolean mirrored() {
         return mirrored;
     }
@@ -89,7 +77,6 @@ final class Placement {
             earlier.add(atStep);
         }
         atStep = weight;
-        moved = false;
     }
 
     /** Whether a user who was seen in an earlier step counts once more; always where somebody else splits the traffic, for harm must be found. */

@@ -12,10 +12,8 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -35,8 +33,6 @@ final class StepUnits {
         FURTHER,
         /** A further one of a unit whose label was awaited when the agent ended. */
         LABEL_LOST,
-        /** The same once the step's weight has changed: the unit may have had the other version since its first request. */
-        LABEL_LOST_MOVED,
         /** The same of a unit that proves nothing new. */
         RETURN_LOST,
         /** One of a unit that is left out. */
@@ -76,10 +72,7 @@ final class StepUnits {
     final QuickFailures quick = new QuickFailures();
     final StepVisits visits = new StepVisits();
     final DatedReports dated = new DatedReports();
-    private final Returns returns = new Returns();
-    private final LostValues lostValues = new LostValues();
     private UnitSample sample = UnitSample.ALL;
-    private boolean stepResumed;
     /** Where somebody else splits the traffic, requests that came before this time count for nothing. */
     private OptionalLong countsFrom = OptionalLong.empty();
 
@@ -100,8 +93,7 @@ final class StepUnits {
             if (!unlabelled.remove(id)) {
                 return Meeting.FURTHER;
             }
-            Meeting lost = placement.moved() ? Meeting.LABEL_LOST_MOVED : Meeting.LABEL_LOST;
-            return proves(id, unit) ? lost : Meeting.RETURN_LOST;
+            return proves(id, unit) ? Meeting.LABEL_LOST : Meeting.RETURN_LOST;
         }
         step.add(id);
         if (step.size() >= MOST) {
@@ -190,22 +182,6 @@ final class StepUnits {
         return Admission.AT_ONCE;
     }
 
-    /** Whether a restart lost the unit's request, and no other has taken its place. */
-    synchronized boolean lost(String unit) {
-        return unlabelled.contains(id(unit));
-    }
-
-    /** A unit whose label was lost has come back; whether such units have come to the arms at different rates, or by whether they had values. */
-    synchronized boolean returnsUnevenly(Arm arm, Predicate<String> metrics) {
-        placement.share().ifPresent(share -> returns.add(arm, share));
-        return returns.uneven() || lostValues.uneven(metrics);
-    }
-
-    /** The values that a unit had when its label was lost; once only. */
-    synchronized Map<String, Double> lostValues(String unit) {
-        return lostValues.take(id(unit));
-    }
-
     private void halve() {
         sample = sample.half();
         turnedAway.retain(this::sampled);
@@ -270,9 +246,6 @@ final class StepUnits {
     private void clearStep() {
         Stream.of(step, unlabelled, turnedAway, delayed, early).forEach(LongSet::clear);
         delays.clear();
-        returns.clear();
-        lostValues.clear();
-        stepResumed = false;
         dated.clear();
         visits.newStep();
     }
@@ -282,11 +255,8 @@ final class StepUnits {
         return sample.share();
     }
 
-    /**
-     * @param awaited units of this step whose labels are awaited, and would be lost with the process
-     * @param incomplete whether those whose requests the last restart lost cannot stand for all; it holds only in the step of that restart
-     */
-    synchronized byte[] snapshot(Collection<LostValues.Awaited> awaited, boolean incomplete) {
+    /** @param awaited units of this step whose labels are awaited, and would be lost with the process */
+    synchronized byte[] snapshot(Collection<String> awaited) {
         var bytes = new ByteArrayOutputStream();
         try (var out = new DataOutputStream(bytes)) {
             out.writeByte(FORMAT);
@@ -294,15 +264,7 @@ final class StepUnits {
             placement.save(out);
             var lost = new LongSet();
             unlabelled.forEach(lost::add);
-            var values = new LostValues();
-            values.addAll(lostValues);
-            for (LostValues.Awaited each : awaited) {
-                long id = id(each.unit());
-                lost.add(id);
-                if (each.evidence()) {
-                    values.add(id, each.values());
-                }
-            }
+            awaited.forEach(unit -> lost.add(id(unit)));
             for (LongSet set : new LongSet[]{earlier, step, lost}) {
                 set.save(out);
             }
@@ -311,9 +273,6 @@ final class StepUnits {
             delayed.save(out);
             visits.save(out);
             visits.crossings.save(out);
-            values.save(out);
-            out.writeBoolean(placement.moved());
-            out.writeBoolean((incomplete && stepResumed) || values.overflowed());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -322,11 +281,11 @@ final class StepUnits {
 
     /**
      * Goes on from a snapshot; units met since the start are forgotten. One of a mirrored step says nothing once the candidate is live. Those of earlier
-     * builds end after the lost labels, the delayed units, the visits, the crossings, the values or whether the weight has moved.
+     * builds end after the lost labels, the delayed units or the visits.
      *
      * @throws IllegalArgumentException if the bytes are not one
      */
-    synchronized void resume(byte[] snapshot, MissedValues missed) {
+    synchronized void resume(byte[] snapshot) {
         try (var in = new DataInputStream(new ByteArrayInputStream(snapshot))) {
             if (in.readByte() != FORMAT) {
                 throw new IllegalArgumentException("the snapshot of who was counted has an unknown format");
@@ -345,7 +304,6 @@ final class StepUnits {
             }
             clearStep();
             if (!mirrored || !placement.live()) {
-                stepResumed = true;
                 placement.resume(stored.placement, mirrored);
                 stored.earlier.forEach(earlier::add);
                 stored.step.forEach(step::add);
@@ -358,15 +316,6 @@ final class StepUnits {
                 if (in.available() > 0) {
                     visits.crossings.resume(in);
                 }
-                if (in.available() > 0) {
-                    lostValues.load(in, unlabelled.size());
-                }
-                if (in.available() > 0 && in.readBoolean()) {
-                    placement.hasMoved();
-                }
-                LongSet lost = stored.unlabelled;
-                missed.resume(unit -> lost.contains(id(unit)), lostValues.atRestart(),
-                        in.available() > 0 && in.readBoolean());
             }
         } catch (IOException e) {
             throw new IllegalArgumentException("the snapshot of who was counted is damaged", e);

@@ -1,11 +1,8 @@
 package io.althing.telemetry;
 
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import io.althing.serving.CanaryShare;
 import io.althing.canary.Arm;
-import io.althing.registry.MetricRule;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
@@ -33,16 +30,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSource {
     private static final Logger LOG = LoggerFactory.getLogger(Telemetry.class);
-    /** Feedback may name any model. */
-    private static final int MOST_MISSING = 1_024;
 
     private final FeedbackJoin.Settings standard;
     private final LongSupplier nanoClock;
     private final Map<ArmKey, Counting> arms = new ConcurrentHashMap<>();
     private final Map<ModelName, FeedbackJoin> joins = new ConcurrentHashMap<>();
     private final Map<ModelName, Set<String>> judged = new ConcurrentHashMap<>();
-    private final Map<ModelName, Set<String>> deciding = new ConcurrentHashMap<>();
-    private final Map<ModelName, MissedValues> missed = new ConcurrentHashMap<>();
     private final Map<Trial, StepUnits> units = new ConcurrentHashMap<>();
     private final Map<Trial, Sightings> sightings = new ConcurrentHashMap<>();
     private final Map<Trial, LongAdder[]> mirrors = new ConcurrentHashMap<>();
@@ -76,13 +69,6 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
     public void judge(ModelName model, Set<String> metrics) {
         judged.put(model, Set.copyOf(metrics));
         join(model).judge(metrics);
-    }
-
-    /** As {@link #judge}; metrics under {@code dryRun} have no effect on who counts. */
-    public void judgeBy(ModelName model, List<MetricRule> rules) {
-        deciding.put(model, rules.stream().filter(rule -> rule.mode() != MetricRule.Mode.DRY_RUN).map(MetricRule::name)
-                .collect(Collectors.toSet()));
-        judge(model, rules.stream().map(MetricRule::name).collect(Collectors.toSet()));
     }
 
     /** What a model's labels amounted to, since the start or the last change of window. */
@@ -149,37 +135,15 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
             return Fate.LATE;
         }
         watchOf(feedback.model()).ifPresent(watch -> watch.counts().label(feedback));
-        Optional<FeedbackJoin> join = Optional.ofNullable(joins.get(feedback.model()));
-        Fate outcome = join.filter(known -> !feedback.values().isEmpty())
-                .map(known -> known.outcome(feedback.key(), feedback.values(), feedback.givesWay(), now()))
-                .orElse(Fate.UNKNOWN);
-        if (outcome == Fate.UNKNOWN && !feedback.values().isEmpty()
-                && (join.isPresent() || missed.containsKey(feedback.model()) || missed.size() < MOST_MISSING)) {
-            misses(feedback.model(), feedback.key(), feedback.values());
-        } else if (outcome != Fate.UNKNOWN) {
-            missed(feedback.model()).found(feedback.values());
+        FeedbackJoin join = joins.get(feedback.model());
+        if (join == null) {
+            return Fate.UNKNOWN;
         }
-        return join.flatMap(known -> feedback.label().map(label -> known.label(feedback.key(), label, now())))
-                .orElse(outcome);
-    }
-
-    void misses(ModelName model, Key key, Map<String, Double> values) {
-        missed(model).add(key, values);
-        Optional.ofNullable(joins.get(model)).filter(join -> missesValues(model))
-                .ifPresent(join -> join.standIns.uneven(true));
-    }
-
-    MissedValues missed(ModelName model) {
-        return missed.computeIfAbsent(model, name -> new MissedValues());
-    }
-
-    boolean missesValues(ModelName model) {
-        return missed(model).many(deciding(model));
-    }
-
-    Predicate<String> deciding(ModelName model) {
-        Set<String> names = deciding.get(model);
-        return metric -> names == null || names.contains(metric);
+        Optional<Fate> outcome = feedback.values().isEmpty()
+                ? Optional.empty()
+                : Optional.of(join.outcome(feedback.key(), feedback.values(), feedback.givesWay(), now()));
+        return feedback.label().map(label -> join.label(feedback.key(), label, nanoClock.getAsLong())).or(() -> outcome)
+                .orElse(Fate.UNKNOWN);
     }
 
     /** How many requests a second the model got of late, those of testers left out. */
@@ -233,8 +197,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
 
     /** Who was counted in a rollout, for {@link #resume} after a restart. */
     public byte[] counted(ModelName model, RolloutId rollout) {
-        return units(model, rollout).snapshot(join(model).awaited(rollout),
-                missesValues(model) || join(model).standIns.anyLeftOut());
+        return units(model, rollout).snapshot(join(model).awaited(rollout));
     }
 
     /**
@@ -243,7 +206,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
      * @throws IllegalArgumentException if the bytes are not of {@link #counted}
      */
     public void resume(ModelName model, RolloutId rollout, byte[] counted) {
-        units(model, rollout).resume(counted, missed(model));
+        units(model, rollout).resume(counted);
         units(model, rollout).resumes(now());
         arms(model, rollout).forEach(arm -> arm.cohorts.drain());
         sightings.remove(new Trial(model, rollout));
@@ -324,7 +287,6 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
         units.remove(new Trial(model, rollout));
         sightings.remove(new Trial(model, rollout));
         mirrors.remove(new Trial(model, rollout));
-        missed.remove(model);
         join(model).forget(rollout);
     }
 

@@ -8,7 +8,6 @@ import io.althing.canary.Arm;
 import io.althing.serving.FeedbackSink;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.FeedbackJoin;
-import io.althing.telemetry.Measured;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -174,56 +173,7 @@ class InterruptedUsersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.4, 0", "1, 2000"})
-    void after_a_restart_the_users_who_come_back_are_judged_only_if_neither_version_lost_more(double stay,
-            long judged) {
-        JudgedUsers users = atQuarter(REVENUE);
-        List<String> all = newUsers(2_000);
-        all.forEach(users::ask);
-        users.restart(2_500);
-        all.stream().filter(user -> !users.onCanary(user) || random.nextDouble() < stay)
-                .forEach(user -> users.value(users.ask(user), 20));
-
-        ArmWindows after = users.counted();
-        assertThat(after.canary().outcomes().entered() + after.stable().outcomes().entered()).isEqualTo(judged);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"false, 1m", "true, 1m", "true, 90s"})
-    void users_who_bought_before_restarts_and_come_back_count_with_what_they_bought(boolean between, String window) {
-        JudgedUsers users = atQuarter(REVENUE.replace("1m", window));
-        List<String> all = newUsers(400);
-        all.forEach(user -> users.value(users.ask(user), 20));
-        users.restart(2_500);
-        all.stream().filter(user -> between).forEach(users::ask);
-        users.restart(2_500);
-        all.forEach(user -> users.value(users.ask(user), 1));
-
-        ArmWindows after = users.counted();
-
-        assertThat(after.canary().plus(after.stable()).outcomes().values())
-                .containsExactly(new Measured("value", List.of(new Measured.ValueCount(20, 400))));
-    }
-
-    @Test
-    void what_users_bought_before_a_restart_does_not_count_in_the_next_step() {
-        JudgedUsers users = atQuarter(REVENUE);
-        List<String> all = newUsers(400);
-        all.forEach(user -> users.value(users.ask(user), 20));
-        users.restart(2_500);
-        users.step(2, 5_000);
-        all.forEach(users::ask);
-        users.restart(5_000);
-        all.forEach(users::ask);
-
-        ArmWindows after = users.counted();
-
-        assertThat(after.stable().outcomes().entered()).isPositive();
-        assertThat(after.canary().plus(after.stable()).outcomes().values()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {ERRORS, REVENUE, "{name: accuracy, kind: rate, bad: decrease, labelWindow: 1m}"})
+    @ValueSource(strings = {ERRORS, "{name: accuracy, kind: rate, bad: decrease, labelWindow: 1m}"})
     void after_a_restart_each_regular_user_counts_once_for_the_size_of_a_later_step(String metric) {
         JudgedUsers users = atQuarter(metric);
         List<String> all = newUsers(400);

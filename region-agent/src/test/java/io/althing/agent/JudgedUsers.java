@@ -24,7 +24,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** Users of one rollout before the real telemetry and analysis, on a clock of their own. */
 final class JudgedUsers {
@@ -34,7 +33,7 @@ final class JudgedUsers {
     private static final VersionId CANARY = new VersionId("v2");
 
     private Telemetry telemetry;
-    private final RolloutAnalysis analysis;
+    private RolloutAnalysis analysis;
     private CanaryShare share = new CanaryShare(ROLLOUT, CANARY, 0, "salt");
     private long now;
     private long requests;
@@ -46,24 +45,23 @@ final class JudgedUsers {
     }
 
     private Telemetry telemetry(RolloutAnalysis.Matter matter) {
-        var fresh = new Telemetry(
-                new FeedbackJoin.Settings(matter.labelWindow().orElse(Duration.ofMinutes(1)), 100_000), () -> now);
-        fresh.judgeBy(MODEL, matter.policy().analysis().metrics());
-        return fresh;
+        return new Telemetry(new FeedbackJoin.Settings(matter.labelWindow().orElse(Duration.ofMinutes(1)), 100_000),
+                () -> now);
     }
 
     /** The telemetry starts again under a live split, with what it had stored. */
     void restart(int weight) {
-        restart(weight, () -> {});
-    }
-
-    /** @param loading what happens before the canary is served again */
-    void restart(int weight, Runnable loading) {
         byte[] counted = telemetry.counted(MODEL, ROLLOUT);
         telemetry = telemetry(analysis.matter());
-        loading.run();
         route(new CanaryShare(ROLLOUT, CANARY, weight, share.salt()));
         telemetry.resume(MODEL, ROLLOUT, counted);
+    }
+
+    /** The analysis starts again in its step, too. */
+    void goesOn() {
+        AnalysisState before = analysis.state();
+        analysis = RolloutAnalysis.resume(analysis.matter(), analysis.memory(Optional.empty(), Optional.empty()));
+        analysis.enter(before.step(), before.weightBasisPoints(), time());
     }
 
     static RolloutAnalysis.Matter matter(String strategy, String metric, String interval) {
@@ -144,14 +142,8 @@ final class JudgedUsers {
     }
 
     void restartBehindOwnRouter() {
-        restartBehindOwnRouter(() -> {});
-    }
-
-    /** @param waiting what happens before the analysis goes on */
-    void restartBehindOwnRouter(Runnable waiting) {
         byte[] counted = telemetry.counted(MODEL, ROLLOUT);
         telemetry = telemetry(analysis.matter());
-        waiting.run();
         servedByOwnRouter();
         telemetry.resume(MODEL, ROLLOUT, counted);
     }
@@ -162,29 +154,16 @@ final class JudgedUsers {
     }
 
     String observed(String id, String user, boolean canary) {
-        return observed(id, user, canary, Measures.NONE, Answered.Part.NONE);
-    }
-
-    /** A report with {@code ageMillis}. */
-    String observed(String user, Duration age, Map<String, Double> values) {
-        return observed("request-" + requests++, user, onCanary(user), new Measures(values, Optional.empty()),
-                new Answered.Part(true, 0, Optional.empty(), false, OptionalLong.of(age.toNanos())));
-    }
-
-    private String observed(String id, String user, boolean canary, Measures measures, Answered.Part part) {
         VersionId version = canary ? CANARY : STABLE;
         telemetry.arm(new ArmKey(MODEL, version, Optional.of(ROLLOUT), Optional.of(canary ? Arm.CANARY : Arm.STABLE)))
                 .answered(new Answered(id, user, TrafficSplit.Cause.BUCKET, false, 10_000_000, Optional.of(version),
-                        Optional.of("1"), Optional.empty(), measures, part));
+                        Optional.of("1"), Optional.empty(), Measures.NONE));
         return id;
     }
 
     FeedbackSink.Fate value(String request, double value) {
-        return value(new FeedbackSink.Key.ByRequest(request), "value", value);
-    }
-
-    FeedbackSink.Fate value(FeedbackSink.Key key, String metric, double value) {
-        return telemetry.label(new FeedbackSink.Feedback(MODEL, key, Optional.empty(), Map.of(metric, value)));
+        return telemetry.label(new FeedbackSink.Feedback(MODEL, new FeedbackSink.Key.ByRequest(request),
+                Optional.empty(), Map.of("value", value)));
     }
 
     FeedbackSink.Fate label(String request, boolean right) {

@@ -9,14 +9,10 @@ import io.althing.serving.Bucketing;
 import io.althing.serving.CanaryShare;
 import io.althing.telemetry.StepUnits.Meeting;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.IntStream;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class StepUnitsTest {
@@ -82,11 +78,11 @@ class StepUnitsTest {
     void after_a_restart_before_a_steps_first_check_users_of_the_step_before_are_no_more_evidence_than_without() {
         step(units, 2_500);
         evidence(2_500);
-        byte[] kept = units.snapshot(List.of(), false);
+        byte[] kept = units.snapshot(List.of());
         step(units, 5_000);
         var again = new StepUnits();
         again.split(share(5_000));
-        again.resume(kept, new MissedValues());
+        again.resume(kept);
         again.newStep();
         for (int u = 0; u < 500; u++) {
             assertThat(again.meet("user-" + u)).isEqualTo(units.meet("user-" + u));
@@ -110,11 +106,11 @@ class StepUnitsTest {
         step(units, 2_500);
         units.meet("user-1");
         boolean proves = units.meet("user-2") == Meeting.NEW;
-        byte[] kept = units.snapshot(List.of(new LostValues.Awaited("user-2", true, Map.of())), false);
+        byte[] kept = units.snapshot(List.of("user-2"));
 
         var again = new StepUnits();
         again.split(share(2_500));
-        again.resume(kept, new MissedValues());
+        again.resume(kept);
 
         assertThat(again.meet("user-1")).isEqualTo(Meeting.FURTHER);
         assertThat(again.meet("user-2")).isEqualTo(proves ? Meeting.LABEL_LOST : Meeting.RETURN_LOST);
@@ -127,20 +123,7 @@ class StepUnitsTest {
         for (int u = 0; u < 500; u++) {
             assertThat(again.meet("user-" + u)).isEqualTo(units.meet("user-" + u));
         }
-        assertThatThrownBy(() -> again.resume(new byte[]{1}, new MissedValues()))
-                .isInstanceOf(IllegalArgumentException.class);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"50000, false", "50001, true"})
-    void values_that_find_no_room_in_a_snapshot_are_missed(int users, boolean many) {
-        Map<String, Double> values = Map.of("a", 1.0, "b", 1.0, "c", 1.0, "d", 1.0);
-        var missed = new MissedValues();
-        new StepUnits().resume(units.snapshot(
-                IntStream.range(0, users).mapToObj(u -> new LostValues.Awaited("user-" + u, true, values)).toList(),
-                false), missed);
-
-        assertThat(missed.many(metric -> true)).isEqualTo(many);
+        assertThatThrownBy(() -> again.resume(new byte[]{1})).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
@@ -154,6 +137,6 @@ class StepUnitsTest {
         }
         assertThat(units.share()).isEqualTo(0.25);
         assertThat(lastMillion).isBetween(240_000L, 500_000L);
-        assertThat(units.snapshot(List.of(), false).length).isLessThan(4 << 20);
+        assertThat(units.snapshot(List.of()).length).isLessThan(4 << 20);
     }
 }
