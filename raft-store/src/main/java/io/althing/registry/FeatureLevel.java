@@ -81,7 +81,7 @@ public final class FeatureLevel {
      * From this level on, a person's pass ends when the windows that allow steps close, and a region that leaves a rollout changes its revision.
      * A rollout's reason says if such a region serves the version all the same, and names it if the next rollout ends the monitoring.
      * A vote's result that reaches only absent regions pauses a monitoring, too. A canary that leaves because of another version names that.
-     * A rollout ends when the only region that it waits for has left it and becomes absent.
+     * A rollout ends when the only region that it waits for has left it and becomes absent. A long reason of late harm is shortened for a later rollout.
      */
     public static final int AS_SEEN = 13;
 

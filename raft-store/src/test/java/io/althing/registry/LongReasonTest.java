@@ -104,6 +104,21 @@ class LongReasonTest {
     }
 
     @Test
+    void late_harm_that_takes_a_later_rollout_back_fits_and_keeps_its_figures() {
+        List<Region> regions = agreed(0);
+        RolloutId first = town.rollout(Town.V2, Town.AP);
+        town.promote(first, Town.AP);
+        RolloutId later = town.rollout(Town.V2);
+        regions.forEach(region -> town.advance(later, region));
+        String basis = "x".repeat(1000);
+        fit(town.does(Town.agent(Town.AP),
+                new Command.OpenRollbackVote(new RollbackVoteId(town.ulid()), first, Town.AP, Papers.evidence(99, 4.7),
+                        basis, Blob.of(new byte[1]), new JournalRef("journal-1", 1), Town.signed(Town.AP))));
+        assertThat(town.rollout(later).state()).isEqualTo(Rollout.State.ROLLING_BACK);
+        assertThat(town.stored(Town.V2).quarantine().orElseThrow()).endsWith(basis);
+    }
+
+    @Test
     void each_of_few_regions_has_the_whole_reason() {
         RolloutId id = town.rollout(Town.V1);
         town.does(Town.OPERATOR, new Command.AbortRollout(id, "x".repeat(1000)));

@@ -107,7 +107,7 @@ final class LateVerdict {
     private static void next(Unfolding story, Rollout next, VersionId failed, String why) {
         boolean brings = next.version().equals(failed);
         if (brings && trustsEveryRegion(story, next)) {
-            Rollbacks.withoutVote(story, next, why);
+            Rollbacks.withoutVote(story, next, Reasons.repeated(story.state(), why, FeatureLevel.AS_SEEN));
             return;
         }
         List<Region> compare = next.scope().stream()

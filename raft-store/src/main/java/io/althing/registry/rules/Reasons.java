@@ -22,11 +22,16 @@ final class Reasons {
 
     /** As much of the reason as every region's events can repeat. The whole one belongs in an event that occurs once. */
     static String repeated(DecisionContext asked, String reason) {
-        int room = ROOM / Math.max(1, asked.regions().size());
+        return repeated(asked.state(), reason, FeatureLevel.KEEP_SERVING);
+    }
+
+    /** The same for a reason that stays whole below the {@link FeatureLevel}. */
+    static String repeated(RegistryState state, String reason, int level) {
+        int room = ROOM / Math.max(1, Regions.all(state).size());
         int end = 0;
         for (int character : reason.codePoints().toArray()) {
             room -= bytes(character);
-            if (room < 0 && asked.follows(FeatureLevel.KEEP_SERVING)) {
+            if (room < 0 && FeatureLevel.agreed(state) >= level) {
                 return reason.substring(0, end) + "...";
             }
             end += Character.charCount(character);
