@@ -54,9 +54,21 @@ final class FindingPlan {
                 : List.of(new AgentAction.PlaceTesters(part.rollout().model(), wanted));
     }
 
-    /** Tells the registry what was found until it knows: a paused rollout, for one, takes in less. */
+    private static boolean asksPerson(RegionPolicy policy, Finding finding) {
+        return switch (finding) {
+            case VALID, INVALID -> false;
+            case INCONCLUSIVE -> policy.analysis().onInconclusive() == RegionPolicy.OnInconclusive.PAUSE;
+            case NO_DATA -> policy.analysis().onNoData() == RegionPolicy.OnNoData.INCONCLUSIVE
+                    && asksPerson(policy, Finding.INCONCLUSIVE);
+            case DRIFT, ANOMALY, EARLY_WARNING, RISK ->
+                policy.signals().contains(new RegionPolicy.SignalRule(finding, RegionPolicy.Reaction.PAUSE));
+        };
+    }
+
+    /** Tells the registry what was found until it knows. A paused rollout refuses a question to a person, and each refusal is an audit entry. */
     static List<AgentAction> tell(AgentPlan.Situation now, RegionView.Part part, Finding finding, String basis) {
-        if (part.part().findings().contains(finding)) {
+        if (part.part().findings().contains(finding)
+                || (part.rollout().state() == Rollout.State.PAUSED && asksPerson(part.policy(), finding))) {
             return List.of();
         }
         String words = basis.substring(0, Math.min(MOST_WORDS, basis.length()));
