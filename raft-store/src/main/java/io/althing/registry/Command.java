@@ -216,7 +216,7 @@ public sealed interface Command {
     /** A region's word on the candidate. */
     @CommandRule(by = By.REGION, effect = Effect.SAFE)
     record VoteOnCandidate(long policySet, long attempt, Region region, boolean accept,
-            @Most(64) List<PolicySet.Objection> objections,
+            @Most(PolicySet.Objection.MOST) List<PolicySet.Objection> objections,
             Signature signature) implements OfPolicies, OfRegion {}
 
     /**

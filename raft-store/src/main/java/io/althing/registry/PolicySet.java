@@ -46,7 +46,10 @@ public record PolicySet(long number, long attempt, SortedMap<Region, Sha256> fil
      * @param value what it says
      * @param bound what the objecting region accepts, and the field of its own file that says so
      */
-    public record Objection(Region region, @Most(256) String field, @Most(256) String value, @Most(256) String bound) {}
+    public record Objection(Region region, @Most(256) String field, @Most(256) String value, @Most(256) String bound) {
+        /** So many fit into one vote: two for each region of the largest cluster. */
+        public static final int MOST = 64;
+    }
 
     public PolicySet with(State next, List<PolicyVote> rollbackVotes, long index) {
         return new PolicySet(number, attempt, files, global, changed, next, deadline, rollbackVotes, index);

@@ -32,7 +32,9 @@ final class PolicyPlan {
         Sha256 digest = own.digest();
         Sha256 file = own.file().digest();
         Optional<RegionPolicyFile> known = now.view().file();
-        if (known.filter(f -> f.digest().equals(digest) && f.file().equals(file)).isPresent()) {
+        // agents read one file differently if their builds or their rules of time zones differ; then the leader's reading counts
+        if (known.filter(f -> f.file().equals(file) && (f.digest().equals(digest) || !now.team().leads()))
+                .isPresent()) {
             return List.of();
         }
         long revision = known.map(RegionPolicyFile::revision).orElse(0L);
@@ -55,7 +57,9 @@ final class PolicyPlan {
                 .orElseGet(() -> Policies.builtIn(self));
         List<PolicySet.Objection> objections = now.view().proposed().stream()
                 .filter(p -> !p.region().equals(self) && candidate.changed().contains(p.region()))
-                .flatMap(theirs -> PolicyRules.objections(own, theirs).stream()).toList();
+                .flatMap(theirs -> PolicyRules.objections(own, theirs).stream().distinct()
+                        .limit(PolicySet.Objection.MOST / candidate.changed().size()))
+                .toList();
         return now.tell(Ids.request("candidate", candidate.number(), candidate.attempt(), self), "candidate",
                 new Command.VoteOnCandidate(candidate.number(), candidate.attempt(), self, objections.isEmpty(),
                         objections, Signer.UNSIGNED));
