@@ -30,6 +30,7 @@ public record Journey(Rollout rollout, List<Part> parts) {
     /**
      * One region's part.
      *
+     * @param share of the users, in basis points; 0 at a step that gives none or no fixed one
      * @param waits what the next step waits for, or why the region is where it is
      */
     public record Part(Region region, String phase, int share, List<Step> steps, String waits) {
@@ -60,7 +61,10 @@ public record Journey(Rollout rollout, List<Part> parts) {
                 : part.phase() == RegionRollout.Phase.ROLLED_BACK
                         ? back(state, rollout, part)
                         : promoted(state, rollout, part);
-        return new Part(part.region(), Words.of(part.phase()), part.weightBasisPoints(), steps(policy, part), waits);
+        boolean fixed = part.phase() != RegionRollout.Phase.CANARY
+                || policy.steps().get(part.step()) instanceof RegionPolicy.Step.SetWeight;
+        return new Part(part.region(), Words.of(part.phase()), fixed ? part.weightBasisPoints() : 0,
+                steps(policy, part), waits);
     }
 
     /** Until the region says that it followed, its users may still get the version. */
@@ -87,13 +91,16 @@ public record Journey(Rollout rollout, List<Part> parts) {
             }
             return state.get(Table.VERSIONS, Table.key(rollout.model(), version)).flatMap(ModelVersion::quarantine)
                     .map(why -> "serves " + version + ", which is quarantined: " + why)
-                    .or(() -> target.actual().flatMap(actual -> canary(actual, version))).orElse("");
+                    .or(() -> target.actual().flatMap(actual -> canary(state, target, actual, version))).orElse("");
         }).orElse("");
     }
 
-    private static Optional<String> canary(ServingTarget.Actual actual, VersionId version) {
+    private static Optional<String> canary(RegistryState state, ServingTarget target, ServingTarget.Actual actual,
+            VersionId version) {
+        String share = CanaryWords.range(state, target).filter(range -> target.confirmed())
+                .orElse(Words.share(actual.weightBasisPoints()));
         return actual.canary().filter(canary -> canary.equals(version) || actual.answersWith(canary))
-                .map(canary -> canary + " has " + Words.share(actual.weightBasisPoints()) + " of the users now");
+                .map(canary -> canary + " has " + share + " of the users now");
     }
 
     private static List<Step> steps(RegionPolicy policy, RegionRollout part) {
@@ -102,21 +109,11 @@ public record Journey(Rollout rollout, List<Part> parts) {
             if (policy.steps().get(i).basisPoints() > 0) {
                 boolean over = part.full() || i < part.step();
                 boolean now = i == part.step() && part.phase() == RegionRollout.Phase.CANARY;
-                steps.add(new Step(words(policy.steps().get(i)), over ? "done" : now ? "now" : "next",
+                steps.add(new Step(CanaryWords.of(policy.steps().get(i)), over ? "done" : now ? "now" : "next",
                         pause(policy, i)));
             }
         }
         return steps;
-    }
-
-    private static String words(RegionPolicy.Step step) {
-        return switch (step) {
-            case RegionPolicy.Step.Mirror mirror -> "copies of " + Words.share(mirror.basisPoints());
-            case RegionPolicy.Step.Explore explore ->
-                Words.share(explore.least()) + " to " + Words.share(explore.basisPoints());
-            case RegionPolicy.Step.SetWeight weight -> Words.share(weight.basisPoints());
-            case RegionPolicy.Step.Pause pause -> "";
-        };
     }
 
     private static String pause(RegionPolicy policy, int step) {

@@ -50,7 +50,9 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
         return state.get(Table.MODELS, name.value())
                 .map(model -> new ModelPage(frame.about(name), model, List.of(), false,
                         state.all(Table.TARGETS, name + "/").stream()
-                                .map(target -> new Place(target, Regions.lingering(state, target))).toList(),
+                                .map(target -> new Place(target, CanaryWords.share(state, target),
+                                        Regions.lingering(state, target)))
+                                .toList(),
                         "", List.of(), ""));
     }
 
@@ -76,9 +78,10 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
     /**
      * What a region is to serve.
      *
+     * @param share its canary's, in words
      * @param lingering what it may still serve instead
      */
-    public record Place(ServingTarget target, List<VersionId> lingering) {
+    public record Place(ServingTarget target, String share, List<VersionId> lingering) {
         /** Copies the list. */
         public Place {
             lingering = List.copyOf(lingering);
@@ -90,7 +93,7 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
                         .filter(words -> lingering.contains(version));
             }
             var notes = new ArrayList<String>();
-            target.canary().filter(c -> c.version().equals(version)).ifPresent(c -> notes.add(c.share()));
+            target.canary().filter(c -> c.version().equals(version)).ifPresent(c -> notes.add(share));
             if (target.fault().filter(fault -> fault.version().equals(version)).isPresent()) {
                 notes.add("cannot serve it");
             } else if (!target.confirmed()) {

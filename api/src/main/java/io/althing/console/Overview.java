@@ -63,7 +63,7 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
      * What a region serves of a model.
      *
      * @param canary the version on trial and its share; empty if there is none
-     * @param share of users who get its answers, in basis points
+     * @param share of users who get its answers, in basis points; a bandit's ceiling
      * @param trouble what is wrong there; empty if all is well
      */
     public record Serving(String model, String stable, String canary, int share, String trouble) {}
@@ -144,14 +144,14 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
                 region.absent() ? "absent" : region.paused() ? "on hold" : "",
                 state.get(Table.AGENTS, region.region().value()).map(Overview::roles).orElse(""), models.stream()
                         .flatMap(model -> state.get(Table.TARGETS, Table.key(model.name(), region.region())).stream())
-                        .map(Overview::serving).toList());
+                        .map(target -> serving(state, target)).toList());
     }
 
-    private static Serving serving(ServingTarget target) {
+    private static Serving serving(RegistryState state, ServingTarget target) {
         String trouble = target.fault().map(fault -> "cannot serve " + fault.version() + ": " + fault.why())
                 .orElse(target.confirmed() ? "" : "not confirmed yet");
         return new Serving(target.model().value(), target.stable().map(VersionId::value).orElse("nothing"),
-                target.canary().map(canary -> canary.version() + " " + canary.share()).orElse(""),
+                target.canary().map(canary -> canary.version() + " " + CanaryWords.share(state, target)).orElse(""),
                 target.canary().map(ServingTarget.CanaryShare::live).orElse(0), trouble);
     }
 

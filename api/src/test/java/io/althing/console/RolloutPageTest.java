@@ -19,6 +19,9 @@ import org.junit.jupiter.api.Test;
 /** The console has the buttons that the reader's token allows. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RolloutPageTest {
+    private static final Frame FRAME = new Frame("Rollout", "overview", Town.AP, Town.OPERATOR, Optional.empty(), true,
+            Optional.empty());
+
     private static List<String> buttons(Actor.Role wanted, Actor reader) {
         Town town = Town.serving(1);
         town.agrees(Papers.regionPolicy(Town.AP).with(new RegionPolicy.Gates(1, 70_000, List.of(), wanted, List.of(),
@@ -65,8 +68,7 @@ class RolloutPageTest {
     }
 
     private static List<String> promotions(Town town, RolloutId rollout) {
-        var frame = new Frame("Rollout", "overview", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
-        return RolloutPage.of(town.state(), rollout, frame).orElseThrow().actions().stream()
+        return RolloutPage.of(town.state(), rollout, FRAME).orElseThrow().actions().stream()
                 .filter(action -> action.path().endsWith("/promote"))
                 .map(action -> action.name() + " [" + action.field() + "]").toList();
     }
@@ -114,8 +116,7 @@ class RolloutPageTest {
     }
 
     private static List<String> notes(Town town, RolloutId rollout) {
-        var frame = new Frame("Rollout", "overview", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
-        return RolloutPage.of(town.state(), rollout, frame).orElseThrow().journey().parts().stream()
+        return RolloutPage.of(town.state(), rollout, FRAME).orElseThrow().journey().parts().stream()
                 .map(Journey.Part::waits).toList();
     }
 
@@ -149,5 +150,42 @@ class RolloutPageTest {
         town.confirm(Town.AP);
         assertThat(notes(town, rollout)).containsExactly("v2 has 10 % of the users now", "serves v3 now",
                 "serves v3 now");
+    }
+
+    private static Town withFirstStepInAp(RegionPolicy.Step first) {
+        Town town = Town.serving();
+        town.agrees(Papers.regionPolicy(Town.AP).withSteps(List.of(first,
+                new RegionPolicy.Step.Pause(Optional.of(2_000L)), new RegionPolicy.Step.SetWeight(10_000))));
+        return town;
+    }
+
+    private static Journey.Part inAp(Town town, RolloutId rollout) {
+        return RolloutPage.of(town.state(), rollout, FRAME).orElseThrow().journey().parts().getFirst();
+    }
+
+    @Test
+    void pages_give_a_bandits_range_since_the_registry_does_not_know_its_share() {
+        Town town = withFirstStepInAp(new RegionPolicy.Step.Explore(500, 9_500, "accuracy"));
+        RolloutId before = town.live(Town.V2);
+        RolloutId rollout = town.rollout(Town.V3);
+        town.advance(rollout, Town.AP);
+        town.confirm(Town.AP);
+        assertThat(inAp(town, before).waits()).isEqualTo("v3 has 5 % to 95 % of the users now");
+        assertThat(inAp(town, rollout).share()).isZero();
+        assertThat(Overview.of(town.state(), Optional.empty(), FRAME, new PastRollouts()).lanes().getFirst().serving())
+                .extracting(Overview.Serving::canary).containsExactly("v3 5 % to 95 %");
+        assertThat(ModelPage.of(town.state(), Town.DIGITS, FRAME).orElseThrow().where(Town.V3))
+                .containsExactly("ap-south (5 % to 95 %)");
+
+        town.promote(rollout, Town.AP);
+        assertThat(inAp(town, rollout).share()).isEqualTo(10_000);
+    }
+
+    @Test
+    void copies_of_requests_are_no_share_of_a_regions_users() {
+        Town town = withFirstStepInAp(new RegionPolicy.Step.Mirror(5_000));
+        RolloutId rollout = town.rollout(Town.V2);
+        town.advance(rollout, Town.AP);
+        assertThat(inAp(town, rollout).share()).isZero();
     }
 }

@@ -1,0 +1,39 @@
+package io.althing.console;
+
+import io.althing.page.Words;
+import io.althing.registry.RegionPolicy;
+import io.althing.registry.RegionRollout;
+import io.althing.registry.RegistryState;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.Table;
+import io.althing.registry.rules.ModelPolicies;
+import java.util.Optional;
+
+/** A canary's share as pages give it. A bandit's target is its ceiling and its report is its first share, so only its range is known. */
+final class CanaryWords {
+    private CanaryWords() {}
+
+    /** The share that the target gives its canary; empty without one. */
+    static String share(RegistryState state, ServingTarget target) {
+        return range(state, target).or(() -> target.canary().map(ServingTarget.CanaryShare::share)).orElse("");
+    }
+
+    /** Empty unless a bandit chooses the share of the target's canary now. */
+    static Optional<String> range(RegistryState state, ServingTarget target) {
+        return target.canary().flatMap(canary -> state.get(Table.ROLLOUTS, canary.rollout().value()))
+                .flatMap(rollout -> state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), target.region()))
+                        .filter(part -> part.phase() == RegionRollout.Phase.CANARY)
+                        .map(part -> ModelPolicies.of(state, rollout, part).steps().get(part.step())))
+                .filter(RegionPolicy.Step.Explore.class::isInstance).map(CanaryWords::of);
+    }
+
+    static String of(RegionPolicy.Step step) {
+        return switch (step) {
+            case RegionPolicy.Step.Mirror mirror -> "copies of " + Words.share(mirror.basisPoints());
+            case RegionPolicy.Step.Explore explore ->
+                Words.share(explore.least()) + " to " + Words.share(explore.basisPoints());
+            case RegionPolicy.Step.SetWeight weight -> Words.share(weight.basisPoints());
+            case RegionPolicy.Step.Pause pause -> "";
+        };
+    }
+}
