@@ -141,7 +141,9 @@ async function unseenQuarantine(button, body) {
   const shown = dialog.querySelector('#ask-what').textContent;
   const now = await fetch(`/v1/models/${model}/versions/${version}?consistency=local`, {
     headers: {'X-Requested-With': 'console'}, signal: AbortSignal.timeout(PATIENCE),
-  }).then(answer => answer.json()).catch(() => ({}));
+  }).then(answer => answer.ok ? answer.json() : answer.status === 401 && {}).catch(() => undefined);
+  const doubt = `This node does not say whether ${version} is quarantined by now; your reason would override that.`;
+  if (!now) return shown.includes(doubt) ? undefined : `${shown} ${doubt}`;
   return now.quarantine && !shown.includes(now.quarantine) ? `${version} is quarantined now (${now.quarantine}).` : undefined;
 }
 
@@ -206,6 +208,8 @@ async function signOut(button) {
 document.addEventListener('click', async event => {
   const button = event.target.closest('button');
   if (button?.dataset.post) ask(button);
+  // the first click of a double click may have raised a question that nobody has read yet
+  if (button?.id === 'ask-ok' && event.detail > 1) event.preventDefault();
   if (button?.id === 'ask-cancel') dialog.close();
   if (button && 'signOut' in button.dataset) signOut(button);
   if (button?.dataset.verify) {

@@ -246,21 +246,6 @@ class ConsoleTest {
     }
 
     @Test
-    void a_quarantine_that_begins_behind_the_dialog_is_overridden_only_once_shown(@TempDir Path data) throws Exception {
-        try (TestRegion other = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0))) {
-            pressRollOut(other);
-            other.as(Town.ADMIN).post("/v1/rollouts", "{\"model\": \"digits\", \"version\": \"v1\"}");
-            other.as(Town.ADMIN).post("/v1/models/digits/rollback", "{\"version\": \"v1\", \"reason\": \"leaks\"}");
-            browser.type("#ask-words", "weekly release");
-            browser.value("document.querySelector('#ask-ok').click()");
-            browser.await("/quarantined now.*leaks/.test(document.querySelector('#ask-what').textContent)");
-            browser.value("document.querySelector('#ask-ok').click()");
-            browser.await("location.pathname.startsWith('/console/rollouts/')");
-            browser.open("about:blank");
-        }
-    }
-
-    @Test
     void what_is_typed_and_the_button_in_focus_outlast_a_renewal_of_the_page() throws Exception {
         signIn(Town.OPERATOR.id());
         open("/console/audit");

@@ -1,0 +1,107 @@
+package io.althing.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.althing.http.Settings;
+import io.althing.registry.Command;
+import io.althing.registry.Town;
+import io.althing.resource.TestRegion;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A reason given to "Roll out" overrides a quarantine, so the dialog looks for one first. In a real browser, where one is installed. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class RollOutDialogTest {
+    private static final String CONFIRM = "document.querySelector('#ask-ok').click()";
+    private static TestRegion region;
+    private static Chromium browser;
+
+    @BeforeAll
+    static void start(@TempDir Path data, @TempDir Path profile) throws Exception {
+        Optional<Path> program = Chromium.installed();
+        assumeTrue(program.isPresent(), "no Chromium on the PATH; apt-get install chromium to try the pages");
+        region = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0));
+        region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
+        Moves.register(region, Town.V1);
+        browser = new Chromium(program.orElseThrow(), profile);
+        browser.open(region.base().resolve("/console/signin#" + Town.OPERATOR.id()).toString());
+        browser.await("location.pathname === '/' && document.readyState === 'complete'");
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        if (browser != null) {
+            browser.close();
+            region.close();
+        }
+    }
+
+    @BeforeEach
+    void openTheDialog() throws Exception {
+        browser.open("about:blank");
+        browser.open(region.base().resolve("/console/models/digits").toString());
+        browser.press("Roll out");
+        browser.type("#ask-words", "weekly release");
+    }
+
+    /** Each look-up gets the value of this expression, and rollouts are only counted. */
+    private static void lookUpGets(String answer) throws Exception {
+        browser.value("""
+                window.rollouts = 0;
+                const plain = fetch;
+                window.fetch = (to, how) => to.includes('/versions/') ? %s
+                    : to === '/v1/rollouts' ? new Promise(() => rollouts++) : plain(to, how);
+                0""".formatted(answer));
+    }
+
+    @Test
+    void a_quarantine_that_begins_behind_the_dialog_is_overridden_only_once_shown() throws Exception {
+        region.as(Town.ADMIN).post("/v1/rollouts", "{\"model\": \"digits\", \"version\": \"v1\"}");
+        region.as(Town.ADMIN).post("/v1/models/digits/rollback", "{\"version\": \"v1\", \"reason\": \"leaks\"}");
+        browser.value(CONFIRM);
+        browser.await("/quarantined now.*leaks/.test(document.querySelector('#ask-what').textContent)");
+        browser.value(CONFIRM);
+        browser.await("location.pathname.startsWith('/console/rollouts/') && document.readyState === 'complete'");
+    }
+
+    @Test
+    void the_second_click_of_a_double_click_confirms_nothing() throws Exception {
+        lookUpGets("Promise.resolve(Response.json({quarantine: 'crashes'}))");
+        browser.value(CONFIRM);
+        browser.await("document.querySelector('#ask-fault').textContent");
+        browser.value("document.querySelector('#ask-ok')"
+                + ".dispatchEvent(new MouseEvent('click', {detail: 2, bubbles: true, cancelable: true}))");
+        assertThat(browser.value("document.querySelector('#ask-ok').disabled").asBoolean()).as("it sends").isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Promise.reject(new Error('timed out'))",
+            "Promise.resolve(Response.json({}, {status: 503}))"})
+    void without_word_of_a_quarantine_the_dialog_asks_once_more(String answer) throws Exception {
+        lookUpGets(answer);
+        browser.value(CONFIRM);
+        browser.await("rollouts || document.querySelector('#ask-fault').textContent");
+        assertThat(browser.text()).contains("does not say whether v1 is quarantined");
+        browser.value(CONFIRM);
+        browser.await("rollouts === 1");
+    }
+
+    @Test
+    void a_rollout_that_is_cancelled_during_the_look_up_is_not_sent() throws Exception {
+        lookUpGets("new Promise(done => window.answer = () => done({ok: true, json: async () => ({})}))");
+        browser.value(CONFIRM);
+        browser.press("Cancel");
+        browser.value("answer()");
+        assertThat(browser.value("rollouts").asInt()).isZero();
+    }
+}
