@@ -12,6 +12,7 @@ import io.althing.codec.AuditEntryCodec;
 import io.althing.events.OpenRollbacks.TakenBack;
 import io.althing.page.Words;
 import io.althing.registry.Event;
+import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -41,6 +43,7 @@ final class Letters {
     private static final Duration CLOCKS_APART = Duration.ofMinutes(1);
     /** PagerDuty refuses more than 1024 characters. */
     private static final int LONGEST_SUMMARY = 1_000;
+    private static final int KEPT_END = 300;
     /** Of PagerDuty's {@code dedup_key}. */
     private static final int LONGEST_KEY = 255;
     /** Mattermost calls a whole channel for these words, unless a space without width parts them from their sign. */
@@ -297,17 +300,18 @@ final class Letters {
         Set<Region> leaving = entry.events().stream().filter(Event.RegionRolledBack.class::isInstance)
                 .map(Event.RegionRolledBack.class::cast).filter(left -> left.rollout().equals(moved.rollout()))
                 .map(Event.RegionRolledBack::region).collect(Collectors.toSet());
-        List<Optional<String>> goals = entry.events().stream().filter(Event.TargetChanged.class::isInstance)
-                .map(Event.TargetChanged.class::cast).filter(target -> leaving.contains(target.region()))
-                .map(target -> target.stable().map(VersionId::value)).distinct().toList();
-        return moved.state() == Rollout.State.ROLLING_BACK
-                && entry.events().stream().anyMatch(
-                        event -> event instanceof Event.ModelRolledBack || event instanceof Event.VersionQuarantined)
-                && about(moved.rollout().value()).filter(tried -> goals.equals(List.of(tried.version())))
-                        .filter(tried -> entry.events().stream()
-                                .noneMatch(event -> event instanceof Event.VersionQuarantined failed
-                                        && tried.version().equals(Optional.of(failed.version().value()))))
-                        .isPresent();
+        return moved.state() == Rollout.State.ROLLING_BACK && about(moved.rollout().value()).filter(tried -> {
+            Predicate<ModelName> own = model -> tried.model().equals(Optional.of(model.value()));
+            List<Optional<String>> goals = entry.events().stream().filter(Event.TargetChanged.class::isInstance)
+                    .map(Event.TargetChanged.class::cast)
+                    .filter(target -> own.test(target.model()) && leaving.contains(target.region()))
+                    .map(target -> target.stable().map(VersionId::value)).distinct().toList();
+            List<Optional<String>> failed = entry.events().stream().filter(Event.VersionQuarantined.class::isInstance)
+                    .map(Event.VersionQuarantined.class::cast).filter(e -> own.test(e.model()))
+                    .map(e -> Optional.of(e.version().value())).toList();
+            return goals.equals(List.of(tried.version())) && !failed.contains(tried.version())
+                    && (!failed.isEmpty() || entry.events().stream().anyMatch(Event.ModelRolledBack.class::isInstance));
+        }).isPresent();
     }
 
     private static Stream<Event.RolloutMoved> moves(List<Event> events) {
@@ -322,13 +326,15 @@ final class Letters {
         };
     }
 
+    /** A long one loses its middle: after the figures, a reason may say that a region serves nothing. */
     private static String summary(Trouble trouble) {
         String whole = trouble.about().words() + (trouble.escalated()
                 ? " needs a person: "
                 : " is rolled back: ") + trouble.why();
         return whole.length() <= LONGEST_SUMMARY
                 ? whole
-                : whole.substring(0, whole.offsetByCodePoints(LONGEST_SUMMARY + 1, -1));
+                : whole.substring(0, whole.offsetByCodePoints(LONGEST_SUMMARY - KEPT_END, -1)) + "…"
+                        + whole.substring(whole.offsetByCodePoints(whole.length() - KEPT_END, 1));
     }
 
     /**

@@ -313,15 +313,6 @@ class IncidentsTest {
                 .allMatch(key -> key.length() <= 255);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"", "x"})
-    void a_long_summary_is_cut_between_characters(String before) {
-        String fire = Character.toString(0x1F525);
-        tell(List.of(new Event.RolloutMoved(new RolloutId(town.ulid()), Rollout.State.ROLLING_BACK,
-                before + fire.repeat(499))));
-        assertThat(told.getFirst().getJsonObject("payload").getString("summary")).endsWith(fire);
-    }
-
     @Test
     void each_model_whose_version_fails_in_one_entry_calls_people_although_the_versions_have_one_name() {
         var rollout = new RolloutId(town.ulid());
@@ -331,5 +322,25 @@ class IncidentsTest {
                 new Event.VersionQuarantined(fraud, Town.V2, "harm"),
                 new Event.TargetChanged(fraud, Town.EU, Optional.of(Town.V1), Optional.empty(), "harm")));
         assertThat(actions()).containsExactly("trigger town/" + rollout, "trigger town/fraud/v2");
+    }
+
+    @Test
+    void a_quarantine_of_another_model_does_not_keep_a_rollout_from_calling_people() {
+        var rollout = new RolloutId(town.ulid());
+        tell(List.of(new Event.RegionRolledBack(rollout, Town.AP, false, false, 0, "harm"),
+                new Event.TargetChanged(Town.DIGITS, Town.AP, Optional.of(Town.V2), Optional.empty(), "harm"),
+                new Event.RolloutMoved(rollout, Rollout.State.ROLLING_BACK, "harm"),
+                new Event.VersionQuarantined(new ModelName("fraud"), Town.V3, "harm")));
+        assertThat(actions()).contains("trigger town/" + rollout);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "x"})
+    void a_long_summary_is_cut_between_characters_and_keeps_its_end(String odd) {
+        tell(List.of(new Event.RolloutMoved(new RolloutId(town.ulid()), Rollout.State.ROLLING_BACK,
+                odd + Character.toString(0x1F525).repeat(499) + odd + "; ap-south serves nothing")));
+        assertThat(told.getFirst().getJsonObject("payload").getString("summary"))
+                .matches("digits v2 is rolled back: x?\\x{1F525}+…\\x{1F525}+x?; ap-south serves nothing")
+                .hasSizeLessThanOrEqualTo(1_024);
     }
 }
