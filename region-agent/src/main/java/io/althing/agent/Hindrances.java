@@ -27,8 +27,6 @@ final class Hindrances {
     private static final int USERS_PER_REPLACED = 10;
     private static final int COPIES_PER_LATE = 100;
     private static final int FEW = 10;
-    private static final Set<AnalysisState.Finding> UNDECIDED = Set.of(AnalysisState.Finding.CONTINUE,
-            AnalysisState.Finding.INCONCLUSIVE, AnalysisState.Finding.NO_DATA);
 
     private final RolloutAnalysis.Matter matter;
     /** The versions whose latest answers had no latencies; a check without answers changes nothing. */
@@ -44,7 +42,7 @@ final class Hindrances {
     private Optional<Duration> lastBucket = Optional.empty();
     private boolean used;
     private boolean counted;
-    private boolean restarted;
+    private boolean lostValues;
 
     Hindrances(RolloutAnalysis.Matter matter, LabelTrust labels) {
         this.matter = matter;
@@ -78,22 +76,32 @@ final class Hindrances {
         return counted && !used;
     }
 
-    /** @param interrupted whether the step goes on after a restart */
-    void newStep(boolean interrupted) {
+    void newStep() {
         canaryInStep = Visits.Count.NONE;
-        restarted = interrupted;
     }
 
-    /** What an undecided step adds to its reason if a business metric has few users after a restart; else nothing. */
-    String lostValues(AnalysisState.Finding found, List<MetricCounts> ofStep) {
-        return Gating.metrics(matter.policy()).stream()
-                .filter(rule -> restarted && UNDECIDED.contains(found))
-                .filter(rule -> MetricNames.source(rule) == MetricNames.Source.BUSINESS)
-                .filter(rule -> ofStep.stream().noneMatch(counts -> counts.metric().equals(rule.name())
-                        && counts.canary().n() >= matter.policy().analysis().minSampleSize()))
-                .findFirst().map(rule -> "; the agent has restarted, so users whose " + rule.name()
-                        + " was awaited then are no evidence for it: if no new users come, start the rollout again")
-                .orElse("");
+    /** The analysis goes on after a restart. Most of the users lost then are no evidence in later steps either. */
+    void resumed() {
+        lostValues = Gating.needs(matter.policy(), MetricNames.Source.BUSINESS);
+    }
+
+    /** What the figures lack since a restart, for people. */
+    Optional<String> lostFigures() {
+        return Optional.of("business metrics lack the users awaited at a restart").filter(note -> lostValues);
+    }
+
+    /** What the reason adds after a restart, until the canary has failed or each business metric is proven. */
+    String lostValues(AnalysisState.Finding found) {
+        boolean open = switch (found) {
+            case NONE, ROLLBACK, INVALID -> false;
+            case CONTINUE, INCONCLUSIVE, NO_DATA, PARTIAL, DOUBTFUL -> true;
+            case PROMOTE -> Gating.metrics(matter.policy()).stream().anyMatch(
+                    rule -> MetricNames.source(rule) == MetricNames.Source.BUSINESS && rule.promoteWithin().isEmpty());
+        };
+        return lostValues && open
+                ? "; the agent has restarted, so users whose values were awaited then are no evidence for business"
+                        + " metrics: if too few others come, start the rollout again"
+                : "";
     }
 
     private Optional<String> hiddenFailures() {

@@ -10,13 +10,18 @@ import java.util.stream.Stream;
 
 /** A metric's difference between the two versions, as people read it. */
 final class MetricWords {
+    /** The registry refuses the report of a passed step with more characters. */
+    private static final int LONGEST = 1_000;
+
     private MetricWords() {}
 
-    /** What each metric shows and how sure that is, then what else was seen. */
-    static String figures(List<AgentStatus.Metric> metrics, Optional<String> more) {
+    /** What each metric shows and how sure that is, then what else was seen; as many as fit after the caveat. */
+    static String figures(Optional<String> caveat, List<AgentStatus.Metric> metrics, Optional<String> more) {
         Stream<String> seen = metrics.stream()
                 .flatMap(metric -> metric.effect().stream().map(effect -> difference(metric.rule(), effect)));
-        return Stream.concat(seen, more.stream()).collect(Collectors.joining("; "));
+        String all = Stream.concat(caveat.stream(), Stream.concat(seen, more.stream()))
+                .collect(Collectors.joining("; "));
+        return all.length() <= LONGEST ? all : all.substring(0, all.lastIndexOf("; ", LONGEST));
     }
 
     /** For example {@code accuracy +0.41 points (-0.20 to +1.02)} or {@code latency_p95 x1.03 (0.98 to 1.09)}. */

@@ -139,6 +139,7 @@ final class RolloutAnalysis {
             analysis.note(analysis.analysis.again(memory.checks().getLast(), memory.at().orElse(Instant.EPOCH)));
         }
         analysis.time.resume(memory.at());
+        analysis.hindrances.resumed();
         analysis.interrupted = memory.running();
         memory.running().flatMap(Running::absent).ifPresent(analysis.absence::resume);
         return analysis;
@@ -178,7 +179,7 @@ final class RolloutAnalysis {
                         ? interrupted.flatMap(Running::watchedMillis).map(Duration::ofMillis).orElse(lasted)
                         : Duration.ZERO);
         interrupted = Optional.empty();
-        hindrances.newStep(goesOn);
+        hindrances.newStep();
         step = newStep;
         judgeAsIn(step);
         weight = newWeight;
@@ -324,11 +325,12 @@ final class RolloutAnalysis {
                                 : Optional.empty())
                         .map(why -> why + "; ").orElse("")
                         + last.map(check -> check.verdict().reason()).orElse("no check yet")
-                        + hindrances.lostValues(found, ofLastStep),
+                        + hindrances.lostValues(found),
                 ofStep.map(Check.Totals::stepCanary).orElse(0L),
                 ofStep.map(Check.Totals::stepStable).orElse(0L),
                 last.filter(check -> check.verdict() instanceof Verdict.Rollback back && !back.critical()).isPresent(),
-                MetricWords.figures(metrics(), mirrored), !entered() || explored().isPresent() ? chosen : weight,
+                MetricWords.figures(hindrances.lostFigures(), metrics(), mirrored),
+                !entered() || explored().isPresent() ? chosen : weight,
                 signals, finding(true),
                 lasted, time.stepLasted(), time.watchedEarlier(), time.unseen());
     }

@@ -7,6 +7,7 @@ import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.Measured;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Users whose requests a restart has lost are no evidence for business metrics, whether they come back or not. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ReturningBuyersTest {
+    private static final String ERRORS = "{name: error_rate, kind: rate, bad: increase, promoteWithin: {absolute: 0.1}}";
     private static final String REVENUE = "{name: value, kind: mean, cap: 50, bad: decrease, labelWindow: 1m}";
 
     private final List<String> regular = named("regular", 2_000);
@@ -62,8 +64,50 @@ class ReturningBuyersTest {
         AnalysisState waiting = users.check();
         assertThat(waiting.stepCanary()).isZero();
         assertThat(waiting.words()).contains("has restarted", "start the rollout again");
+    }
 
-        named("new", 300).forEach(user -> users.value(users.ask(user), 20));
-        assertThat(users.check().words()).doesNotContain("restart");
+    @Test
+    void a_step_that_passes_without_the_lost_users_says_so_in_its_reason_and_its_figures() {
+        var users = new JudgedUsers("{abTest: {}}", ERRORS + ", " + REVENUE.replace("1m", "1h"));
+        users.step(0, 2_500);
+        for (List<String> half : List.of(regular.subList(0, 1_000), regular.subList(1_000, 2_000))) {
+            half.forEach(user -> users.value(users.ask(user), users.onCanary(user) ? 0 : 20));
+            assertThat(users.check().figures()).doesNotContain("restart");
+        }
+        users.restart(2_500);
+        users.goesOn();
+        regular.forEach(users::ask);
+
+        AnalysisState passed = users.check();
+        assertThat(passed.finding()).isEqualTo(AnalysisState.Finding.PROMOTE);
+        assertThat(passed.words()).contains("has restarted");
+        assertThat(passed.figures()).contains("restart");
+    }
+
+    @Test
+    void the_figures_of_many_metrics_fit_into_the_report_of_a_passed_step() {
+        String many = IntStream.range(0, 20)
+                .mapToObj(each -> REVENUE.replace("value", "revenue_of_customer_segment_" + each))
+                .collect(Collectors.joining(", "));
+        JudgedUsers users = restarted(ERRORS + ", " + many, 1);
+        users.goesOn();
+        named("new", 1_000).forEach(users::ask);
+
+        assertThat(users.check().figures()).hasSizeBetween(900, 1_000).contains("restart", "error_rate").endsWith(")");
+    }
+
+    @Test
+    void the_restart_is_named_until_the_metric_is_proven_also_in_later_steps() {
+        JudgedUsers users = restarted(REVENUE.replace("bad:", "promoteWithin: {relative: 0.05}, bad:"), 1);
+        users.goesOn();
+        named("new", 150).forEach(user -> users.value(users.ask(user), 20));
+        assertThat(users.check().words()).contains("not yet shown", "has restarted");
+
+        users.step(1, 2_600);
+        regular.forEach(user -> users.value(users.ask(user), 20));
+        assertThat(users.check().words()).contains("not yet shown", "has restarted");
+
+        named("later", 20_000).forEach(user -> users.value(users.ask(user), 20));
+        assertThat(users.check().words()).contains("within its margin").doesNotContain("restart");
     }
 }
