@@ -130,9 +130,7 @@ final class RolloutAnalysis {
         if (!memory.rollout().equals(matter.rollout())) {
             throw new IllegalArgumentException("the memory is of rollout " + memory.rollout());
         }
-        CanarySettings settings = matter.settings();
-        RolloutAnalysis analysis = new RolloutAnalysis(matter,
-                CanaryAnalysis.restore(settings, memory.analysis().bytes()),
+        var analysis = new RolloutAnalysis(matter, CanaryAnalysis.restore(matter.settings(), memory.analysis().bytes()),
                 memory.checks(), memory.earlierChecks(), memory.labels());
         if (!memory.checks().isEmpty()) {
             analysis.judgeAsIn(memory.checks().getLast().step());
