@@ -1,21 +1,25 @@
 package io.althing.agent;
 
 import io.althing.agent.plan.AnalysisState;
+import io.althing.agent.plan.Gating;
+import io.althing.canary.Arm;
+import io.althing.canary.Check;
 import io.althing.canary.Level;
 import io.althing.canary.MetricCounts;
+import io.althing.canary.StepStart;
 import io.althing.policy.AnalysisSettings;
+import io.althing.registry.MetricNames;
+import io.althing.registry.MetricRule;
+import io.althing.registry.RegionPolicy;
+import io.althing.registry.rules.Policies;
+import io.althing.telemetry.ArmWindow;
+import io.althing.telemetry.ArmWindows;
+import io.althing.telemetry.Visits;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.althing.registry.MetricNames;
-import io.althing.registry.MetricRule;
-import io.althing.telemetry.Visits;
-import io.althing.telemetry.ArmWindows;
-import io.althing.agent.plan.Gating;
-import io.althing.canary.Arm;
-import io.althing.telemetry.ArmWindow;
-import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -43,6 +47,8 @@ final class Hindrances {
     private boolean used;
     private boolean counted;
     private boolean lostValues;
+    /** So many users the canary had in this step before a restart, up to {@code minSampleSize}. */
+    private long toReplace;
 
     Hindrances(RolloutAnalysis.Matter matter, LabelTrust labels) {
         this.matter = matter;
@@ -76,8 +82,25 @@ final class Hindrances {
         return counted && !used;
     }
 
-    void newStep() {
+    /** @param interrupted the last check, if the step goes on after a restart */
+    void newStep(int step, Optional<Check> interrupted) {
         canaryInStep = Visits.Count.NONE;
+        boolean compares = PolicyTraits.step(matter.policy(), step, RegionPolicy.Step.Mirror.class).isEmpty()
+                && Policies.weightAt(matter.policy(), step) < StepStart.FULL;
+        toReplace = interrupted.filter(check -> compares)
+                .map(check -> Math.min(check.totals().stepCanary(), matter.policy().analysis().minSampleSize()))
+                .orElse(0L);
+    }
+
+    /** A business metric without a margin asks for no proof, so its step would pass unjudged once a restart has lost its users. */
+    Optional<String> lostUsers(Check.Totals totals) {
+        return Gating.metrics(matter.policy()).stream()
+                .filter(rule -> MetricNames.source(rule) == MetricNames.Source.BUSINESS
+                        && rule.labelWindowMillis().isPresent() && rule.promoteWithin().isEmpty())
+                .flatMap(rule -> totals.cumulative().stream().filter(counts -> counts.metric().equals(rule.name())))
+                .filter(counts -> counts.canary().n() < toReplace).findFirst()
+                .map(counts -> counts.metric() + " is known of " + counts.canary().n()
+                        + " of the canary's users, and needs " + toReplace);
     }
 
     /** The analysis goes on after a restart. Most of the users lost then are no evidence in later steps either. */

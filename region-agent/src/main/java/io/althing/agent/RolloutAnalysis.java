@@ -177,7 +177,7 @@ final class RolloutAnalysis {
                         ? interrupted.flatMap(Running::watchedMillis).map(Duration::ofMillis).orElse(lasted)
                         : Duration.ZERO);
         interrupted = Optional.empty();
-        hindrances.newStep();
+        hindrances.newStep(newStep, last.filter(check -> goesOn));
         step = newStep;
         judgeAsIn(step);
         weight = newWeight;
@@ -365,6 +365,7 @@ final class RolloutAnalysis {
     /** Why nothing goes forward by what is known; empty if it may. */
     Optional<String> lacking() {
         return hindrances.first(analysis::ofStep).or(analysis::cutAtZero).or(analysis::offGrid)
+                .or(() -> last.map(Check::totals).flatMap(hindrances::lostUsers))
                 .or(() -> last.filter(check -> current).map(Check::totals).flatMap(absence::lacking));
     }
 

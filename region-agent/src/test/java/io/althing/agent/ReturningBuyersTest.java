@@ -6,6 +6,7 @@ import io.althing.agent.plan.AnalysisState;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.Measured;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -67,7 +68,7 @@ class ReturningBuyersTest {
     }
 
     @Test
-    void a_step_that_passes_without_the_lost_users_says_so_in_its_reason_and_its_figures() {
+    void a_metric_without_a_margin_holds_its_step_up_until_new_users_have_replaced_the_lost_ones() {
         var users = new JudgedUsers("{abTest: {}}", ERRORS + ", " + REVENUE.replace("1m", "1h"));
         users.step(0, 2_500);
         for (List<String> half : List.of(regular.subList(0, 1_000), regular.subList(1_000, 2_000))) {
@@ -78,10 +79,34 @@ class ReturningBuyersTest {
         users.goesOn();
         regular.forEach(users::ask);
 
+        AnalysisState waiting = users.check();
+        assertThat(waiting.finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
+        assertThat(waiting.words()).startsWith("value is known of 0 of the canary's users, and needs 20");
+
+        named("new", 200).forEach(user -> users.value(users.ask(user), 20));
+        users.passes(Duration.ofHours(1));
         AnalysisState passed = users.check();
         assertThat(passed.finding()).isEqualTo(AnalysisState.Finding.PROMOTE);
         assertThat(passed.words()).contains("has restarted");
         assertThat(passed.figures()).contains("restart");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1m, 2000, false", "1m, 12, false", "1h, 0, false", "1h, 2000, true"})
+    void a_restart_holds_nothing_up_if_it_lost_nobody_or_the_step_sends_copies(String window, int count,
+            boolean copies) {
+        var users = new JudgedUsers(
+                copies
+                        ? "{canary: {steps: [{mirror: 25}, {pause: {duration: 1m}}, {setWeight: 100}]}}"
+                        : "{abTest: {}}",
+                ERRORS + ", " + REVENUE.replace("1m", window));
+        users.step(0, 2_500, copies);
+        regular.subList(0, count).forEach(user -> users.value(users.ask(user), 20));
+        users.check();
+        users.restart(2_500);
+        users.goesOn();
+
+        assertThat(users.check().finding()).isNotEqualTo(AnalysisState.Finding.PARTIAL);
     }
 
     @Test
