@@ -34,7 +34,7 @@ final class StatusCommand implements Callable<Integer> {
         boolean well = true;
         boolean answered = false;
         for (ApiClient.Place place : client.places()) {
-            JsonNode status = ask(client.only(place.region()));
+            JsonNode status = ask(client, place);
             ObjectNode node = nodes.addObject().put("region", place.region()).put("api", place.api().toString())
                     .set("status", status);
             if (!status.has("error")) {
@@ -53,10 +53,14 @@ final class StatusCommand implements Callable<Integer> {
         return !answered ? ExitCode.UNREACHABLE : well ? ExitCode.OK : ExitCode.REFUSED;
     }
 
-    private static JsonNode ask(ApiClient region) {
+    private static JsonNode ask(ApiClient client, ApiClient.Place place) {
         try {
-            return region.need(ApiRequest.get("/v1/cluster?consistency=local")).json();
+            return client.only(place.region()).need(ApiRequest.get("/v1/cluster?consistency=local")).json();
         } catch (UserError e) {
+            Optional<String> cause = place.causeIn(e);
+            if (cause.isPresent()) {
+                return JsonNodes.object().put("error", "cannot be reached").put("cause", cause.get());
+            }
             ObjectNode failed = JsonNodes.object().put("error", e.text().lines().findFirst().orElse(""));
             return e instanceof ApiProblemException said && said.problem().status() < SERVER_ERRORS
                     ? failed.put("refused", true)
@@ -88,6 +92,9 @@ final class StatusCommand implements Callable<Integer> {
         }
         table.print(cluster.out(), "no regions");
         for (JsonNode node : nodes) {
+            if (node.path("status").has("cause")) {
+                cluster.out().println(Views.text(node, "region") + ": " + Views.text(node.path("status"), "cause"));
+            }
             long ahead = node.path("clockAheadMillis").asLong();
             if (ahead != 0) {
                 cluster.out().println("The clock of " + Views.text(node.path("status"), "node") + " is "

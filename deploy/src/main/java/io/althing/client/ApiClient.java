@@ -14,12 +14,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
+import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -62,7 +64,17 @@ public final class ApiClient {
      *
      * @param api base of its API, without a slash at the end
      */
-    public record Place(String region, URI api) {}
+    public record Place(String region, URI api) {
+        /** Why it could not be reached, if that is part of the error. */
+        public Optional<String> causeIn(UserError error) {
+            return error.text().lines().filter(line -> line.startsWith(label()))
+                    .map(line -> line.substring(label().length())).findFirst();
+        }
+
+        private String label() {
+            return "  " + region + " at " + api + ": ";
+        }
+    }
 
     /** @param places in the order in which they are asked; at least one */
     public ApiClient(List<Place> places, Optional<String> token) {
@@ -212,11 +224,16 @@ public final class ApiClient {
     }
 
     private static String why(Place place, IOException failure) {
-        return "\n  " + place.region() + " at " + place.api() + ": " + switch (failure) {
-            case ConnectException nobody -> "nobody listens";
+        return "\n" + place.label() + switch (failure) {
+            case ConnectException nobody -> isUnresolved(nobody) ? "the host's name is not known" : "nobody listens";
             case HttpTimeoutException late -> "no answer in time";
             default -> failure.getMessage();
         };
+    }
+
+    private static boolean isUnresolved(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(UnresolvedAddressException.class::isInstance);
     }
 
     /**

@@ -65,6 +65,17 @@ class ReadsInTroubleTest {
     }
 
     @Test
+    void status_says_why_a_region_cannot_be_reached() {
+        us.answer("GET /v1/cluster?consistency=local", 200, "{\"leader\": \"us-1\"}");
+        eu.answer("GET /v1/cluster?consistency=local", 200, "<html>");
+
+        assertThat(run("status")).isEqualTo(ExitCode.REFUSED);
+        assertThat(said.toString()).contains("eu-west: the answer is a web page").doesNotContain("no region can");
+        assertThat(run("status", "-o", "json")).isEqualTo(ExitCode.REFUSED);
+        assertThat(said.toString()).contains("the answer is a web page").doesNotContain("no region can");
+    }
+
+    @Test
     void an_old_answer_is_shown_with_its_age_if_no_region_knows_better() {
         us.stalenessMillis = 60_000;
         eu.close();
