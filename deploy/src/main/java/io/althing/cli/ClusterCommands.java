@@ -7,7 +7,9 @@ import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.TextTable;
+import io.althing.client.Trouble;
 import io.althing.client.UserError;
+import io.althing.local.ClusterHome;
 import io.althing.node.ConfigException;
 import io.althing.node.MachinePort;
 import io.althing.registry.Genesis;
@@ -66,8 +68,7 @@ final class ClusterCommands {
 
     @Command(description = "Remove a member. Its name can never be used again.")
     int remove(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "NODE") NodeId node,
-            @Option(names = "--accept-loss", description = "also if it is the last node with the files of a version") boolean acceptLoss)
-            throws IOException {
+            @Option(names = "--accept-loss", description = "also if it is the last node with the files of a version") boolean acceptLoss) {
         var members = new Members(cluster, "admin");
         List<Genesis.Member> before = members.all();
         Optional<Genesis.Member> gone = before.stream().filter(member -> member.node().equals(node)).findFirst();
@@ -89,16 +90,28 @@ final class ClusterCommands {
                 cluster.progress("warning: no node that answers cosigns the audit log for " + region
                         + ". Give one keys/" + region + ".cosigner.key as `audit.cosigner`; see deploy/AUDIT.md");
             }
-            if (!left.isEmpty()) {
-                cluster.directory().move(gone.get(), left.getFirst(), Set.of(MachinePort.API));
-            }
-            for (Genesis.Member other : left) {
-                if (Files.exists(cluster.directory().machine(other.node()).resolve("agent.json"))) {
-                    cluster.directory().move(gone.get(), other, Set.of(MachinePort.GATEWAY, MachinePort.OPERATIONS));
-                }
-            }
+            moveAddresses(cluster, gone.get(), left);
         }
         return done(cluster, answer);
+    }
+
+    /** The node is removed by now, so a file that cannot be written fails nothing. */
+    private static void moveAddresses(ClusterOptions cluster, Genesis.Member gone, List<Genesis.Member> left) {
+        ClusterHome home = cluster.directory();
+        try {
+            if (!left.isEmpty()) {
+                home.move(gone, left.getFirst(), Set.of(MachinePort.API));
+            }
+            for (Genesis.Member other : left) {
+                if (Files.exists(home.machine(other.node()).resolve("agent.json"))) {
+                    home.move(gone, other, Set.of(MachinePort.GATEWAY, MachinePort.OPERATIONS));
+                }
+            }
+        } catch (IOException e) {
+            cluster.progress("warning: " + home.endpoints() + " still names " + gone.node()
+                    + "; write the addresses of another node of "
+                    + gone.region() + " there. The file could not be replaced: " + Trouble.with(e));
+        }
     }
 
     /** False also without the directory of {@code althing cluster init}, since single nodes cannot be asked then. */

@@ -68,7 +68,7 @@ record Waves(ClusterOptions cluster, Members members) {
         }
     }
 
-    /** Proposes the edited text. It replaces {@code global.yaml} only if that file has no changes of its own. */
+    /** Proposes the edited text. It replaces {@code global.yaml} only if that file has no changes of its own, and is no link: a changed checkout would stop {@code git pull}. */
     void change(UnaryOperator<String> edit) throws IOException {
         Optional<String> before = members.find(PATH).map(this::text);
         Optional<String> after = before.map(edit);
@@ -76,7 +76,8 @@ record Waves(ClusterOptions cluster, Members members) {
             return;
         }
         Path own = cluster.home().resolve("global.yaml");
-        boolean follows = !Files.exists(own) || List.of(before, after).contains(Optional.of(EditedText.read(own)));
+        boolean follows = !Files.isSymbolicLink(own)
+                && (!Files.exists(own) || List.of(before, after).contains(Optional.of(EditedText.read(own))));
         Path file = follows ? own : own.resolveSibling("global.proposed.yaml");
         JsonNodes.writeAtomically(file, after.orElseThrow(), false);
         GlobalPolicyProposal.ensure(members.client(), file);

@@ -102,11 +102,19 @@ public record Endpoints(String cluster, List<RegionEndpoint> regions,
 
     /** Writes the file so that a reader sees the old one or the new one. */
     public void write(Path file) throws IOException {
+        JsonNodes.writeAtomically(file, textAt(file), false);
+    }
+
+    /** The same for a file that was read before: a symbolic link stays one. */
+    public void rewrite(Path file) throws IOException {
+        JsonNodes.writeAtomically(file.toRealPath(), textAt(file), false);
+    }
+
+    private String textAt(Path file) throws IOException {
         Path here = file.toAbsolutePath().resolveSibling("");
         Endpoints movable = new Endpoints(cluster, regions, control, authorities.map(Path::of)
                 .map(named -> named.startsWith(here) ? here.relativize(named) : named).map(Path::toString));
-        JsonNodes.writeAtomically(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsString(movable) + "\n",
-                false);
+        return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(movable) + "\n";
     }
 
     /** @throws UserError if there is no such region */

@@ -114,7 +114,7 @@ public record ClusterHome(Path endpoints) {
         Endpoints now = Endpoints.read(endpoints);
         var next = new Endpoints(now.cluster(), regions.toList(), now.control(), now.authorities());
         if (!next.equals(now)) {
-            next.write(endpoints);
+            next.rewrite(endpoints);
         }
     }
 }

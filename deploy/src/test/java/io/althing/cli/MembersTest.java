@@ -205,6 +205,47 @@ class MembersTest {
         }
     }
 
+    @Test
+    void links_to_files_that_are_kept_elsewhere_stay_links(@TempDir Path town, @TempDir Path shared) throws Exception {
+        try (var us = new FakeRegion("us"); var eu = new FakeRegion("eu")) {
+            ClusterHome home = founded(town, us);
+            KeyFiles.create(home.key("eu"));
+            list(home, us.endpoint(), eu.endpoint());
+            String policy = Files.readString(town.resolve("global.yaml")).replace("[us]", "[us, eu]");
+            Files.writeString(town.resolve("global.yaml"), policy);
+            for (String name : List.of("endpoints.json", "global.yaml")) {
+                Files.createSymbolicLink(town.resolve(name), Files.move(town.resolve(name), shared.resolve(name)));
+            }
+            us.answer("GET /v1/policies/global", 200, "{\"file\": \"f\"}").answer("GET /v1/blobs/f", 200, policy)
+                    .answer("PUT /v1/policies/global", 200, "{}");
+
+            String said = run("region remove eu --reason over --timeout 0 --token secret --target " + home.endpoints());
+
+            assertThat(home.endpoints()).isSymbolicLink();
+            assertThat(Endpoints.read(shared.resolve("endpoints.json")).regions()).containsExactly(us.endpoint());
+            assertThat(town.resolve("global.yaml")).isSymbolicLink().hasContent(policy);
+            assertThat(said).contains("proposed " + town.resolve("global.proposed.yaml"));
+        }
+    }
+
+    @Test
+    void a_removal_has_succeeded_even_if_endpoints_json_cannot_be_written(@TempDir Path town) throws Exception {
+        try (var us = new FakeRegion("us"); var second = new FakeRegion("us")) {
+            founded(town, us);
+            String region = record(us).replace("}]",
+                    "}, {\"node\": \"us-2\", \"peer\": \"" + member("us-2", second).peer() + "\"}]");
+            us.answer("GET /v1/regions", 200, "{\"items\": [" + region + "]}").answer("GET /v1/regions/us", 200, region)
+                    .answer("DELETE /v1/cluster/members/us-1", 200, "{}");
+            var home = new ClusterHome(town.resolve("endpoints.json"));
+            list(home, us.endpoint());
+            // permissions would not stop root
+            Files.createDirectories(town.resolve("endpoints.json.new/in the way"));
+
+            assertThat(run("cluster remove us-1 --token secret --target " + home.endpoints()))
+                    .contains("endpoints.json still names us-1", "done").doesNotContain("should not happen");
+        }
+    }
+
     private static Genesis.Member member(String node, FakeRegion at) {
         return new Genesis.Member(new NodeId(node), new Region(at.name),
                 "127.0.0.1:" + (at.endpoint().api().getPort() - 1));
