@@ -75,6 +75,32 @@ tests:
             exp_annotations:
               summary: digits refuses 100% of its requests at a
               runbook: "deploy/monitoring/README.md#althingmodelrefusescallers"
+  - name: models that are busy for all, not loaded, busy for a few, and loaded after three minutes
+    interval: 15s
+    input_series:
+      - {series: 'althing_gateway_turned_away_total{instance="a", model="busy"}', values: '0+10x60'}
+      - {series: 'althing_gateway_requests_total{instance="a", model="busy", version="v1", arm="stable"}', values: '7x60'}
+      - {series: 'althing_gateway_refused_total{instance="a", model="busy", version="v1", arm="stable"}', values: '0x60'}
+      - {series: 'althing_gateway_turned_away_total{instance="a", model="unloaded"}', values: '0+10x60'}
+      - {series: 'althing_gateway_turned_away_total{instance="a", model="chat"}', values: '0+1x60'}
+      - {series: 'althing_gateway_requests_total{instance="a", model="chat", version="v1", arm="stable"}', values: '0+10x60'}
+      - {series: 'althing_gateway_refused_total{instance="a", model="chat", version="v1", arm="stable"}', values: '0x60'}
+      - {series: 'althing_gateway_turned_away_total{instance="b", model="chat"}', values: '0+10x12 120x48'}
+      - {series: 'althing_gateway_requests_total{instance="b", model="chat", version="v1", arm="stable"}', values: '_x12 0+10x48'}
+      - {series: 'althing_gateway_refused_total{instance="b", model="chat", version="v1", arm="stable"}', values: '_x12 0x48'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: AlthingModelTurnsCallersAway, exp_alerts: []}
+      - eval_time: 6m
+        alertname: AlthingModelTurnsCallersAway
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a, model: busy}
+            exp_annotations:
+              summary: busy turns most of its callers away at a
+              runbook: "deploy/monitoring/README.md#althingmodelturnscallersaway"
+          - exp_labels: {severity: critical, instance: a, model: unloaded}
+            exp_annotations:
+              summary: unloaded turns most of its callers away at a
+              runbook: "deploy/monitoring/README.md#althingmodelturnscallersaway"
   - name: a node without a quorum, stopped, full, with a wrong clock, with a certificate that ends, and alone with its audit log
     interval: 15s
     input_series:

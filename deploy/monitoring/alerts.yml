@@ -38,6 +38,17 @@ groups:
         annotations:
           summary: "{{ $labels.model }} refuses {{ $value | humanizePercentage }} of its requests at {{ $labels.instance }}"
           runbook: "deploy/monitoring/README.md#althingmodelrefusescallers"
+      # A model that was never loaded has no series of requests, hence the `or`.
+      - alert: AlthingModelTurnsCallersAway
+        expr: >-
+          sum by (instance, model) (rate(althing_gateway_turned_away_total[5m])) > (
+            sum by (instance, model) (rate(althing_gateway_requests_total[5m]) + rate(althing_gateway_refused_total[5m]))
+            or 0 * sum by (instance, model) (althing_gateway_turned_away_total))
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.model }} turns most of its callers away at {{ $labels.instance }}"
+          runbook: "deploy/monitoring/README.md#althingmodelturnscallersaway"
       - alert: AlthingNoQuorum
         expr: althing_leader_silence_seconds > 10
         for: 15s

@@ -88,4 +88,9 @@ final class GuardedObserver implements TrafficObserver {
     public void overloaded(ModelName model) {
         tell(observer::overloaded, model);
     }
+
+    @Override
+    public void turnedAway(ModelName model) {
+        tell(observer::turnedAway, model);
+    }
 }

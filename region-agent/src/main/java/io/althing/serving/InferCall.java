@@ -104,6 +104,7 @@ final class InferCall {
     private void route() {
         ModelRoute now = shared.routes.get(path.model());
         if (now == null && shared.gateway.loads(path.model())) {
+            shared.parts.observer().turnedAway(new ModelName(path.model()));
             error(503, ModelPages.loading(path));
             return;
         }

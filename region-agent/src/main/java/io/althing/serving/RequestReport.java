@@ -1,5 +1,6 @@
 package io.althing.serving;
 
+import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
 import io.althing.serving.HostedVersion.Outcome;
 import java.util.Map;
@@ -205,6 +206,9 @@ final class RequestReport {
 
     private void tell(boolean failed, Optional<VersionId> servedBy, Optional<String> prediction, Measures measures,
             boolean counts, long nanos) {
+        if (servedBy.isEmpty() && !counts && !refused) {
+            shared.parts.observer().turnedAway(new ModelName(placement.model()));
+        }
         observer.answered(new Answered(facts.key(), facts.unit(), placement.cause(), failed,
                 nanos, servedBy, prediction, facts.name(),
                 measures, new Answered.Part(counts, waited, placement.share(), refused)));

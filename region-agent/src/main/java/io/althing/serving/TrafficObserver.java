@@ -16,6 +16,9 @@ public interface TrafficObserver {
     /** A request was turned away because too many were waiting, before any version was asked. */
     default void overloaded(ModelName model) {}
 
+    /** A request got no answer, and is neither its caller's mistake nor a version's failure: the model was busy, away or not loaded. */
+    default void turnedAway(ModelName model) {}
+
     /** Nobody tells of this arm any more. */
     default void forget(ArmKey key) {}
 
@@ -97,6 +100,12 @@ public interface TrafficObserver {
             public void overloaded(ModelName model) {
                 first.overloaded(model);
                 other.overloaded(model);
+            }
+
+            @Override
+            public void turnedAway(ModelName model) {
+                first.turnedAway(model);
+                other.turnedAway(model);
             }
 
             @Override

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * The gateway's meters: {@code althing_gateway_requests_total}, {@code althing_gateway_errors_total}, {@code althing_gateway_refused_total} and
  * {@code althing_gateway_latency_seconds} by model, version and arm ({@code stable}, {@code canary}, {@code explicit}), and
  * {@code althing_gateway_answering_seconds}, the version's own part of it, with {@link Thinning} and without {@link QuickFailures};
- * {@code althing_gateway_overloaded_total} by model; {@code althing_gateway_mirrored_total} by model, and whether both versions answered the same; {@code althing_traffic_weight}, the share of each version between 0 and 1.
+ * {@code althing_gateway_overloaded_total} and {@code althing_gateway_turned_away_total} by model; {@code althing_gateway_mirrored_total} by model, and whether both versions answered the same; {@code althing_traffic_weight}, the share of each version between 0 and 1.
  * Testers count as {@code explicit}, for they choose their version. Rollouts are not a tag, and of the versions that are no longer loaded only each model's last has
  * series, so that their number stays small.
  */
@@ -169,6 +169,11 @@ public final class TrafficMeters implements TrafficObserver {
     @Override
     public void overloaded(ModelName model) {
         meters.counter("althing.gateway.overloaded", "model", model.value()).increment();
+    }
+
+    @Override
+    public void turnedAway(ModelName model) {
+        meters.counter("althing.gateway.turned.away", "model", model.value()).increment();
     }
 
     @Override

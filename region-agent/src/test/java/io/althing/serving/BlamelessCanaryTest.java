@@ -205,6 +205,7 @@ class BlamelessCanaryTest {
         }
         assertThat(bed.seen()).hasSize(40).noneMatch(seen -> seen.request().failed() || seen.request().counts())
                 .extracting(seen -> seen.key().arm().orElseThrow()).contains(Arm.STABLE, Arm.CANARY);
+        assertThat(bed.turnedAway()).hasSize(40);
     }
 
     @Test
@@ -216,6 +217,7 @@ class BlamelessCanaryTest {
         assertThat(asked()).as("perhaps the caller's mistake").isEqualTo("502");
 
         assertThat(bed.seen()).extracting(seen -> seen.request().failed()).containsExactly(true, false);
+        assertThat(bed.turnedAway()).as("the failure is not counted twice").hasSize(1);
     }
 
     @Test
@@ -229,6 +231,7 @@ class BlamelessCanaryTest {
         assertThat(answer.statusCode()).isEqualTo(503);
         assertThat(GatewayBed.header(answer, "retry-after")).isEqualTo("1");
         assertThat(bed.seen()).hasSize(11).noneMatch(seen -> seen.request().failed() || seen.request().counts());
+        assertThat(bed.turnedAway()).as("only the last caller has no answer").containsExactly(DIGITS);
     }
 
     @Test

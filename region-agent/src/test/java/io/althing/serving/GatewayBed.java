@@ -1,5 +1,6 @@
 package io.althing.serving;
 
+import io.althing.registry.ModelName;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.URI;
@@ -26,6 +27,7 @@ final class GatewayBed implements AutoCloseable {
     private final FakeModels models = new FakeModels();
     private final MemoryFences fences = new MemoryFences();
     private final List<Seen> seen = new CopyOnWriteArrayList<>();
+    private final List<ModelName> turnedAway = new CopyOnWriteArrayList<>();
     private final GatewaySettings settings;
     private final Gateway gateway;
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -55,6 +57,11 @@ final class GatewayBed implements AutoCloseable {
 
             @Override
             public void routed(ActualWeights actual) {}
+
+            @Override
+            public void turnedAway(ModelName model) {
+                turnedAway.add(model);
+            }
         };
     }
 
@@ -79,6 +86,10 @@ final class GatewayBed implements AutoCloseable {
 
     List<Seen> seen() {
         return seen;
+    }
+
+    List<ModelName> turnedAway() {
+        return turnedAway;
     }
 
     int port() {

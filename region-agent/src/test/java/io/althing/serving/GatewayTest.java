@@ -87,6 +87,7 @@ class GatewayTest {
             restarted.apply(new RouteTarget(DIGITS, 2, Optional.empty(), Optional.empty()));
             assertThat(http.send(request, HttpResponse.BodyHandlers.ofString()).statusCode())
                     .as("it was withdrawn").isEqualTo(404);
+            assertThat(bed.turnedAway()).containsExactly(DIGITS);
         }
     }
 

@@ -8,6 +8,7 @@ import io.althing.registry.VersionId;
 import io.althing.serving.Answered;
 import io.althing.serving.ArmKey;
 import io.althing.serving.Measures;
+import io.althing.serving.TrafficObserver;
 import io.althing.serving.TrafficSplit.Cause;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -72,5 +73,13 @@ class TrafficMetersTest {
         assertThat(meters.scrape()).contains(
                 "althing_gateway_refused_total{arm=\"stable\",model=\"chat\",version=\"v1\"} 1.0",
                 "althing_gateway_requests_total{arm=\"stable\",model=\"chat\",version=\"v1\"} 0.0");
+    }
+
+    @Test
+    void callers_who_are_turned_away_are_counted_for_a_model_that_was_never_loaded() {
+        var meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        TrafficObserver.none().and(new TrafficMeters(meters)).turnedAway(new ModelName("chat"));
+
+        assertThat(meters.scrape()).contains("althing_gateway_turned_away_total{model=\"chat\"} 1.0");
     }
 }
