@@ -102,6 +102,7 @@ public final class Examples {
         int most = Math.min(limit, mostAtOnce);
         int atOnce = model instanceof UpstreamRelay ? 1 : most;
         long quick = BRIEF.toNanos();
+        var busy = new BusyServer(model);
         int from = 0;
         while (from < rows) {
             int to = Math.min(rows, from + atOnce);
@@ -110,7 +111,11 @@ public final class Examples {
             try {
                 model.infer(new InferRequest(Optional.empty(), question(from, to).inputs(),
                         List.copyOf(outputs.keySet()))).forEach(tensor -> answer.put(tensor.name(), tensor));
+                busy.answered();
             } catch (InferenceException e) {
+                if (busy.waitedAfter(e)) {
+                    continue;
+                }
                 if (to - from == 1) {
                     throw e;
                 }

@@ -105,17 +105,34 @@ public record Rehearsal(long requests, long errors, long labelled, long right, l
             throws IOException {
         ObjectNode plain = recorded.deepCopy();
         nullForNaN(plain);
-        Asked first = timed(question(model, plain, number, patience));
+        Asked first = timed(model, question(model, plain, number, patience));
         boolean refused = first.answer().isEmpty() && first.nanos() < patience.toNanos();
         return refused && model instanceof UpstreamRelay && !plain.equals(recorded)
-                ? timed(question(model, recorded, number, patience))
+                ? timed(model, question(model, recorded, number, patience))
                 : first;
     }
 
-    private static Asked timed(Question question) throws IOException {
-        long begin = System.nanoTime();
-        Optional<Optional<String>> answer = answer(question);
-        return new Asked(answer, System.nanoTime() - begin);
+    /**
+     * Has no answer if callers would get none.
+     *
+     * @throws IOException if what runs the model has no time for it or restarts, which says nothing of the version
+     */
+    private static Asked timed(LoadedModel model, Question question) throws IOException {
+        var busy = new BusyServer(model);
+        while (true) {
+            long begin = System.nanoTime();
+            try {
+                Optional<String> prediction = question.ask();
+                return new Asked(Optional.of(prediction), System.nanoTime() - begin);
+            } catch (InferenceException e) {
+                if (e.fault() != InferenceException.Fault.AWAY && e.fault() != InferenceException.Fault.BUSY) {
+                    return new Asked(Optional.empty(), System.nanoTime() - begin);
+                }
+                if (!busy.waitedAfter(e)) {
+                    throw new IOException(e.getMessage(), e);
+                }
+            }
+        }
     }
 
     /** A request that is read and not asked yet. */
@@ -164,22 +181,6 @@ public record Rehearsal(long requests, long errors, long labelled, long right, l
 
     private static IllegalArgumentException faulty(int number, String what, @Nullable Exception cause) {
         return new IllegalArgumentException("line " + number + " of the recorded requests " + what, cause);
-    }
-
-    /**
-     * The prediction, if the answer holds one; empty if there is no answer that callers would get.
-     *
-     * @throws IOException if what runs the model has no time for it or restarts, which says nothing of the version
-     */
-    private static Optional<Optional<String>> answer(Question question) throws IOException {
-        try {
-            return Optional.of(question.ask());
-        } catch (InferenceException e) {
-            if (e.fault() == InferenceException.Fault.AWAY || e.fault() == InferenceException.Fault.BUSY) {
-                throw new IOException(e.getMessage(), e);
-            }
-            return Optional.empty();
-        }
     }
 
     /** The figure of a metric as a policy names it: a share from 0 to 1, or milliseconds; empty if nothing tells it. */

@@ -24,7 +24,15 @@ final class WarmUp {
         long quickest = Long.MAX_VALUE;
         for (int round = 0; round < ROUNDS && System.nanoTime() - began < LONGEST.toNanos(); round++) {
             long asked = System.nanoTime();
-            model.infer(request);
+            try {
+                model.infer(request);
+            } catch (InferenceException e) {
+                if (e.fault() == Fault.BUSY) {
+                    // it has answered, and these rounds themselves may be what a rate limit turns away
+                    return;
+                }
+                throw e;
+            }
             quickest = Math.min(quickest, System.nanoTime() - asked);
         }
         if (quickest > patience.toNanos()) {
