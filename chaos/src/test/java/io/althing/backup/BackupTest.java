@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.althing.audit.MerkleTree;
 import io.althing.audit.TreeHead;
 import io.althing.audit.TreeReader;
-import io.althing.chaos.cluster.FreePorts;
 import io.althing.checkpoint.TrustVersions;
 import io.althing.client.Tokens;
 import io.althing.codec.Codecs;
@@ -39,6 +38,7 @@ import io.althing.serving.FenceStore;
 import io.althing.store.Consistency;
 import io.althing.store.Ed25519Check;
 import io.althing.store.WriteSet;
+import io.althing.web.FreePorts;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -131,7 +131,7 @@ class BackupTest {
         assertThat(old.applier.coldEntries()).isPositive();
         Manifest backup = take().backup();
         assertThat(backup.summary()).contains("last 3 entries were not cosigned");
-        Member self = Member.parse("new.eu-west@127.0.0.1:" + FreePorts.draw(1).getFirst());
+        Member self = Member.parse("new.eu-west@127.0.0.1:" + FreePorts.one());
         try (Scratch work = Scratch.in(dir); VerifiedState state = backups.state(backup, work)) {
             new Amendments(state, backup, plan("new", Optional.empty(), Town.V2), now).apply(Map.of());
             FirstSnapshot.write(dir.resolve("node"), state.values(), List.of(self));

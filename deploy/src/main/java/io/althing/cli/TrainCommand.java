@@ -6,7 +6,6 @@ import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
-import io.althing.client.UserError;
 import io.althing.demo.DigitsLife;
 import io.althing.files.Trees;
 import io.althing.local.Await;
@@ -30,7 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -57,7 +55,7 @@ final class TrainCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException, ConfigException {
         new NamedDirectory(data).refuse(name -> true, "give --data a new or empty directory, since it is removed");
-        ClusterFiles files = new ClusterFiles(data.toAbsolutePath().normalize(), freePorts());
+        ClusterFiles files = new ClusterFiles(data.toAbsolutePath().normalize(), Ports.free(REGIONS));
         files.prepare("training", UpCommand.policies());
         files.endpointsOf("training").write(files.endpoints());
         List<Thread> processes = new ArrayList<>();
@@ -113,11 +111,5 @@ final class TrainCommand implements Callable<Integer> {
         line.setOut(new PrintWriter(Writer.nullWriter()));
         line.setErr(new PrintWriter(Writer.nullWriter()));
         return line.execute(all);
-    }
-
-    private static Ports freePorts() {
-        return IntStream.iterate(20_000, base -> base < 60_000, base -> base + 100)
-                .mapToObj(base -> new Ports(base, REGIONS)).filter(ports -> ports.taken().isEmpty()).findFirst()
-                .orElseThrow(() -> UserError.usage("no free ports between 20000 and 60000"));
     }
 }

@@ -1,6 +1,7 @@
 package io.althing.local;
 
 import io.althing.registry.Region;
+import io.althing.web.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,6 +34,11 @@ public record Ports(int base, List<Region> regions) {
             throw new IllegalArgumentException("--base-port must be 1024 to " + (HIGHEST - PER_REGION * regions.size())
                     + ", not " + base);
         }
+    }
+
+    /** Ports that nobody listens on, for a short-lived cluster. */
+    public static Ports free(List<Region> regions) {
+        return new Ports(FreePorts.consecutive(PER_REGION * regions.size()), regions);
     }
 
     /** The region's API. */

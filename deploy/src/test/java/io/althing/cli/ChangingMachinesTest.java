@@ -10,10 +10,10 @@ import io.althing.client.Tokens;
 import io.althing.client.UserError;
 import io.althing.local.Await;
 import io.althing.local.GlobalPolicyProposal;
-import io.althing.local.Ports;
 import io.althing.node.EmbeddedNodes;
 import io.althing.registry.Region;
 import io.althing.registry.Sha256;
+import io.althing.web.FreePorts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -36,16 +35,11 @@ class ChangingMachinesTest {
     private static final byte[] FILE = {1, 2, 3};
     private final Path town;
     private final EmbeddedNodes nodes;
-    private final int base = IntStream.iterate(24_300, port -> port + 20).filter(ChangingMachinesTest::isFree)
-            .findFirst().orElseThrow();
+    private final int base = FreePorts.consecutive(50);
 
     ChangingMachinesTest(@TempDir Path town) {
         this.town = town;
         this.nodes = new EmbeddedNodes(town.resolve("machines"));
-    }
-
-    private static boolean isFree(int base) {
-        return new Ports(base, List.of(new Region("a"), new Region("b"), new Region("c"))).taken().isEmpty();
     }
 
     @AfterEach

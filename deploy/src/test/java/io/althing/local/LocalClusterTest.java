@@ -39,7 +39,7 @@ class LocalClusterTest {
     private final ClusterFiles files;
 
     LocalClusterTest(@TempDir Path dir) {
-        this.files = new ClusterFiles(dir, new Ports(27_700, REGIONS));
+        this.files = new ClusterFiles(dir, Ports.free(REGIONS));
     }
 
     @Test

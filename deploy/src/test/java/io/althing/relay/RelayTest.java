@@ -3,10 +3,10 @@ package io.althing.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.althing.web.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
@@ -101,10 +101,7 @@ class RelayTest {
 
     @Test
     void a_target_that_does_not_listen_looks_like_a_reset() throws IOException {
-        int nobody;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            nobody = free.getLocalPort();
-        }
+        int nobody = FreePorts.one();
         try (Relay toNobody = Relay.start(0, new InetSocketAddress(InetAddress.getLoopbackAddress(), nobody))) {
             assertThatThrownBy(() -> {
                 try (Socket socket = connect(toNobody.port())) {

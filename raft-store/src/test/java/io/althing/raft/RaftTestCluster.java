@@ -13,10 +13,8 @@ import io.althing.raft.transport.RaftTransport;
 import io.althing.raft.transport.TlsFiles;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
+import io.althing.web.FreePorts;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -27,12 +25,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
@@ -44,7 +40,6 @@ import java.util.random.RandomGenerator;
 /** A cluster in this process: each node with its own directory and loopback port. */
 public final class RaftTestCluster implements AutoCloseable {
     /** The system may offer a port again as soon as it is let go. */
-    private static final Set<Integer> HANDED_OUT = ConcurrentHashMap.newKeySet();
     public static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final Path root;
@@ -78,7 +73,7 @@ public final class RaftTestCluster implements AutoCloseable {
 
     /** A member on a free loopback port. */
     public static Member member(String name) {
-        return new Member(new NodeId(name), new Region("region-" + name), new HostPort("127.0.0.1", freePort()));
+        return new Member(new NodeId(name), new Region("region-" + name), new HostPort("127.0.0.1", FreePorts.one()));
     }
 
     /** Elections in a few hundred milliseconds. */
@@ -86,25 +81,6 @@ public final class RaftTestCluster implements AutoCloseable {
         return RaftSettings.defaults()
                 .with(new RaftSettings.Timing(Duration.ofMillis(800), Duration.ofMillis(500), Duration.ofSeconds(2),
                         Duration.ofSeconds(2)));
-    }
-
-    /**
-     * A loopback port nobody listens on and that was not handed out before in this process. Below those that Linux gives to outgoing
-     * connections (32768 and up), which could take it before it is listened on.
-     */
-    public static int freePort() {
-        while (true) {
-            int port = ThreadLocalRandom.current().nextInt(12_000, 32_000);
-            try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                if (HANDED_OUT.add(socket.getLocalPort())) {
-                    return socket.getLocalPort();
-                }
-            } catch (BindException inUse) {
-                HANDED_OUT.add(port);
-            } catch (IOException e) {
-                throw new IllegalStateException("no free port", e);
-            }
-        }
     }
 
     public ClusterSeeds genesis() {

@@ -22,6 +22,7 @@ import io.althing.registry.rules.Registry;
 import io.althing.store.Consistency;
 import io.althing.store.Ed25519Check;
 import io.althing.store.StoreStatus;
+import io.althing.web.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -53,7 +54,7 @@ public final class StoreCluster implements AutoCloseable {
     private StoreCluster(Path root, List<Region> regions) {
         this.root = root;
         List<Member> seeds = regions.stream().map(
-                r -> new Member(new NodeId("node-" + r), r, new HostPort("127.0.0.1", RaftTestCluster.freePort())))
+                r -> new Member(new NodeId("node-" + r), r, new HostPort("127.0.0.1", FreePorts.one())))
                 .toList();
         this.genesis = new ClusterSeeds("town", seeds);
     }
@@ -101,7 +102,7 @@ public final class StoreCluster implements AutoCloseable {
     /** Starts a node in another region that is no member yet, as a build of that feature level; it waits to be added. */
     public Member join(Region region, int level) {
         Member joiner = new Member(new NodeId("node-" + region), region,
-                new HostPort("127.0.0.1", RaftTestCluster.freePort()));
+                new HostPort("127.0.0.1", FreePorts.one()));
         build(region, level);
         start(joiner);
         return joiner;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.althing.serving.UpstreamRuntime;
+import io.althing.web.FreePorts;
 import java.io.File;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -35,7 +35,7 @@ class RealServerTest {
     void mlserver_which_tells_no_tensors_is_served_and_its_nan_is_its_own_failure() throws Exception {
         Optional<Path> command = command();
         assumeTrue(command.isPresent(), "no mlserver on the PATH; pip install mlserver to try it");
-        int port = freePort();
+        int port = FreePorts.one();
         Process server = start(command.orElseThrow(), port);
         try {
             URI base = URI.create("http://127.0.0.1:" + port);
@@ -81,7 +81,7 @@ class RealServerTest {
                 .redirectErrorStream(true).redirectOutput(directory.resolve("mlserver.log").toFile());
         server.environment().putAll(Map.of("PYTHONPATH", models.toString(), "PYTHONDONTWRITEBYTECODE", "1",
                 "MLSERVER_HOST", "127.0.0.1", "MLSERVER_HTTP_PORT", Integer.toString(port), "MLSERVER_GRPC_PORT",
-                Integer.toString(freePort()), "MLSERVER_METRICS_PORT", Integer.toString(freePort()),
+                Integer.toString(FreePorts.one()), "MLSERVER_METRICS_PORT", Integer.toString(FreePorts.one()),
                 "MLSERVER_PARALLEL_WORKERS", "0"));
         return server.start();
     }
@@ -100,12 +100,6 @@ class RealServerTest {
                     HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
         } catch (IOException e) {
             return false;
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0)) {
-            return free.getLocalPort();
         }
     }
 }

@@ -2,11 +2,11 @@ package io.althing.telemetry;
 
 import com.sun.net.httpserver.HttpServer;
 import io.althing.registry.ModelName;
+import io.althing.web.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
@@ -44,10 +44,7 @@ public final class RealPrometheus implements AutoCloseable {
                   - job_name: gateway
                     static_configs: [{targets: ["127.0.0.1:%d"]}]
                 """.formatted(meters.getAddress().getPort()));
-        int port;
-        try (ServerSocket free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
+        int port = FreePorts.one();
         address = URI.create("http://127.0.0.1:" + port);
         server = new ProcessBuilder(BINARY.toString(), "--config.file=" + config,
                 "--storage.tsdb.path=" + directory.resolve("data"), "--web.listen-address=127.0.0.1:" + port)

@@ -1,11 +1,11 @@
 package io.althing.chaos.arena;
 
-import io.althing.chaos.cluster.FreePorts;
 import io.althing.chaos.cluster.NodeFiles;
 import io.althing.chaos.cluster.NodeFiles.Place;
 import io.althing.relay.Direction;
 import io.althing.relay.Relay;
 import io.althing.relay.Shape;
+import io.althing.web.FreePorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

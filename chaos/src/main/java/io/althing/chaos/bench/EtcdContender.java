@@ -1,10 +1,10 @@
 package io.althing.chaos.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.althing.chaos.cluster.FreePorts;
 import io.althing.chaos.cluster.Waiting;
 import io.althing.client.JsonNodes;
 import io.althing.local.Processes;
+import io.althing.web.FreePorts;
 import io.althing.web.Http;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

@@ -11,6 +11,7 @@ import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import io.althing.security.TokenEntry;
 import io.althing.security.TokenFileFormat;
+import io.althing.web.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -33,7 +33,6 @@ import java.util.concurrent.ExecutionException;
 /** Three regions as {@code althing up --demo} starts them, fuzzed through HTTP and judged at the end. */
 final class FuzzedRegions {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final int BASE_PORT = 28_000;
 
     private FuzzedRegions() {}
 
@@ -42,10 +41,10 @@ final class FuzzedRegions {
             List<String> broken) {}
 
     /** The same with one region's node alone, without agents and users. */
-    static Outcome lone(Path policies, long most, long seed, int port)
+    static Outcome lone(Path policies, long most, long seed)
             throws IOException, InterruptedException, ExecutionException {
         try (Scratch scratch = Scratch.in(Path.of("chaos", "drill"), "fuzz-one", false);
-                LocalCluster cluster = prepare(scratch, policies, new Ports(port, Callers.REGIONS.subList(0, 1)))) {
+                LocalCluster cluster = prepare(scratch, policies, Ports.free(Callers.REGIONS.subList(0, 1)))) {
             cluster.startNodes();
             cluster.awaitReady(PATIENCE);
             return fuzz(cluster, most, seed, PATIENCE);
@@ -62,7 +61,7 @@ final class FuzzedRegions {
             throws IOException, InterruptedException, ExecutionException {
         Path policies = Path.of(System.getProperty("althing.home", "."), "deploy", "policies");
         try (Scratch scratch = Scratch.in(Path.of("chaos", "drill"), "fuzz", false);
-                LocalCluster cluster = prepare(scratch, policies, new Ports(BASE_PORT, Callers.REGIONS))) {
+                LocalCluster cluster = prepare(scratch, policies, Ports.free(Callers.REGIONS))) {
             cluster.startNodes();
             cluster.awaitReady(PATIENCE);
             cluster.startAgents();

@@ -1,6 +1,5 @@
 package io.althing.chaos.stores;
 
-import io.althing.chaos.cluster.FreePorts;
 import io.althing.chaos.cluster.Waiting;
 import io.althing.codec.Codecs;
 import io.althing.raft.LeadershipListener;
@@ -18,6 +17,7 @@ import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import io.althing.registry.rules.Registry;
 import io.althing.store.Ed25519Check;
+import io.althing.web.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.althing.chaos.cluster.FreePorts;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
@@ -52,7 +51,7 @@ final class Stage implements AutoCloseable {
     static Stage open(Path home, Console console) throws IOException, InterruptedException {
         Path policies = home.resolve("policies");
         StrategyPolicies.write(policies, REGIONS);
-        LocalCluster cluster = LocalCluster.prepare("strategies", new ClusterFiles(home, ports()), policies,
+        LocalCluster cluster = LocalCluster.prepare("strategies", new ClusterFiles(home, Ports.free(REGIONS)), policies,
                 console::say);
         try {
             cluster.startNodes();
@@ -67,15 +66,6 @@ final class Stage implements AutoCloseable {
         } catch (IOException | InterruptedException | RuntimeException e) {
             cluster.close();
             throw e;
-        }
-    }
-
-    private static Ports ports() throws IOException {
-        while (true) {
-            Ports drawn = new Ports(FreePorts.draw(1).getFirst(), REGIONS);
-            if (drawn.taken().isEmpty()) {
-                return drawn;
-            }
         }
     }
 

@@ -63,7 +63,7 @@ class LiveLogTest {
 
     LiveLogTest(@TempDir Path work) {
         this.work = work;
-        this.files = new ClusterFiles(work.resolve("cluster"), new Ports(28_700, REGIONS), true);
+        this.files = new ClusterFiles(work.resolve("cluster"), Ports.free(REGIONS), true);
     }
 
     @Test

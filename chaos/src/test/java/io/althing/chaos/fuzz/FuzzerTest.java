@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 class FuzzerTest {
     private static final long COMMANDS = Long.getLong("fuzz.commands", 15_000);
     private static final long REQUESTS = 3_000;
-    private static final int PORT = 28_400;
 
     private final long seed = Long.getLong("fuzz.seed", 7);
 
@@ -53,7 +52,7 @@ class FuzzerTest {
     @Test
     void a_region_answers_every_request_and_goes_on() throws Exception {
         System.out.println("seed " + seed);
-        FuzzedRegions.Outcome outcome = FuzzedRegions.lone(Path.of("..", "deploy", "policies"), REQUESTS, seed, PORT);
+        FuzzedRegions.Outcome outcome = FuzzedRegions.lone(Path.of("..", "deploy", "policies"), REQUESTS, seed);
         assertThat(outcome.broken()).isEmpty();
         assertThat(outcome.requests()).isEqualTo(REQUESTS);
         assertThat(outcome.statuses()).containsKeys(200, 201, 401, 403, 404, 422);

@@ -70,7 +70,8 @@ final class TransportServer implements RpcServer {
             server = listening;
             return true;
         } catch (ExecutionException | TimeoutException e) {
-            throw new IllegalStateException("cannot bind " + listen, e);
+            throw new IllegalStateException("cannot bind " + listen + ": " + (e.getCause() == null ? e : e.getCause()),
+                    e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

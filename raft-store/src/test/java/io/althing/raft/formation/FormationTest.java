@@ -9,6 +9,7 @@ import io.althing.raft.LeadershipListener;
 import io.althing.raft.RaftNode;
 import io.althing.raft.RaftTestCluster;
 import io.althing.registry.NodeId;
+import io.althing.web.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,7 +123,7 @@ class FormationTest {
                 .isInstanceOf(StartRefused.class)
                 .hasMessageContaining("belongs to cluster 'ours', not to 'theirs'");
         Member moved = new Member(member.node(), member.region(),
-                new HostPort("127.0.0.1", RaftTestCluster.freePort()));
+                new HostPort("127.0.0.1", FreePorts.one()));
         assertThatThrownBy(() -> node(moved, new ClusterSeeds("ours", List.of(moved))).start())
                 .isInstanceOf(StartRefused.class)
                 .hasMessageContaining("belongs to " + member);

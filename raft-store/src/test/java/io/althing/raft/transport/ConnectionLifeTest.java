@@ -10,6 +10,7 @@ import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.althing.raft.RaftTestCluster;
+import io.althing.web.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -34,7 +35,7 @@ class ConnectionLifeTest {
 
     private final Path dir;
     private final NodeCertificates first = authority();
-    private final int port = RaftTestCluster.freePort();
+    private final int port = FreePorts.one();
 
     ConnectionLifeTest(@TempDir Path dir) {
         this.dir = dir;

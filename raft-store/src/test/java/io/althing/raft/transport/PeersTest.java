@@ -10,6 +10,7 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.althing.raft.RaftTestCluster;
+import io.althing.web.FreePorts;
 import io.netty.util.internal.PlatformDependent;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -42,7 +43,7 @@ class PeersTest {
     private final Path dir;
     private final NodeCertificates authority = NodeCertificates.create("authority", Duration.ofHours(1),
             InstantSource.system(), new SecureRandom());
-    private final int port = RaftTestCluster.freePort();
+    private final int port = FreePorts.one();
     private final Endpoint hub = new Endpoint("server.here@127.0.0.1", port);
 
     PeersTest(@TempDir Path dir) {

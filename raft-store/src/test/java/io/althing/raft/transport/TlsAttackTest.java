@@ -11,7 +11,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.Message;
-import io.althing.raft.RaftTestCluster;
+import io.althing.web.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ class TlsAttackTest {
     private final Path dir;
     private final SecureRandom random = new SecureRandom();
     private final NodeCertificates authority = authority();
-    private final int port = RaftTestCluster.freePort();
+    private final int port = FreePorts.one();
 
     TlsAttackTest(@TempDir Path dir) {
         this.dir = dir;

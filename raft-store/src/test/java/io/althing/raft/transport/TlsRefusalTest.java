@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import io.althing.raft.RaftTestCluster;
+import io.althing.web.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.ObjectInputStream;
@@ -48,7 +49,7 @@ class TlsRefusalTest {
 
     private final Path dir;
     private final NodeCertificates authority = authority();
-    private final int port = RaftTestCluster.freePort();
+    private final int port = FreePorts.one();
     private final AtomicInteger served = new AtomicInteger();
     private final Logger logger = (Logger) LoggerFactory.getLogger(Refusals.class);
     private final ListAppender<ILoggingEvent> logged = new ListAppender<>();

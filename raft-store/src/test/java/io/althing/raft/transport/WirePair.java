@@ -12,6 +12,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.althing.raft.RaftTestCluster;
+import io.althing.web.FreePorts;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,7 @@ import java.util.function.BiConsumer;
 final class WirePair implements AutoCloseable {
     static final Duration PATIENCE = RaftTestCluster.PATIENCE;
 
-    private final int port = RaftTestCluster.freePort();
+    private final int port = FreePorts.one();
     private final VertxTransport serving;
     private final VertxTransport calling;
     private final TransportServer server;
