@@ -85,7 +85,10 @@ public final class FeatureLevel {
      */
     public static final int AS_SEEN = 13;
 
-    private static final int OF_BUILD = Math.max(AS_SEEN, CommandRules.newest(Command.class));
+    /** From this level on, a token that is limited to some regions opens no vote whose result could take the version from other regions. */
+    public static final int REACH = 14;
+
+    private static final int OF_BUILD = Math.max(REACH, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

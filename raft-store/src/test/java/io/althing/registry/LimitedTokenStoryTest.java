@@ -45,6 +45,91 @@ class LimitedTokenStoryTest {
         assertThat(town.stored(Town.V2).quarantine()).as("others may still roll it out").isEmpty();
     }
 
+    private static Town voting(GlobalPolicy.AbortScope scope) {
+        return Town.serving(p -> Papers.approvedBy(0, p), g -> {
+            GlobalPolicy.RollbackVoteRules v = g.rollbackVote();
+            return new GlobalPolicy(g.waves(), g.barrier(), g.bakeMillis(), 1, g.policyQuorum(),
+                    new GlobalPolicy.RollbackVoteRules(v.quorum(), v.votes(), v.veto(), v.alpha(), v.alphaVote(),
+                            v.deadlineMillis(), GlobalPolicy.OnSilence.ROLLBACK, 0, Optional.empty(), scope));
+        });
+    }
+
+    private static void inAsia(Town town, VersionId version) {
+        town.promote(town.rollout(version, Town.AP), Town.AP);
+    }
+
+    private static Command.CallRollbackVote doubtsInEurope(Town town) {
+        RolloutId id = town.rollout(Town.V2, Town.EU);
+        town.advance(id, Town.EU);
+        town.confirmAll();
+        return new Command.CallRollbackVote(id, "doubts");
+    }
+
+    @Test
+    void no_vote_is_opened_that_could_take_the_version_from_another_region() {
+        for (var scope : List.of(GlobalPolicy.AbortScope.FLEET, GlobalPolicy.AbortScope.WAVE)) {
+            Town town = voting(scope);
+            inAsia(town, Town.V2);
+            Command.CallRollbackVote call = doubtsInEurope(town);
+            assertThat(town.refused(EMIL, call).detail()).contains("in eu-west only", "take v2 from ap-south.",
+                    "althing rollout abort " + call.rollout());
+            town.does(EMIL, new Command.AbortRollout(call.rollout(), "doubts"));
+            assertThat(town.target(Town.EU).words()).isEqualTo("v1");
+            assertThat(town.target(Town.AP).words()).isEqualTo("v2");
+            assertThat(town.stored(Town.V2).quarantine()).isEmpty();
+            assertThat(town.refused(EMIL, call).detail()).contains("no region analyses its version");
+        }
+    }
+
+    @Test
+    void no_vote_is_opened_that_could_take_the_way_back_of_another_region() {
+        Town town = voting(GlobalPolicy.AbortScope.FLEET);
+        inAsia(town, Town.V2);
+        inAsia(town, Town.V3);
+        Command.CallRollbackVote call = doubtsInEurope(town);
+        assertThat(town.refused(EMIL, call).detail()).contains("take v2 from ap-south.");
+        town.does(Town.OPERATOR, call);
+    }
+
+    @Test
+    void no_vote_is_opened_that_could_end_a_rollout_which_waits_for_approval_in_another_region() {
+        Town town = Town.serving(p -> p.with(new RegionPolicy.Monitoring(2_000, 60_000)), g -> g);
+        RolloutId id = town.rollout(Town.V2, Town.EU);
+        town.promote(id, Town.EU);
+        town.does(Town.OPERATOR,
+                new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, Town.V2, List.of(Town.US), "next"));
+        assertThat(town.refused(EMIL, new Command.CallRollbackVote(id, "doubts")).detail())
+                .contains("take v2 from us-east.");
+    }
+
+    @Test
+    void a_vote_is_opened_on_a_version_that_no_other_region_has() {
+        Town town = voting(GlobalPolicy.AbortScope.FLEET);
+        town.does(EMIL, doubtsInEurope(town));
+        town.passes(30_000);
+        Town.REGIONS.forEach(r -> assertThat(town.target(r).words()).isEqualTo("v1"));
+    }
+
+    @Test
+    void a_vote_is_opened_where_each_region_goes_back_by_its_own_vote() {
+        Town town = voting(GlobalPolicy.AbortScope.REGION);
+        inAsia(town, Town.V2);
+        town.does(EMIL, doubtsInEurope(town));
+        town.passes(30_000);
+        assertThat(town.target(Town.EU).words()).isEqualTo("v1");
+        assertThat(town.target(Town.AP).words()).isEqualTo("v2");
+    }
+
+    @Test
+    void a_cluster_at_an_earlier_level_opens_such_a_vote() {
+        Town town = Town.old(p -> p, g -> g);
+        for (int level = FeatureLevel.FIRST + 1; level < FeatureLevel.REACH; level++) {
+            town.does(Town.node(Town.AP), new Command.RaiseFeatureLevel(level));
+        }
+        inAsia(town, Town.V2);
+        town.does(EMIL, doubtsInEurope(town));
+    }
+
     @Test
     void a_version_that_failed_is_not_let_back_into_other_regions() {
         Town town = Town.serving();

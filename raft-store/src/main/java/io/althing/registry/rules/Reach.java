@@ -2,12 +2,17 @@ package io.althing.registry.rules;
 
 import io.althing.registry.Command;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.GlobalPolicy;
 import io.althing.registry.ModelName;
 import io.althing.registry.PolicyState;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
+import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.VersionId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,8 +35,30 @@ record Reach(List<Region> regions, String why) {
             case Command.RequestRollout c -> approved(state, c) ? Optional.empty() : ended(state, c.model());
             case Command.ApproveRollout c when c.meaning() == Command.ApprovalMeaning.APPROVE -> state
                     .get(Table.ROLLOUTS, c.rollout().value()).flatMap(rollout -> ended(state, rollout.model()));
+            case Command.CallRollbackVote c when FeatureLevel.agreed(state) >= FeatureLevel.REACH -> state
+                    .get(Table.ROLLOUTS, c.rollout().value()).flatMap(rollout -> votedDown(state, rollout));
             default -> Optional.empty();
         };
+    }
+
+    /** Only the regions of a rollout vote, but the result also holds for others that serve the version, wait for it, or would go back to it. */
+    private static Optional<Reach> votedDown(RegistryState state, Rollout rollout) {
+        GlobalPolicy.AbortScope scope = Policies.global(state, rollout.policySet()).rollbackVote().abortScope();
+        if (!rollout.state().analysed() || scope == GlobalPolicy.AbortScope.REGION) {
+            return Optional.empty();
+        }
+        VersionId version = rollout.version();
+        Stream<Region> having = state.all(Table.TARGETS, rollout.model() + "/").stream()
+                .filter(target -> target.names(version) || target.stable()
+                        .flatMap(stable -> WayBack.of(state, target, stable)).equals(Optional.of(version)))
+                .map(ServingTarget::region);
+        Stream<Region> waiting = Succession.beside(state, rollout.model(), version).stream()
+                .flatMap(next -> Rollbacks.parts(state, next).stream()).filter(RegionRollout::open)
+                .map(RegionRollout::region);
+        List<Region> others = Stream.concat(having, waiting).filter(region -> !rollout.scope().contains(region))
+                .distinct().sorted().toList();
+        return Optional.of(new Reach(others, "; the vote could take " + version + " from " + RolloutEnd.names(others)
+                + ". Ask somebody whose roles hold there, or end the rollout: althing rollout abort " + rollout.id()));
     }
 
     /** Regions choose a model's policy by its tags. */
