@@ -82,14 +82,23 @@ final class Hindrances {
         return counted && !used;
     }
 
-    /** @param interrupted the last check, if the step goes on after a restart */
-    void newStep(int step, Optional<Check> interrupted) {
+    /**
+     * The size of a step alone does not tell its users: it may count requests, or only labels that were judged.
+     *
+     * @param interrupted the last check, if the step goes on after a restart
+     * @param arrived the canary's users until then, without those who prove nothing new
+     */
+    void newStep(int step, Optional<Check> interrupted, long arrived, Observations.Counting counting) {
         canaryInStep = Visits.Count.NONE;
-        boolean compares = PolicyTraits.step(matter.policy(), step, RegionPolicy.Step.Mirror.class).isEmpty()
-                && Policies.weightAt(matter.policy(), step) < StepStart.FULL;
+        boolean compares = !mirrors(step) && Policies.weightAt(matter.policy(), step) < StepStart.FULL;
         toReplace = interrupted.filter(check -> compares)
-                .map(check -> Math.min(check.totals().stepCanary(), matter.policy().analysis().minSampleSize()))
-                .orElse(0L);
+                .map(check -> Math.max(arrived,
+                        counting == Observations.Counting.UNITS ? check.totals().stepCanary() : 0))
+                .map(users -> Math.min(users, matter.policy().analysis().minSampleSize())).orElse(0L);
+    }
+
+    private boolean mirrors(int step) {
+        return PolicyTraits.step(matter.policy(), step, RegionPolicy.Step.Mirror.class).isPresent();
     }
 
     /** A business metric without a margin asks for no proof, so its step would pass unjudged once a restart has lost its users. */
@@ -103,9 +112,9 @@ final class Hindrances {
                         + " of the canary's users, and needs " + toReplace);
     }
 
-    /** The analysis goes on after a restart. Most of the users lost then are no evidence in later steps either. */
-    void resumed() {
-        lostValues = Gating.needs(matter.policy(), MetricNames.Source.BUSINESS);
+    /** The analysis goes on after a restart. Most of the users lost then are no evidence in later steps either, unless the step was mirrored. */
+    void resumed(Optional<Integer> step) {
+        lostValues = step.filter(this::mirrors).isEmpty() && Gating.needs(matter.policy(), MetricNames.Source.BUSINESS);
     }
 
     /** What the figures lack since a restart, for people. */

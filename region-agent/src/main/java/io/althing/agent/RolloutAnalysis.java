@@ -137,7 +137,7 @@ final class RolloutAnalysis {
             analysis.note(analysis.analysis.again(memory.checks().getLast(), memory.at().orElse(Instant.EPOCH)));
         }
         analysis.time.resume(memory.at());
-        analysis.hindrances.resumed();
+        analysis.hindrances.resumed(memory.running().map(Running::step));
         analysis.interrupted = memory.running();
         memory.running().flatMap(Running::absent).ifPresent(analysis.absence::resume);
         return analysis;
@@ -177,7 +177,7 @@ final class RolloutAnalysis {
                         ? interrupted.flatMap(Running::watchedMillis).map(Duration::ofMillis).orElse(lasted)
                         : Duration.ZERO);
         interrupted = Optional.empty();
-        hindrances.newStep(newStep, last.filter(check -> goesOn));
+        hindrances.newStep(newStep, last.filter(check -> goesOn), analysis.arrivedAtCanary(), counting);
         step = newStep;
         judgeAsIn(step);
         weight = newWeight;

@@ -215,9 +215,8 @@ public final class CanaryAnalysis {
     private Check judged(CheckCounts counts, Instant time, boolean silent) {
         Evidence evidence = evidence();
         Check.Totals totals = totals();
-        Duration elapsed = lasted(time);
         Verdict verdict = new VerdictRule(settings, evidence, totals)
-                .verdict(new VerdictRule.Circumstances(ratio, unevenLabels(), elapsed, silent, waived));
+                .verdict(new VerdictRule.Circumstances(ratio, unevenLabels(), lasted(time), silent, waived));
         return new Check(time, counts, totals, verdict, evidence);
     }
 
@@ -255,6 +254,11 @@ public final class CanaryAnalysis {
         return metrics.values().stream().map(MetricProcess::ofStep).toList();
     }
 
+    /** The step's {@link #arrivals} at the canary. */
+    public long arrivedAtCanary() {
+        return ratio.canary();
+    }
+
     /** Whether the canary's share may be another in each check from now on, as under a bandit. Not part of a snapshot. */
     public void shifting(boolean share) {
         shifting = share;
@@ -278,8 +282,7 @@ public final class CanaryAnalysis {
 
     private Optional<String> unevenLabels() {
         return metrics.values().stream().filter(m -> m.settings().gating() && m.labelGuard().unevenBeyondDoubt())
-                .map(m -> m.settings().name())
-                .findFirst();
+                .map(m -> m.settings().name()).findFirst();
     }
 
     private void countObservations() {
