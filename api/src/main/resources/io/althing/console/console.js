@@ -217,6 +217,8 @@ document.addEventListener('click', async event => {
     (await import(button.dataset.program)).verify(Number(button.dataset.verify), document.querySelector('#verification'));
   }
 });
+// a key that is held would answer a question that nobody has read yet
+dialog?.addEventListener('keydown', event => { if (event.key === 'Enter' && event.repeat) event.preventDefault(); });
 dialog?.querySelector('form').addEventListener('submit', event => { event.preventDefault(); send(); });
 
 // ---- signing in ----

@@ -186,6 +186,12 @@ final class Chromium implements AutoCloseable {
         value(found + ".click()");
     }
 
+    /** Enter goes down, or repeats since it is held. */
+    void enter(boolean held) throws Exception {
+        ask("Input.dispatchKeyEvent", Map.of("type", "keyDown", "key", "Enter", "text", "\r",
+                "windowsVirtualKeyCode", 13, "autoRepeat", held));
+    }
+
     void type(String selector, String text) throws Exception {
         value("document.querySelector(" + JSON.writeValueAsString(selector) + ").value = "
                 + JSON.writeValueAsString(text));

@@ -84,6 +84,15 @@ class RollOutDialogTest {
         assertThat(browser.value("document.querySelector('#ask-ok').disabled").asBoolean()).as("it sends").isFalse();
     }
 
+    @Test
+    void an_enter_key_that_is_held_confirms_nothing() throws Exception {
+        lookUpGets("new Promise(() => {})");
+        browser.enter(true);
+        assertThat(browser.value("document.querySelector('#ask-ok').disabled").asBoolean()).as("it sends").isFalse();
+        browser.enter(false);
+        browser.await("document.querySelector('#ask-ok').disabled");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"Promise.reject(new Error('timed out'))",
             "Promise.resolve(Response.json({}, {status: 503}))"})
