@@ -18,6 +18,12 @@ final class CanaryWords {
         return range(state, target).or(() -> target.canary().map(ServingTarget.CanaryShare::share)).orElse("");
     }
 
+    /** The target's versions, with the canary's share. */
+    static String target(RegistryState state, ServingTarget target) {
+        return target.alone().words()
+                + target.canary().map(canary -> " and " + canary.version() + " at " + share(state, target)).orElse("");
+    }
+
     /** Empty unless a bandit chooses the share of the target's canary now. */
     static Optional<String> range(RegistryState state, ServingTarget target) {
         return target.canary().flatMap(canary -> state.get(Table.ROLLOUTS, canary.rollout().value()))

@@ -80,9 +80,11 @@ public record Journey(Rollout rollout, List<Part> parts) {
         VersionId version = rollout.version();
         return state.get(Table.TARGETS, Table.key(rollout.model(), part.region())).map(target -> {
             if (!target.names(version)) {
-                return Regions.lingering(state, target).contains(version)
-                        ? "is to serve " + target.words() + " now; not confirmed yet, may still serve " + version
-                        : "serves " + target.words() + " now";
+                String aim = CanaryWords.target(state, target);
+                if (Regions.lingering(state, target).contains(version)) {
+                    return "is to serve " + aim + " now; not confirmed yet, may still serve " + version;
+                }
+                return target.confirmed() ? "serves " + aim + " now" : "is to serve " + aim + " now; not confirmed yet";
             }
             if (target.actual().filter(actual -> actual.stable().equals(Optional.of(version))
                     || actual.canary().equals(Optional.of(version))).isEmpty()) {

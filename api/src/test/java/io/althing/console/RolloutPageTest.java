@@ -152,6 +152,34 @@ class RolloutPageTest {
                 "serves v3 now");
     }
 
+    @Test
+    void a_rollout_that_succeeded_calls_no_later_target_served_before_its_region_confirms_it() {
+        Town town = Town.serving();
+        RolloutId rollout = town.live(Town.V2);
+        town.live(Town.V3);
+        town.advance(town.rollout(Town.V1, Town.AP), Town.AP);
+        assertThat(inAp(town, rollout).waits()).isEqualTo("is to serve v3 and v1 at 10 % now; not confirmed yet");
+        town.confirm(Town.AP);
+        assertThat(inAp(town, rollout).waits()).isEqualTo("serves v3 and v1 at 10 % now");
+    }
+
+    private static String twoVersionsLater(RegionPolicy.Step first) {
+        Town town = withFirstStepInAp(first);
+        RolloutId rollout = town.live(Town.V2);
+        town.live(Town.V3);
+        town.advance(town.rollout(Town.V1, Town.AP), Town.AP);
+        town.confirm(Town.AP);
+        return inAp(town, rollout).waits();
+    }
+
+    @Test
+    void a_rollout_that_succeeded_gives_neither_copies_nor_a_ceiling_as_a_later_canarys_share() {
+        assertThat(twoVersionsLater(new RegionPolicy.Step.Mirror(5_000)))
+                .isEqualTo("serves v3 and v1 at copies of 50 % now");
+        assertThat(twoVersionsLater(new RegionPolicy.Step.Explore(500, 9_500, "accuracy")))
+                .isEqualTo("serves v3 and v1 at 5 % to 95 % now");
+    }
+
     private static Town withFirstStepInAp(RegionPolicy.Step first) {
         Town town = Town.serving();
         town.agrees(Papers.regionPolicy(Town.AP).withSteps(List.of(first,
