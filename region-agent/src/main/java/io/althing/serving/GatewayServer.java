@@ -1,5 +1,6 @@
 package io.althing.serving;
 
+import io.althing.registry.ModelName;
 import io.althing.web.OwnCertificate;
 import io.althing.web.Rarely;
 import io.althing.web.TlsEngines;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -62,6 +64,7 @@ final class GatewayServer extends VerticleBase {
     private final ModelPages pages;
     private final FeedbackPage feedback;
     private final Rarely denials = new Rarely(System::nanoTime);
+    private final Consumer<HttpServerRequest> withoutRoom = this::countTurnedAway;
     private Optional<HttpServer> server = Optional.empty();
 
     GatewayServer(Shared shared, Listener listener) {
@@ -139,6 +142,13 @@ final class GatewayServer extends VerticleBase {
         }
     }
 
+    /** Only for models that it serves or loads: callers may put any name in a path, and each would become a series. */
+    private void countTurnedAway(HttpServerRequest request) {
+        OipPath.parse(plain(request.path())).map(OipPath::model)
+                .filter(model -> shared.routes.containsKey(model) || shared.gateway.loads(model))
+                .ifPresent(model -> shared.parts.observer().turnedAway(new ModelName(model)));
+    }
+
     private void deny(HttpServerRequest request) {
         String who = request.remoteAddress().hostAddress();
         if (denials.says(who)) {
@@ -212,7 +222,8 @@ final class GatewayServer extends VerticleBase {
 
     private void whenPost(HttpServerRequest request, BiConsumer<byte[], BodyLease> answer) {
         if (request.method().equals(HttpMethod.POST)) {
-            RequestBody.receive(vertx, request, shared.settings.limits().bodyBytes(), shared.room, BODY, answer);
+            RequestBody.receive(vertx, request, shared.settings.limits().bodyBytes(), shared.room, BODY, withoutRoom,
+                    answer);
         } else {
             Reply.otherMethod(request, "POST, OPTIONS");
         }

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.InflaterInputStream;
 
@@ -27,16 +28,18 @@ final class RequestBody {
     private final HttpServerRequest request;
     private final int limit;
     private final BodyLease lease;
+    private final Consumer<HttpServerRequest> withoutRoom;
     private final String coding;
     private Buffer received = Buffer.buffer();
     private boolean released;
     private boolean refused;
     private long thrownAway;
 
-    private RequestBody(HttpServerRequest request, int limit, BodyRoom room) {
+    private RequestBody(HttpServerRequest request, int limit, BodyRoom room, Consumer<HttpServerRequest> withoutRoom) {
         this.request = request;
         this.limit = limit;
         this.lease = new BodyLease(room);
+        this.withoutRoom = withoutRoom;
         String given = request.getHeader(HttpHeaders.CONTENT_ENCODING);
         this.coding = given == null ? "identity" : given.strip().toLowerCase(Locale.ROOT);
     }
@@ -46,10 +49,11 @@ final class RequestBody {
      *
      * @param vertx has the timers
      * @param patience in which the body must be whole, since it takes room from others
+     * @param withoutRoom told of a request that gets 503 because others have the room
      */
     static void receive(Vertx vertx, HttpServerRequest request, int limit, BodyRoom room, Duration patience,
-            BiConsumer<byte[], BodyLease> whole) {
-        new RequestBody(request, limit, room).receive(vertx, patience, whole);
+            Consumer<HttpServerRequest> withoutRoom, BiConsumer<byte[], BodyLease> whole) {
+        new RequestBody(request, limit, room, withoutRoom).receive(vertx, patience, whole);
     }
 
     private void receive(Vertx vertx, Duration patience, BiConsumer<byte[], BodyLease> whole) {
@@ -106,9 +110,14 @@ final class RequestBody {
         } else if (lease.take(chunk.length())) {
             received.appendBuffer(chunk);
         } else {
-            request.response().putHeader("retry-after", "1");
+            foundNoRoom();
             refuse(503, FULL);
         }
+    }
+
+    private void foundNoRoom() {
+        withoutRoom.accept(request);
+        request.response().putHeader("retry-after", "1");
     }
 
     private void giveBack() {
@@ -139,7 +148,7 @@ final class RequestBody {
         if (decoded.length > limit) {
             Reply.error(request, 413, tooLongWords());
         } else if (!lease.take(decoded.length)) {
-            request.response().putHeader("retry-after", "1");
+            foundNoRoom();
             Reply.error(request, 503, FULL);
         } else {
             whole.accept(decoded, lease);

@@ -10,13 +10,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
+import java.io.ByteArrayOutputStream;
 import java.lang.management.ManagementFactory;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -65,6 +72,44 @@ class LongBodiesTest {
 
             assertThat(bed.seen()).filteredOn(seen -> seen.key().version().equals(V2)).singleElement()
                     .matches(copy -> !copy.request().counts());
+        }
+    }
+
+    @Test
+    void a_caller_whose_body_finds_no_room_counts_as_turned_away_by_a_model_that_is_served(@TempDir Path directory)
+            throws Exception {
+        try (var bed = new GatewayBed()) {
+            bed.start(directory);
+            bed.gateway().apply(stable(1, V1));
+            BodyRoom room = bed.gateway().room();
+            assertThat(room.take(room.left())).isTrue();
+
+            assertThat(bed.infer().statusCode()).isEqualTo(503);
+            assertThat(bed.post("/v2/models/unknown/infer", GatewayBed.BODY).statusCode()).isEqualTo(503);
+            assertThat(bed.operation("POST", "/feedback", "{}").statusCode()).isEqualTo(503);
+
+            assertThat(bed.turnedAway()).containsExactly(DIGITS);
+        }
+    }
+
+    @Test
+    void so_does_a_caller_whose_body_finds_room_only_while_it_is_packed(@TempDir Path directory) throws Exception {
+        var packed = new ByteArrayOutputStream();
+        try (var gzip = new GZIPOutputStream(packed)) {
+            gzip.write(GatewayBed.BODY.getBytes(UTF_8));
+        }
+        try (var bed = new GatewayBed(); var http = HttpClient.newHttpClient()) {
+            bed.start(directory);
+            bed.gateway().apply(stable(1, V1));
+            BodyRoom room = bed.gateway().room();
+            assertThat(room.take(room.left() - packed.size())).isTrue();
+
+            var request = HttpRequest
+                    .newBuilder(URI.create("http://127.0.0.1:" + bed.port() + "/v2/models/digits/infer"))
+                    .header("Content-Encoding", "gzip").POST(BodyPublishers.ofByteArray(packed.toByteArray()));
+
+            assertThat(http.send(request.build(), BodyHandlers.discarding()).statusCode()).isEqualTo(503);
+            assertThat(bed.turnedAway()).containsExactly(DIGITS);
         }
     }
 
