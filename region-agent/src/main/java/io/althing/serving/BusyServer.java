@@ -2,6 +2,7 @@ package io.althing.serving;
 
 import io.althing.serving.InferenceException.Fault;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Waits for another server that turns one of a series of the agent's own questions away. The series itself may have reached a rate limit, and
@@ -14,9 +15,41 @@ final class BusyServer {
 
     private final LoadedModel model;
     private int pauses;
+    private long pausedNanos;
+
+    /** One request to the server: of two in a row, a limit without a burst turns the second away every time. */
+    interface Question<T> {
+        T ask() throws InferenceException;
+    }
 
     BusyServer(LoadedModel model) {
         this.model = model;
+    }
+
+    /** As {@link LoadedModel#infer}, and the pauses are no part of the patience. */
+    List<Tensor> infer(InferRequest request, Duration patience) throws InferenceException {
+        return model instanceof UpstreamRelay relay
+                ? relay.inferThrough(request,
+                        message -> answer(() -> relay.relay(message, patience, AnswerRoom.alone())))
+                : model.infer(request, patience);
+    }
+
+    /** Asks until the server takes the question, or the pauses since it last took one are used up. */
+    <T> T answer(Question<T> question) throws InferenceException {
+        while (true) {
+            try {
+                T answer = question.ask();
+                pauses = 0;
+                return answer;
+            } catch (InferenceException e) {
+                if (e.fault() != Fault.BUSY) {
+                    pauses = 0;
+                }
+                if (!waitedAfter(e)) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /** Whether the question is to be asked again; if so, the pause is over. */
@@ -25,6 +58,7 @@ final class BusyServer {
             return false;
         }
         pauses++;
+        pausedNanos += PAUSE.toNanos();
         try {
             Thread.sleep(PAUSE);
             return true;
@@ -34,7 +68,8 @@ final class BusyServer {
         }
     }
 
-    void answered() {
-        pauses = 0;
+    /** Of all pauses so far. */
+    long pausedNanos() {
+        return pausedNanos;
     }
 }

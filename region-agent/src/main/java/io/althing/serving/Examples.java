@@ -107,15 +107,12 @@ public final class Examples {
         while (from < rows) {
             int to = Math.min(rows, from + atOnce);
             Map<String, Tensor> answer = new TreeMap<>();
-            long began = nanoClock.getAsLong();
+            long began = nanoClock.getAsLong() - busy.pausedNanos();
             try {
-                model.infer(new InferRequest(Optional.empty(), question(from, to).inputs(),
-                        List.copyOf(outputs.keySet()))).forEach(tensor -> answer.put(tensor.name(), tensor));
-                busy.answered();
+                busy.infer(new InferRequest(Optional.empty(), question(from, to).inputs(),
+                        List.copyOf(outputs.keySet())), LoadedModel.UNHURRIED)
+                        .forEach(tensor -> answer.put(tensor.name(), tensor));
             } catch (InferenceException e) {
-                if (busy.waitedAfter(e)) {
-                    continue;
-                }
                 if (to - from == 1) {
                     throw e;
                 }
@@ -125,7 +122,7 @@ public final class Examples {
                 atOnce = 1;
                 continue;
             }
-            long took = nanoClock.getAsLong() - began;
+            long took = nanoClock.getAsLong() - busy.pausedNanos() - began;
             quick = from == 0 ? Math.max(quick, took + took / 4) : quick;
             atOnce = took < quick ? Math.min(most, 2 * atOnce) : atOnce;
             for (int row = from; row < to; row++) {

@@ -6,6 +6,9 @@ import java.util.Optional;
 
 /** A version ready to be asked. All methods but {@link #close} may be called by several threads at once. */
 public interface LoadedModel extends AutoCloseable {
+    /** The patience with a question for which nobody waits. */
+    Duration UNHURRIED = Duration.ofMinutes(1);
+
     /** What it reads and writes. */
     ModelSchema schema();
 
@@ -21,7 +24,7 @@ public interface LoadedModel extends AutoCloseable {
 
     /** Answers a question for which nobody waits. */
     default List<Tensor> infer(InferRequest request) throws InferenceException {
-        return infer(request, Duration.ofMinutes(1));
+        return infer(request, UNHURRIED);
     }
 
     /** A question that it has answered; empty if nobody knows one. */

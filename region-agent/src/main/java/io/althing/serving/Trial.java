@@ -79,14 +79,15 @@ final class Trial {
         List<Supplier<InferRequest>> requests = new ArrayList<>();
         known.examples().forEach(example -> requests.add(() -> example));
         plausible.sizes().forEach(size -> requests.add(() -> plausible.request(size)));
+        var busy = new BusyServer(model);
         for (Supplier<InferRequest> next : requests) {
             InferRequest request = next.get();
-            Duration left = Duration.ofNanos(end - System.nanoTime());
+            Duration left = Duration.ofNanos(end + busy.pausedNanos() - System.nanoTime());
             if (left.isNegative()) {
                 break;
             }
             try {
-                List<Tensor> answer = model.infer(request, left);
+                List<Tensor> answer = busy.infer(request, left);
                 requireNumbers(answer);
                 new OutputCheck(model.schema(), model.blame()).requireSomeAsAnnounced(answer);
                 return new Answered(request, answer, plausible.anyRows(request));

@@ -140,7 +140,7 @@ final class UpstreamModel implements UpstreamRelay {
      */
     @Override
     public void warm(ModelSchema declared, Duration patience) throws InferenceException {
-        requireReady();
+        new BusyServer(this).answer(this::requireReady);
         List<InferRequest> known = examples.map(file -> Examples.some(file, schema)).orElse(List.of());
         if (schema.inputs().isEmpty()
                 || schema.inputs().stream().anyMatch(input -> input.datatype().equals(Datatype.BYTES.name()))) {
@@ -159,12 +159,15 @@ final class UpstreamModel implements UpstreamRelay {
         }
     }
 
-    /** A failure is left to the comparison of the examples, which names the outputs that it wants. */
+    /** A failure of the version is left to the comparison of the examples, which names the outputs that it wants. */
     private void requireAsAnnounced(InferRequest example, Duration patience) throws InferenceException {
         List<Tensor> answer;
         try {
-            answer = infer(example, patience);
+            answer = new BusyServer(this).infer(example, patience);
         } catch (InferenceException e) {
+            if (e.fault() == Fault.BUSY) {
+                throw e;
+            }
             LOG.debug("{} gave no answer to its first example: {}", at, e.getMessage());
             return;
         }
@@ -186,13 +189,15 @@ final class UpstreamModel implements UpstreamRelay {
         }
     }
 
-    void requireReady() throws InferenceException {
+    /** Itself, if its server says that it is ready. A 503 may be that of a rate limit. */
+    UpstreamModel requireReady() throws InferenceException {
         try {
             int status = runtime.ready(at);
             if (status != 200) {
-                throw new InferenceException(Fault.UPSTREAM,
+                throw new InferenceException(status == 429 || status == 503 ? Fault.BUSY : Fault.UPSTREAM,
                         "its server answers " + status + " to GET " + at.getPath() + "/ready");
             }
+            return this;
         } catch (IOException e) {
             throw new InferenceException(Fault.UPSTREAM, "its server does not answer: " + e.getMessage(), e);
         }

@@ -16,6 +16,11 @@ interface UpstreamRelay extends LoadedModel {
         }
     }
 
+    /** Brings one message to the server. */
+    interface Sender {
+        Answer send(OipMessage message) throws InferenceException;
+    }
+
     /**
      * Passes a request on; blocks the calling thread.
      *
@@ -27,7 +32,12 @@ interface UpstreamRelay extends LoadedModel {
 
     @Override
     default List<Tensor> infer(InferRequest request, Duration patience) throws InferenceException {
-        List<Tensor> outputs = ask(request, patience).outputs();
+        return inferThrough(request, message -> relay(message, patience, AnswerRoom.alone()));
+    }
+
+    /** Answers a question, which may take two messages. */
+    default List<Tensor> inferThrough(InferRequest request, Sender sender) throws InferenceException {
+        List<Tensor> outputs = ask(request, sender).outputs();
         List<String> given = outputs.stream().map(Tensor::name).toList();
         List<String> due = OutputCheck.due(schema(), blame(), request.outputs(), given);
         List<Tensor> ordered = new ArrayList<>();
@@ -40,15 +50,15 @@ interface UpstreamRelay extends LoadedModel {
     }
 
     /** MLServer reads JSON only. Triton takes neither {@code null} nor fractions of 16 bits there, but both as binary data. */
-    private Answer ask(InferRequest request, Duration patience) throws InferenceException {
+    private Answer ask(InferRequest request, Sender sender) throws InferenceException {
         try {
-            return relay(OipMessage.json(OipWriter.request(request)), patience, AnswerRoom.alone());
+            return sender.send(OipMessage.json(OipWriter.request(request)));
         } catch (InferenceException asJson) {
             if (!mayBeTheForm(asJson) || !(MissingValues.of(request).isPresent() || hasHalves())) {
                 throw asJson;
             }
             try {
-                return relay(OipWriter.binaryRequest(request), patience, AnswerRoom.alone());
+                return sender.send(OipWriter.binaryRequest(request));
             } catch (InferenceException asBinary) {
                 throw mayBeTheForm(asBinary)
                         ? new InferenceException(asJson.fault(),
