@@ -174,14 +174,22 @@ final class UpstreamModel implements UpstreamRelay {
         new OutputCheck(schema, blame()).requireSomeAsAnnounced(answer);
     }
 
-    /** Why its server does not have it now; empty if it does, or is too busy to tell. */
+    /**
+     * Why its server does not have it now; empty if it does, or is too busy to tell. A rollback asks for the way back and at once for the present version.
+     * If only the second answer is 503, that is taken for a rate limit; any other 503 may come from a proxy whose server is down.
+     */
     Optional<String> missing() {
         try {
+            boolean second = runtime.justLackedAnother(at);
             int status = runtime.ready(at);
-            return status == 200 || status == 429
-                    ? Optional.empty()
-                    : Optional.of("its server answers " + status + " to GET " + at.getPath()
-                            + "/ready; load the version there again");
+            if (status == 200 || status == 429 || (status == 503 && second)) {
+                return Optional.empty();
+            }
+            if (status != 503) {
+                runtime.lacks(at);
+            }
+            return Optional.of("its server answers " + status + " to GET " + at.getPath()
+                    + "/ready; load the version there again");
         } catch (ConnectException e) {
             return Optional.of("its server does not answer (" + e.getMessage() + "); check that it runs");
         } catch (IOException e) {

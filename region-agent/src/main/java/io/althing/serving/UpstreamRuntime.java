@@ -39,6 +39,8 @@ public final class UpstreamRuntime implements ModelRuntime {
     private static final int TOO_LONG = 413;
     /** A server that is there accepts sooner, also if one packet is lost. */
     private static final Duration CONNECTING = Duration.ofSeconds(2);
+    /** Shorter than the time between two rounds of a rollback's questions. */
+    private static final Duration JUST_NOW = Duration.ofSeconds(2);
 
     private final String base;
     private final Duration timeout;
@@ -47,6 +49,10 @@ public final class UpstreamRuntime implements ModelRuntime {
     private final Map<String, Absence> absences = new ConcurrentHashMap<>();
     /** The model and version that was loaded last at each address given in full. */
     private final Map<URI, String> lastLoaded = new ConcurrentHashMap<>();
+    /** The version that a server last said it lacks, by what the addresses of that model's versions have in common. */
+    private final Map<URI, Lack> lacks = new ConcurrentHashMap<>();
+
+    private record Lack(URI version, long when) {}
 
     /**
      * @param base such as {@code http://models.internal:8000}, without the {@code /v2}; {@code $model} and {@code $version} in it stand
@@ -152,6 +158,17 @@ public final class UpstreamRuntime implements ModelRuntime {
     /** Of the server at an address: its versions are away together, however new one of them is. */
     Absence absence(URI at) {
         return absences.computeIfAbsent(at.getAuthority(), server -> new Absence(now()));
+    }
+
+    /** Notes that the server has said it lacks a version. */
+    void lacks(URI version) {
+        lacks.put(version.resolve("."), new Lack(version, now()));
+    }
+
+    /** Whether it has just said so of another version of the same model. */
+    boolean justLackedAnother(URI version) {
+        Lack last = lacks.get(version.resolve("."));
+        return last != null && !last.version().equals(version) && now() - last.when() < JUST_NOW.toNanos();
     }
 
     /** The status of the server's word on whether a version is ready. */

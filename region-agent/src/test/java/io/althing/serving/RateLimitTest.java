@@ -2,12 +2,14 @@ package io.althing.serving;
 
 import static io.althing.serving.TrafficRouterContract.DIGITS;
 import static io.althing.serving.TrafficRouterContract.V1;
+import static io.althing.serving.TrafficRouterContract.V2;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.althing.registry.ModelName;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -35,6 +38,7 @@ class RateLimitTest {
     @TempDir
     Path directory = Path.of("");
     private final AtomicInteger asked = new AtomicInteger();
+    private final AtomicLong now = new AtomicLong();
     private volatile IntPredicate turnedAway = number -> false;
     private volatile int refusal = 429;
     private volatile String metadata = metadata("FP32", "[-1,1]");
@@ -45,7 +49,8 @@ class RateLimitTest {
     RateLimitTest() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", this::serve);
         server.start();
-        runtime = new UpstreamRuntime(URI.create("http://127.0.0.1:" + server.getAddress().getPort()), PATIENCE);
+        runtime = new UpstreamRuntime(URI.create("http://127.0.0.1:" + server.getAddress().getPort()), PATIENCE,
+                now::get);
     }
 
     private static String metadata(String input, String outputShape) {
@@ -134,5 +139,28 @@ class RateLimitTest {
         loadWithExample("30");
 
         assertThat(asked).hasValueLessThanOrEqualTo(1 + 23);
+    }
+
+    @Test
+    void a_rollback_does_not_take_the_limit_that_its_own_question_reached_for_a_missing_present_version()
+            throws Exception {
+        UpstreamModel before = runtime.load(DIGITS, V1, directory, ModelSchema.UNKNOWN);
+        UpstreamModel present = runtime.load(DIGITS, V2, directory, ModelSchema.UNKNOWN);
+        UpstreamModel other = runtime.load(new ModelName("other"), V1, directory, ModelSchema.UNKNOWN);
+        turnedAway = number -> true;
+
+        refusal = 503;
+        assertThat(before.missing()).isPresent();
+        assertThat(present.missing()).as("a server that is down behind its proxy").isPresent();
+
+        refusal = 404;
+        assertThat(before.missing()).isPresent();
+        refusal = 503;
+        assertThat(present.missing()).isEmpty();
+        assertThat(before.missing()).isPresent();
+        assertThat(other.missing()).isPresent();
+
+        now.addAndGet(Duration.ofSeconds(5).toNanos());
+        assertThat(present.missing()).isPresent();
     }
 }
