@@ -134,9 +134,10 @@ public final class ModelCommand implements ModelRuntime {
     private static UpstreamRelay answering(UpstreamRuntime server, Hosting.Wanted wanted, CompletableFuture<String> end)
             throws ModelLoadException {
         long last = System.nanoTime() + LOADING.toNanos();
+        var starting = new StartingVersion(server, wanted);
         while (true) {
             try {
-                return server.loadReady(wanted);
+                return starting.loadReady();
             } catch (ModelLoadException e) {
                 if (System.nanoTime() - last > 0 || ended(end)) {
                     throw ModelLoadException.forNow(wanted.model(), wanted.version(),

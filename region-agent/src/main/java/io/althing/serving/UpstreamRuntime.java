@@ -131,16 +131,6 @@ public final class UpstreamRuntime implements ModelRuntime {
         }
     }
 
-    /** Loads a version if its server says that it is ready. Metadata may be there earlier, and without tensors. */
-    UpstreamModel loadReady(Hosting.Wanted wanted) throws ModelLoadException {
-        try {
-            load(wanted.model(), wanted.version(), wanted.artifact(), wanted.declared()).requireReady();
-        } catch (InferenceException e) {
-            throw ModelLoadException.forNow(wanted.model(), wanted.version(), e.getMessage(), e);
-        }
-        return load(wanted.model(), wanted.version(), wanted.artifact(), wanted.declared());
-    }
-
     @Override
     public String platform() {
         return "upstream";

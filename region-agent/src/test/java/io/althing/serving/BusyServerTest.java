@@ -80,7 +80,7 @@ class BusyServerTest {
         turnedAway = Set.of(2);
         String line = "{'label':2,'inputs':[{'name':'x','datatype':'FP32','shape':[1,1],'data':[1]}]}\n";
         Path recording = Files.writeString(directory.resolve("recorded.jsonl"), line.repeat(2).replace('\'', '"'));
-        LoadedModel model = runtime.loadReady(wanted());
+        LoadedModel model = new StartingVersion(runtime, wanted()).loadReady();
 
         long began = System.nanoTime();
         Rehearsal rehearsal = Rehearsal.of(model, recording, PATIENCE);

@@ -97,6 +97,17 @@ class RateLimitTest {
     }
 
     @Test
+    void a_server_that_the_agent_has_started_is_found_ready_with_one_request_at_each_look() throws Exception {
+        turnedAway = number -> number % 2 == 0;
+        var starting = new StartingVersion(runtime, wanted());
+
+        assertThatThrownBy(starting::loadReady).hasMessageContaining("429");
+        assertThatThrownBy(starting::loadReady).hasMessageContaining("429");
+
+        assertThat(starting.loadReady().schema().inputs()).hasSize(1);
+    }
+
+    @Test
     void a_server_that_stays_unready_gets_no_request_and_is_tried_again_later() {
         refusal = 503;
         turnedAway = number -> number > 1;

@@ -138,11 +138,11 @@ class UpstreamAnswersTest {
 
     @Test
     void a_started_server_that_has_metadata_before_it_is_ready_is_not_asked_yet() throws Exception {
-        var wanted = new Hosting.Wanted(DIGITS, V1, FILE, ModelSchema.UNKNOWN);
+        var starting = new StartingVersion(runtime, new Hosting.Wanted(DIGITS, V1, FILE, ModelSchema.UNKNOWN));
         ready = 400;
-        assertThatThrownBy(() -> runtime.loadReady(wanted)).hasMessageContaining("/ready");
+        assertThatThrownBy(starting::loadReady).hasMessageContaining("/ready");
         ready = 200;
-        assertThat(runtime.loadReady(wanted)).isNotNull();
+        assertThat(starting.loadReady()).isNotNull();
     }
 
     @Test
