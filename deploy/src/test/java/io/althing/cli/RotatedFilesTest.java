@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RotatedFilesTest {
@@ -61,5 +63,29 @@ class RotatedFilesTest {
     void who_begins_a_new_authority_learns_that_commands_and_agents_need_it_too() {
         run("certs", "rotate", "--ca", ca, "--authority", "begin", tls.toString());
         assertThat(said.toString()).contains("every node and agent", "every copy of endpoints.json");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tls/node.pem", "tls/node.key", "tls/authorities.pem", "ca/authority.key"})
+    void a_symbolic_link_stays_and_its_target_is_replaced(String name) throws IOException {
+        Path link = tls.resolveSibling(name);
+        Path target = Files.move(link, tls.resolveSibling("stored"));
+        Files.createSymbolicLink(link, Path.of("../stored"));
+        String before = Files.readString(target);
+        run("certs", "rotate", "--ca", ca, "--authority", "begin", tls.toString());
+        run("certs", "rotate", "--ca", ca, tls.toString());
+        assertThat(link).isSymbolicLink();
+        assertThat(target).content().isNotEqualTo(before);
+    }
+
+    @Test
+    void root_does_not_write_through_a_link_of_the_nodes_user_to_a_file_of_somebody_else() throws IOException {
+        Path key = tls.resolve("node.key");
+        assumeTrue(Files.getAttribute(key, "unix:uid").equals(0), "only root gives files away");
+        Path foreign = Files.writeString(tls.resolveSibling("foreign"), "of root");
+        Files.delete(key);
+        Files.setAttribute(Files.createSymbolicLink(key, foreign), "unix:uid", SERVICE, LinkOption.NOFOLLOW_LINKS);
+        run("certs", "rotate", "--ca", ca, tls.toString());
+        assertThat(foreign).hasContent("of root");
     }
 }

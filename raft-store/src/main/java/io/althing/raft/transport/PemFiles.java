@@ -7,6 +7,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -104,9 +105,25 @@ public final class PemFiles {
         }
         byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
         if (secret) {
-            DurableFiles.replaceSecret(file, bytes);
+            DurableFiles.replaceSecret(target(file), bytes);
         } else {
-            DurableFiles.replace(file, bytes);
+            DurableFiles.replace(target(file), bytes);
         }
+    }
+
+    /** Root may write in a service's directory, whose links must not lead it to files that the service could not replace. */
+    private static Path target(Path file) throws IOException {
+        if (!Files.isSymbolicLink(file) || !Files.isRegularFile(file)) {
+            return file;
+        }
+        List<String> followed = List.of("root", System.getProperty("user.name"), Files.getOwner(file).getName());
+        Path at = file;
+        while (Files.isSymbolicLink(at)) {
+            if (!followed.contains(Files.getOwner(at, LinkOption.NOFOLLOW_LINKS).getName())) {
+                return file;
+            }
+            at = at.resolveSibling(Files.readSymbolicLink(at));
+        }
+        return at;
     }
 }
