@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
+import io.althing.client.ApiResponse;
 import io.althing.client.ArtifactFile;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
@@ -29,6 +30,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -42,6 +44,7 @@ import picocli.CommandLine.Parameters;
 final class VersionCommands {
     private static final String ONNX = "onnx";
     private static final List<String> JSON_FILES = List.of(ReferenceBlob.NAME, Examples.NAME);
+    private static final Set<Integer> HOPELESS = Set.of(401, 404);
 
     /** What a registration says beside the file. */
     static final class About {
@@ -157,6 +160,12 @@ final class VersionCommands {
         body.set("lineage", about.lineage());
         body.set("metrics", JsonNodes.tree(about.metrics));
         ApiClient client = cluster.client("operator").connectedFirst();
+        if (files.values().stream().anyMatch(ArtifactFile::isLarge)) {
+            ApiResponse known = client.send(ApiRequest.get("/v1/models/" + model));
+            if (HOPELESS.contains(known.status())) {
+                known.orThrow();
+            }
+        }
         files.values().forEach(part -> part.store(client, cluster::progress));
         ApiRequest call = ApiRequest.post("/v1/models/" + model + "/versions", body)
                 .withKey(UUID.randomUUID().toString());

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -18,7 +19,8 @@ import java.util.function.Consumer;
  */
 public record ArtifactFile(Path file, String digest, long size) {
     private static final int CHUNK = 1 << 20;
-    private static final long TELL_FROM = 16L << 20;
+    private static final long LARGE = 16L << 20;
+    private static final Set<Integer> NOT_ALLOWED = Set.of(401, 403);
     private static final int TENTHS = 10;
 
     /** @throws UserError if the file cannot be read */
@@ -39,6 +41,11 @@ public record ArtifactFile(Path file, String digest, long size) {
         }
     }
 
+    /** Whether sending it takes so long that a refusal is worth asking for first. */
+    public boolean isLarge() {
+        return size >= LARGE;
+    }
+
     /** How a version names it. */
     public ObjectNode as(String name, String format) {
         return JsonNodes.object().put("name", name).put("format", format).put("digest", digest).put("size", size);
@@ -56,11 +63,18 @@ public record ArtifactFile(Path file, String digest, long size) {
 
     /** Sends it even if it is there already, since what is there may be damaged: the node that takes it looks. */
     public void send(ApiClient client, Consumer<String> progress) {
+        if (isLarge()) {
+            // the client reads no answer before it has sent all; a node looks at the token before the digest
+            ApiResponse trial = client.send(ApiRequest.putBytes("/v1/artifacts/none", new byte[0]));
+            if (NOT_ALLOWED.contains(trial.status())) {
+                trial.orThrow();
+            }
+        }
         String path = "/v1/artifacts/" + digest;
         var told = new AtomicLong();
         client.need(ApiRequest.putFile(path, file, size, sent -> {
             long tenth = TENTHS * sent / size;
-            if (size >= TELL_FROM && tenth > told.getAndSet(tenth)) {
+            if (isLarge() && tenth > told.getAndSet(tenth)) {
                 progress.accept(
                         "sent " + tenth * TENTHS + " % of " + file.getFileName() + " (" + (size >> 20) + " MiB)");
             }

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.client.ArtifactFile;
 import io.althing.client.Endpoints;
+import io.althing.client.ExitCode;
 import io.althing.client.Tokens;
+import java.io.PrintWriter;
 import java.io.RandomAccessFile;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +19,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Model files that are larger than the memory of the process that sends them. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -29,6 +35,7 @@ class LargeFileTest {
         String digest = ArtifactFile.of(model).digest();
         Path told = dir.resolve("told");
         try (var region = new FakeRegion("us-east")) {
+            region.answer("GET /v1/models/large", 200, "{}");
             region.answer("PUT /v1/artifacts/" + digest, 201, "{}").answer("POST /v1/models/large/versions", 201,
                     "{\"model\":\"large\",\"version\":\"1.0\"}");
             new Endpoints("test", List.of(region.endpoint()), Optional.empty(), Optional.empty())
@@ -45,6 +52,36 @@ class LargeFileTest {
                     "large 1.0 is pending");
             assertThat(region.asked).last().satisfies(
                     asked -> assertThat(asked.body()).contains(digest, "\"size\":" + (150L << 20)));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"version register m v1 --untried, GET /v1/models/m, 404, false",
+            "version register m v1 --untried, GET /v1/models/m, 401, false",
+            "version register m v1 --untried, PUT /v1/artifacts/none, 403, false",
+            "artifact put, PUT /v1/artifacts/none, 401, false", "artifact put, PUT /v1/artifacts/none, 403, false",
+            "version register m v1 --untried, GET /v1/models/m, 503, true",
+            "artifact put, PUT /v1/artifacts/none, 400, true"})
+    void a_large_file_is_not_sent_if_it_is_sure_to_be_refused(String command, String question, int status,
+            boolean sent, @TempDir Path dir) throws Exception {
+        Path model = Files.write(dir.resolve("model.onnx"), new byte[16 << 20]);
+        String upload = "PUT /v1/artifacts/" + ArtifactFile.of(model).digest();
+        List<String> words = new ArrayList<>(List.of(command.split(" ")));
+        words.addAll(List.of(model.toString(), "--token=secret", "--target=" + dir.resolve("endpoints.json")));
+        if (command.startsWith("version")) {
+            words.add("--io-schema=" + Files.writeString(dir.resolve("io.json"), "{\"inputs\":[],\"outputs\":[]}"));
+        }
+        String[] args = words.toArray(String[]::new);
+        var told = new StringWriter();
+        try (var region = new FakeRegion("us-east")) {
+            region.answer("GET /v1/models/m", 200, "{}").answer(upload, 201, "{}")
+                    .answer("POST /v1/models/m/versions", 201, "{}").answer(question, status, "{}");
+            new Endpoints("test", List.of(region.endpoint()), Optional.empty(), Optional.empty())
+                    .write(dir.resolve("endpoints.json"));
+            int exit = Althing.commandLine(List.of(), args).setOut(new PrintWriter(told, true))
+                    .setErr(new PrintWriter(told, true)).execute(args);
+            assertThat(region.asked).filteredOn(asked -> asked.line().equals(upload)).hasSize(sent ? 1 : 0);
+            assertThat(exit).as("%s", told).isEqualTo(sent ? ExitCode.OK : ExitCode.REFUSED);
         }
     }
 }
