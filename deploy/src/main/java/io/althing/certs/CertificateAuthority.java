@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -19,11 +18,13 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A cluster's own authority in a directory: {@code authority.pem} and {@code authority.key} issue certificates, {@code authorities.pem}
  * holds whom nodes are told to trust, {@code cluster-id} whose nodes they are. Every change leaves a directory that works if it is cut
- * short.
+ * short: a new authority comes first into {@code authorities.pem}, and counts once its key is written.
  */
 public final class CertificateAuthority {
     /** How long a new authority is good for. */
@@ -31,10 +32,14 @@ public final class CertificateAuthority {
     /** How long a node's certificate is good for. */
     public static final Duration NODE_LIFE = Duration.ofDays(365);
 
+    private static final String NODES = " nodes ";
+
     private final Path directory;
     private final String clusterId;
     private final NodeCertificates issuer;
     private final Sources sources;
+    /** A successor in {@code authorities.pem} whose key was never written. */
+    private final Optional<X509Certificate> keyless;
 
     /** Wall time, and what keys are drawn from. */
     public record Sources(InstantSource clock, SecureRandom random) {
@@ -45,6 +50,12 @@ public final class CertificateAuthority {
     }
 
     private CertificateAuthority(Path directory, String clusterId, NodeCertificates issuer, Sources sources) {
+        this(directory, clusterId, issuer, sources, Optional.empty());
+    }
+
+    private CertificateAuthority(Path directory, String clusterId, NodeCertificates issuer, Sources sources,
+            Optional<X509Certificate> keyless) {
+        this.keyless = keyless;
         this.directory = directory;
         this.clusterId = clusterId;
         this.issuer = issuer;
@@ -59,7 +70,7 @@ public final class CertificateAuthority {
     /**
      * Makes a new authority.
      *
-     * @throws IOException if there is one already or the files cannot be written
+     * @throws IOException if there is one already, files of another PKI are in the way, or the files cannot be written
      */
     public static CertificateAuthority create(Path directory, String clusterId, Duration life, Sources sources)
             throws IOException {
@@ -67,16 +78,28 @@ public final class CertificateAuthority {
             throw new IOException(directory
                     + " holds an authority already; `althing certs rotate --authority begin` replaces it while nodes run");
         }
+        Optional<Path> foreign = foreign(directory);
+        if (foreign.isPresent()) {
+            throw new IOException(foreign.get() + " is there already; nothing was written: choose a new directory");
+        }
         var made = new CertificateAuthority(directory, clusterId, draw(clusterId, life, sources), sources);
         made.save();
         return made;
+    }
+
+    /** A run that was cut short has written {@code cluster-id} before these files. */
+    private static Optional<Path> foreign(Path directory) {
+        return Files.exists(directory.resolve("cluster-id"))
+                ? Optional.empty()
+                : Stream.of("authorities.pem", "authority.key").map(directory::resolve).filter(Files::exists)
+                        .findFirst();
     }
 
     private static NodeCertificates draw(String clusterId, Duration life, Sources sources) {
         byte[] tail = new byte[3];
         sources.random.nextBytes(tail);
         String day = LocalDate.ofInstant(sources.clock.instant(), ZoneOffset.UTC).toString();
-        return NodeCertificates.create(clusterId + " nodes " + day + " " + HexFormat.of().formatHex(tail), life,
+        return NodeCertificates.create(clusterId + NODES + day + " " + HexFormat.of().formatHex(tail), life,
                 sources.clock, sources.random);
     }
 
@@ -95,13 +118,69 @@ public final class CertificateAuthority {
      */
     public static CertificateAuthority open(Path directory, Sources sources) throws IOException {
         if (!exists(directory)) {
-            throw new IOException(
-                    "there is no authority in " + directory + "; `althing certs init " + directory + "` makes one");
+            throw new IOException("there is no authority in " + directory + foreign(directory)
+                    .map(file -> ", only " + file.getFileName() + "; certificates of your own PKI are renewed there")
+                    .orElse("; `althing certs init " + directory + "` makes one"));
         }
-        NodeCertificates alone = NodeCertificates.open(directory.resolve("authority.pem"),
-                directory.resolve("authority.key"), sources.clock, sources.random);
-        return new CertificateAuthority(directory, Files.readString(directory.resolve("cluster-id")).strip(),
-                alone.trusting(PemFiles.certificates(directory.resolve("authorities.pem"))), sources);
+        Path certificate = directory.resolve("authority.pem");
+        Path key = directory.resolve("authority.key");
+        Path authorities = directory.resolve("authorities.pem");
+        List<X509Certificate> trusted = PemFiles.certificates(authorities);
+        if (!NodeCertificates.fits(key, PemFiles.certificates(certificate).getFirst())
+                && NodeCertificates.fits(key, trusted.getFirst())) {
+            // a succession was cut short between its key and its certificate
+            NodeCertificates.open(authorities, key, sources.clock, sources.random).save(certificate, key);
+        }
+        NodeCertificates alone = NodeCertificates.open(certificate, key, sources.clock, sources.random);
+        String clusterId = Files.readString(directory.resolve("cluster-id")).strip();
+        Optional<X509Certificate> keyless = Optional.of(trusted.getFirst())
+                .filter(first -> trusted.indexOf(alone.certificate()) > 0 && isDrawn(first, clusterId)
+                        && !isOlder(first, alone.certificate()));
+        return new CertificateAuthority(directory, clusterId,
+                alone.trusting(keyless.isPresent() ? trusted.subList(1, trusted.size()) : trusted), sources, keyless);
+    }
+
+    /** Whether Althing made it for that cluster. */
+    private static boolean isDrawn(X509Certificate authority, String clusterId) {
+        return authority.getSubjectX500Principal().getName().startsWith("CN=" + clusterId + NODES);
+    }
+
+    private static boolean isOlder(X509Certificate one, X509Certificate other) {
+        return one.getNotBefore().toInstant().isBefore(other.getNotBefore().toInstant());
+    }
+
+    /**
+     * Why this is an outdated copy of the authority, if a node's files show that it was replaced since. A node that has missed a change shows nothing.
+     */
+    public Optional<String> outdatedFor(NodeDirectory node) {
+        List<X509Certificate> theirs = node.authorities();
+        if (theirs.indexOf(issuer.certificate()) == 0) {
+            return Optional.empty();
+        }
+        return theirs.stream()
+                .filter(other -> !trusted().contains(other) && !isOlder(other, issuer.certificate())
+                        && (!node.isOf(trusted())
+                                || (isDrawn(other, clusterId) && !keyless.equals(Optional.of(other)))))
+                .findFirst()
+                .map(later -> node.files().authorities() + " has the later authority '"
+                        + later.getSubjectX500Principal().getName() + "'. Use the current copy of the authority;"
+                        + " to go back to this one, first copy its authorities.pem over that file");
+    }
+
+    /** The same, or that the node has finished the succession which is still under way here: issuing would bring the former authority back. */
+    public Optional<String> outdatedToIssueFor(NodeDirectory node) {
+        boolean finished = node.authorities().equals(List.of(issuer.certificate())) && trusted().stream().skip(1)
+                .anyMatch(other -> isDrawn(other, clusterId) && !isOlder(issuer.certificate(), other));
+        return finished
+                ? Optional.of(node.files().authorities() + " no longer has the former authority. Use the current copy"
+                        + " of the authority, or end the change in this one too: althing certs rotate --authority finish")
+                : outdatedFor(node);
+    }
+
+    /** Whether an authority of this cluster has written in the directory, and not only another PKI. */
+    public boolean hasWrittenIn(NodeDirectory node) {
+        return node.authorities().stream()
+                .anyMatch(other -> other.equals(issuer.certificate()) || isDrawn(other, clusterId));
     }
 
     /** Whose nodes it issues certificates for. */
@@ -153,9 +232,13 @@ public final class CertificateAuthority {
     /**
      * This authority alone; nodes given {@link #trust} do not trust the one before it any more.
      *
-     * @throws IOException if the files cannot be written
+     * @throws IOException if the succession has not really begun, or the files cannot be written
      */
     public CertificateAuthority alone() throws IOException {
+        if (keyless.isPresent()) {
+            throw new IOException(directory + " still has the former authority's key, since `--authority begin` was"
+                    + " cut short; repeat that, rotate the nodes, then finish");
+        }
         var single = new CertificateAuthority(directory, clusterId, NodeCertificates.open(
                 directory.resolve("authority.pem"), directory.resolve("authority.key"), sources.clock, sources.random),
                 sources);
@@ -170,9 +253,12 @@ public final class CertificateAuthority {
 
     /** Whether a certificate was issued by this authority, not by the one before it. */
     public boolean issued(X509Certificate certificate) {
+        return issued(issuer.certificate(), certificate);
+    }
+
+    static boolean issued(X509Certificate authority, X509Certificate certificate) {
         try {
-            PublicKey key = issuer.certificate().getPublicKey();
-            certificate.verify(key);
+            certificate.verify(authority.getPublicKey());
             return true;
         } catch (GeneralSecurityException e) {
             return false;

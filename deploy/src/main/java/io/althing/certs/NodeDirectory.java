@@ -6,6 +6,7 @@ import io.althing.raft.transport.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.util.List;
 
 /**
  * Where a node's own certificate, key and trusted authorities lie: {@code node.pem}, {@code node.key}, {@code authorities.pem}.
@@ -35,5 +36,24 @@ public record NodeDirectory(Path path) {
     public PeerIdentity identity() throws IOException {
         return PeerIdentity.of(certificate())
                 .orElseThrow(() -> new IOException(files().certificate() + " is not the certificate of a node"));
+    }
+
+    /** Whom the node trusts; nobody if that cannot be read, which a new certificate mends. */
+    List<X509Certificate> authorities() {
+        try {
+            return PemFiles.certificates(files().authorities());
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    /** Whether one of them issued its certificate, expired or not; false if that cannot be read. */
+    public boolean isOf(List<X509Certificate> authorities) {
+        try {
+            X509Certificate own = certificate();
+            return authorities.stream().anyMatch(authority -> CertificateAuthority.issued(authority, own));
+        } catch (IOException e) {
+            return false;
+        }
     }
 }

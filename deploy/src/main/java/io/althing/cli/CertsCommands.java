@@ -25,6 +25,10 @@ import picocli.CommandLine.Spec;
         CertsRotateCommand.class, CertsShowCommand.class})
 final class CertsCommands {
     private static final Pattern MEMBER = Pattern.compile("([^.@/]+)\\.([^.@/]+)");
+    /** What a node accepts in its genesis. */
+    private static final Pattern CLUSTER = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,63}");
+    /** Certificates have years of four digits. */
+    private static final int MOST_DAYS = 1_000_000;
 
     @Spec
     @SuppressWarnings("NullAway.Init") // picocli sets it before the command runs
@@ -34,6 +38,10 @@ final class CertsCommands {
     int init(@Parameters(paramLabel = "DIR", description = "a new directory for the authority") Path directory,
             @Option(names = "--cluster-id", required = true, paramLabel = "NAME", description = "as in genesis.json") String clusterId,
             @Option(names = "--days", defaultValue = "3650", description = "how long it is good for (default: ${DEFAULT-VALUE})") int days) {
+        if (!CLUSTER.matcher(clusterId).matches()) {
+            throw UserError.usage("--cluster-id '" + clusterId
+                    + "' must start with a letter, then up to 63 letters, digits, dashes or underscores");
+        }
         try {
             CertificateAuthority.create(directory, clusterId, life(days), CertificateAuthority.Sources.system());
         } catch (IOException e) {
@@ -62,8 +70,14 @@ final class CertsCommands {
                     + " is there already; `althing certs rotate` replaces it, or choose another --out");
         }
         try {
-            CertificateAuthority.open(authority, CertificateAuthority.Sources.system()).issue(new NodeId(m.group(1)),
-                    new Region(m.group(2)), life(days), node);
+            CertificateAuthority issuer = CertificateAuthority.open(authority, CertificateAuthority.Sources.system());
+            if (node.files().key().toFile().length() > 0 && !issuer.hasWrittenIn(node)) {
+                throw UserError.usage(node.files().key() + " is there already; move it away, or choose another --out");
+            }
+            issuer.outdatedToIssueFor(node).ifPresent(why -> {
+                throw outdated(authority, why);
+            });
+            issuer.issue(new NodeId(m.group(1)), new Region(m.group(2)), life(days), node);
             say("wrote %1$s/node.pem, node.key, authorities.pem for %2$s".formatted(out, node.identity()));
         } catch (IOException e) {
             throw refused(e);
@@ -83,7 +97,14 @@ final class CertsCommands {
         if (days < 1) {
             throw UserError.usage("--days must be at least 1, not " + days);
         }
+        if (days > MOST_DAYS) {
+            throw UserError.usage("--days must be at most " + MOST_DAYS + ", not " + days);
+        }
         return Duration.ofDays(days);
+    }
+
+    static UserError outdated(Path authority, String why) {
+        return UserError.usage(authority + " is outdated, and no node was changed: " + why);
     }
 
     static UserError refused(IOException e) {

@@ -53,6 +53,9 @@ final class CertsRotateCommand implements Callable<Integer> {
                             + ", a node of another cluster than "
                             + issuer.clusterId() + "; nothing was changed: give --ca the authority of its own cluster");
                 }
+                (step.isPresent() ? issuer.outdatedFor(node) : issuer.outdatedToIssueFor(node)).ifPresent(why -> {
+                    throw CertsCommands.outdated(authority, why);
+                });
             }
             switch (step.map(Step::name).orElse("")) {
                 case "begin" -> begin(issuer, all);
@@ -76,6 +79,12 @@ final class CertsRotateCommand implements Callable<Integer> {
     }
 
     private void begin(CertificateAuthority issuer, List<NodeDirectory> all) throws IOException {
+        for (NodeDirectory node : all) {
+            if (!node.isOf(issuer.trusted())) {
+                throw UserError.usage(node.path() + " holds a certificate of no authority in " + authority
+                        + "; nothing was changed: rotate it first, or its node is shut out");
+            }
+        }
         CertificateAuthority next = issuer
                 .succeeded(days.map(CertsCommands::life).orElse(CertificateAuthority.AUTHORITY_LIFE));
         tell(next, all);

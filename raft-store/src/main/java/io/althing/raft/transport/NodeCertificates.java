@@ -1,5 +1,6 @@
 package io.althing.raft.transport;
 
+import io.althing.web.OwnCertificate;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -85,7 +86,24 @@ public final class NodeCertificates {
         X509Certificate ca = PemFiles.certificates(certificate).getFirst();
         PublicKey known = ca.getPublicKey();
         KeyPair pair = new KeyPair(known, PemFiles.key(key, known.getAlgorithm()));
+        if (!fits(key, ca)) {
+            throw new IOException("key " + key + " is not that of certificate " + certificate
+                    + "; take both from the same copy of the authority");
+        }
         return new NodeCertificates(pair, ca, List.of(ca), new Sources(clock, random));
+    }
+
+    /**
+     * Whether the file holds the certificate's key.
+     *
+     * @throws IOException naming the file, if it is missing or unfit
+     */
+    public static boolean fits(Path key, X509Certificate certificate) throws IOException {
+        try {
+            return OwnCertificate.fits(PemFiles.key(key, certificate.getPublicKey().getAlgorithm()), certificate);
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
     }
 
     /** The same authority, whose nodes trust others too. */
