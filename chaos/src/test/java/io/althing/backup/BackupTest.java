@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.althing.audit.MerkleTree;
 import io.althing.audit.TreeHead;
 import io.althing.audit.TreeReader;
+import io.althing.certs.CertificateAuthority;
+import io.althing.certs.NodeDirectory;
 import io.althing.checkpoint.TrustVersions;
 import io.althing.client.Tokens;
 import io.althing.codec.Codecs;
+import io.althing.files.Trees;
 import io.althing.node.ConfigException;
 import io.althing.node.KeyFiles;
 import io.althing.node.TrustChange;
@@ -221,6 +224,17 @@ class BackupTest {
         old.follow(town);
         Files.delete(dir.resolve("old/trust/2.tlog-policy"));
         assertThatThrownBy(() -> restore(withSecrets(Town.V2))).hasMessageContaining("older than the backup");
+    }
+
+    @Test
+    void an_authority_that_a_machine_has_seen_replaced_is_not_brought_back() throws Exception {
+        Trees.delete(dir.resolve("old/ca"));
+        for (String name : List.of("old/ca", "later")) {
+            CertificateAuthority.create(dir.resolve(name), Town.genesis().clusterId(),
+                    CertificateAuthority.AUTHORITY_LIFE, CertificateAuthority.Sources.system())
+                    .trust(new NodeDirectory(dir.resolve("old/machines/a-node/tls")));
+        }
+        assertThatThrownBy(() -> restore(withSecrets(Town.V2))).hasMessageContaining("is outdated");
     }
 
     @Test

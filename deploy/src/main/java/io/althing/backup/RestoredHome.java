@@ -52,6 +52,9 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
         boolean issues = CertificateAuthority.exists(path.resolve("ca"));
         if (issues) {
             var authority = CertificateAuthority.open(path.resolve("ca"), CertificateAuthority.Sources.system());
+            if (plan.secrets().isPresent()) {
+                requireCurrent(authority, plan.secrets().get());
+            }
             for (Genesis.Member seed : plan.seeds()) {
                 authority.issue(seed.node(), seed.region(), CertificateAuthority.NODE_LIFE,
                         new NodeDirectory(path.resolve("certs").resolve(seed.node().value())));
@@ -141,6 +144,20 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
                         Files.copy(file, path.resolve(old.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
                     }
                 }
+            }
+        }
+    }
+
+    /** A backup does not say which authority counts; the old machines' directories may. */
+    private static void requireCurrent(CertificateAuthority authority, Path old) throws IOException {
+        if (Files.isDirectory(old.resolve("machines"))) {
+            try (Stream<Path> machines = Files.list(old.resolve("machines"))) {
+                machines.flatMap(
+                        machine -> authority.outdatedToIssueFor(new NodeDirectory(machine.resolve("tls"))).stream())
+                        .findFirst().ifPresent(why -> {
+                            throw UserError.usage("--secrets: " + old.resolve("ca") + " is outdated: " + why
+                                    + ". Or use --new-secrets");
+                        });
             }
         }
     }

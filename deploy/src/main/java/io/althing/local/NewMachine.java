@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.certs.CertificateAuthority;
 import io.althing.certs.NodeDirectory;
+import io.althing.client.ExitCode;
 import io.althing.client.GitIgnore;
 import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
+import io.althing.client.Trouble;
 import io.althing.client.UserError;
 import io.althing.files.Trees;
 import io.althing.node.AgentConfig;
@@ -92,12 +94,24 @@ public final class NewMachine {
         node.remove("transport");
         Path authority = home.path().resolve("ca");
         if (CertificateAuthority.exists(authority)) {
-            CertificateAuthority.open(authority, CertificateAuthority.Sources.system()).issue(member.node(),
-                    member.region(), CertificateAuthority.NODE_LIFE, new NodeDirectory(draft.resolve("tls")));
+            current(authority).issue(member.node(), member.region(), CertificateAuthority.NODE_LIFE,
+                    new NodeDirectory(draft.resolve("tls")));
         } else {
             notes.add(authority
                     + " cannot issue certificates: add tls/node.pem, node.key and authorities.pem, with the URI name althing://"
                     + home.genesis().clusterId() + "/" + member.region() + "/" + member.node());
+        }
+    }
+
+    private CertificateAuthority current(Path authority) {
+        try {
+            var issuer = CertificateAuthority.open(authority, CertificateAuthority.Sources.system());
+            issuer.outdatedToIssueFor(new NodeDirectory(template.resolve("tls"))).ifPresent(why -> {
+                throw UserError.usage(authority + " is outdated: " + why);
+            });
+            return issuer;
+        } catch (IOException e) {
+            throw new UserError(ExitCode.USAGE, Trouble.with(e), e);
         }
     }
 

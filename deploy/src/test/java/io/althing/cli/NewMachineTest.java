@@ -3,6 +3,7 @@ package io.althing.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.althing.certs.CertificateAuthority;
 import io.althing.certs.NodeDirectory;
 import io.althing.client.Endpoints;
 import io.althing.local.ClusterHome;
@@ -19,6 +20,9 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -92,5 +96,25 @@ class NewMachineTest {
         Files.writeString(config, Files.readString(config).replace("\"keys/cosigner.key\"", "~, cold: ~"));
         machine().asReplacement(List.of(KeyFiles.publicKey(home.key("eu"))), Optional.empty()).write();
         assertThat(NodeConfig.read(fresh.resolve("node.json")).audit().cosigner()).isEmpty();
+    }
+
+    @Test
+    void an_authority_that_the_other_machine_has_seen_replaced_issues_nothing(@TempDir Path elsewhere)
+            throws Exception {
+        CertificateAuthority.create(elsewhere, "town", CertificateAuthority.AUTHORITY_LIFE,
+                CertificateAuthority.Sources.system()).renew(new NodeDirectory(old.resolve("tls")),
+                        CertificateAuthority.NODE_LIFE);
+        assertThatThrownBy(() -> machine().write()).hasMessageContaining("is outdated");
+        assertThat(fresh).doesNotExist();
+    }
+
+    @Test
+    void an_authority_that_is_newer_than_the_other_machines_directory_issues() throws Exception {
+        var next = CertificateAuthority.open(home.path().resolve("ca"),
+                new CertificateAuthority.Sources(InstantSource.offset(InstantSource.system(), Duration.ofMinutes(1)),
+                        new SecureRandom()))
+                .succeeded(CertificateAuthority.AUTHORITY_LIFE).alone();
+        machine().write();
+        assertThat(next.issued(new NodeDirectory(fresh.resolve("tls")).certificate())).isTrue();
     }
 }
