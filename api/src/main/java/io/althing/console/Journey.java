@@ -56,15 +56,24 @@ public record Journey(Rollout rollout, List<Part> parts) {
     private static Part part(RegistryState state, Rollout rollout, RegionRollout part, Clock now) {
         RegionPolicy policy = ModelPolicies.of(state, rollout, part);
         String waits = part.open() || part.phase() == RegionRollout.Phase.MONITORING
-                ? StepGates.next(state, rollout.id(), part.region(), now).map(StepGates.Wait::detail)
+                ? StepGates.next(state, rollout.id(), part.region(), now)
+                        .map(wait -> (unsaid(state, rollout, part, wait) ? "not confirmed yet; " : "") + wait.detail())
                         .orElse("")
                 : part.phase() == RegionRollout.Phase.ROLLED_BACK
                         ? back(state, rollout, part)
                         : promoted(state, rollout, part);
         boolean fixed = part.phase() != RegionRollout.Phase.CANARY
                 || policy.steps().get(part.step()) instanceof RegionPolicy.Step.SetWeight;
-        return new Part(part.region(), Words.of(part.phase()), fixed ? part.weightBasisPoints() : 0,
-                steps(policy, part), waits);
+        boolean never = part.phase() == RegionRollout.Phase.WAITING && rollout.state().ended();
+        return new Part(part.region(), never ? "not begun" : Words.of(part.phase()),
+                fixed ? part.weightBasisPoints() : 0, steps(policy, part, rollout.version()), waits);
+    }
+
+    /** Whether the region has yet to confirm its step, and waits for something else first. */
+    private static boolean unsaid(RegistryState state, Rollout rollout, RegionRollout part, StepGates.Wait wait) {
+        return part.phase() == RegionRollout.Phase.CANARY && !wait.rule().equals("unconfirmed")
+                && state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
+                        .filter(target -> !target.confirmed()).isPresent();
     }
 
     /** Until the region says that it followed, its users may still get the version. */
@@ -105,9 +114,10 @@ public record Journey(Rollout rollout, List<Part> parts) {
                 .map(canary -> canary + " has " + share + " of the users now");
     }
 
-    private static List<Step> steps(RegionPolicy policy, RegionRollout part) {
+    private static List<Step> steps(RegionPolicy policy, RegionRollout part, VersionId version) {
+        boolean direct = part.unjudged(version) && (part.full() || part.step() < 0);
         var steps = new ArrayList<Step>();
-        for (int i = 0; i < policy.steps().size(); i++) {
+        for (int i = direct ? policy.steps().size() - 1 : 0; i < policy.steps().size(); i++) {
             if (policy.steps().get(i).basisPoints() > 0) {
                 boolean over = part.full() || i < part.step();
                 boolean now = i == part.step() && part.phase() == RegionRollout.Phase.CANARY;

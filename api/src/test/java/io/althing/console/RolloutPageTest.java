@@ -10,6 +10,7 @@ import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
 import io.althing.registry.Window;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -178,6 +179,40 @@ class RolloutPageTest {
                 .isEqualTo("serves v3 and v1 at copies of 50 % now");
         assertThat(twoVersionsLater(new RegionPolicy.Step.Explore(500, 9_500, "accuracy")))
                 .isEqualTo("serves v3 and v1 at 5 % to 95 % now");
+    }
+
+    @Test
+    void a_region_with_nothing_to_compare_shows_only_the_step_that_it_takes() {
+        Town town = Town.serving();
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "moves"));
+        town.confirmAll();
+        RolloutId rollout = town.rollout(Town.V2, Town.AP);
+        assertThat(inAp(town, rollout).steps()).containsExactly(new Journey.Step("100 %", "next", ""));
+        town.advance(rollout, Town.AP);
+        assertThat(inAp(town, rollout).steps()).containsExactly(new Journey.Step("100 %", "done", ""));
+    }
+
+    @Test
+    void no_region_waits_in_a_request_that_was_never_approved() {
+        Town town = Town.serving(1);
+        var rollout = new RolloutId(town.ulid());
+        town.does(Town.OPERATOR, new Command.RequestRollout(rollout, Town.DIGITS, Town.V2, List.of(), "better"));
+        assertThat(inAp(town, rollout).phase()).isEqualTo("waiting");
+        town.passes(Duration.ofDays(30).toMillis());
+        assertThat(town.rollout(rollout).state().ended()).isTrue();
+        assertThat(inAp(town, rollout).phase()).isEqualTo("not begun");
+    }
+
+    @Test
+    void a_step_is_marked_until_its_region_confirms_it() {
+        Town town = Town.serving();
+        RolloutId rollout = town.rollout(Town.V2);
+        town.advance(rollout, Town.AP);
+        assertThat(inAp(town, rollout).waits()).startsWith("not confirmed yet; ");
+        town.passes(10_000);
+        assertThat(inAp(town, rollout).waits()).containsOnlyOnce("confirmed");
+        town.confirm(Town.AP);
+        assertThat(inAp(town, rollout).waits()).doesNotContain("confirmed");
     }
 
     private static Town withFirstStepInAp(RegionPolicy.Step first) {
