@@ -25,8 +25,6 @@ import picocli.CommandLine.Spec;
         CertsRotateCommand.class, CertsShowCommand.class})
 final class CertsCommands {
     private static final Pattern MEMBER = Pattern.compile("([^.@/]+)\\.([^.@/]+)");
-    /** What a node accepts in its genesis. */
-    private static final Pattern CLUSTER = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,63}");
     /** Certificates have years of four digits. */
     private static final int MOST_DAYS = 1_000_000;
 
@@ -38,10 +36,7 @@ final class CertsCommands {
     int init(@Parameters(paramLabel = "DIR", description = "a new directory for the authority") Path directory,
             @Option(names = "--cluster-id", required = true, paramLabel = "NAME", description = "as in genesis.json") String clusterId,
             @Option(names = "--days", defaultValue = "3650", description = "how long it is good for (default: ${DEFAULT-VALUE})") int days) {
-        if (!CLUSTER.matcher(clusterId).matches()) {
-            throw UserError.usage("--cluster-id '" + clusterId
-                    + "' must start with a letter, then up to 63 letters, digits, dashes or underscores");
-        }
+        ClusterInitCommand.requireId(clusterId);
         try {
             CertificateAuthority.create(directory, clusterId, life(days), CertificateAuthority.Sources.system());
         } catch (IOException e) {

@@ -7,6 +7,7 @@ import io.althing.client.UserError;
 import io.althing.local.MachineFiles;
 import io.althing.node.GenesisFiles;
 import io.althing.node.MachinePort;
+import io.althing.raft.formation.ClusterSeeds;
 import io.althing.raft.formation.HostPort;
 import io.althing.registry.Genesis;
 import java.io.IOException;
@@ -51,6 +52,7 @@ final class ClusterInitCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        requireId(clusterId);
         try {
             GenesisFiles files = GenesisFiles.create(clusterId, origin.isEmpty() ? "althing.io/" + clusterId : origin,
                     seeds);
@@ -79,6 +81,13 @@ final class ClusterInitCommand implements Callable<Integer> {
                 .formatted(directory, clusterId));
         spec.commandLine().getOut().flush();
         return ExitCode.OK;
+    }
+
+    /** No node starts with another id. */
+    static void requireId(String clusterId) {
+        ClusterSeeds.faultOfId(clusterId).ifPresent(fault -> {
+            throw UserError.usage("--cluster-id " + fault);
+        });
     }
 
     /** Addresses and origin stay for good, so a mistake in them must show before anything is written. */

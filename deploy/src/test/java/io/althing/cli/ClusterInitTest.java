@@ -133,6 +133,16 @@ class ClusterInitTest {
     }
 
     @Test
+    void an_id_with_which_no_node_starts_is_refused_before_anything_is_written(@TempDir Path empty) {
+        var err = new StringWriter();
+        assertThat(Althing.commandLine(List.of(), "cluster").setErr(new PrintWriter(err)).execute("cluster", "init",
+                empty.toString(), "--cluster-id", "models.example.com", "--seed", "a.us@127.0.0.1:7700"))
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(err.toString()).contains("--cluster-id", "letters, digits, dashes or underscores");
+        assertThat(empty).isEmptyDirectory();
+    }
+
+    @Test
     void an_address_that_lacks_a_number_is_refused_before_anything_is_written(@TempDir Path town) {
         assertThat(init(town, "us-1.us-east@10.0.1:7700")).isEqualTo(ExitCode.USAGE);
         assertThat(town).isEmptyDirectory();

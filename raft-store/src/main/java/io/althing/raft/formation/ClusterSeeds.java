@@ -4,6 +4,7 @@ import io.althing.registry.NodeId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -16,10 +17,9 @@ public record ClusterSeeds(String clusterId, List<Member> seeds) {
 
     /** @throws IllegalArgumentException if the id has another shape, there is no seed, or two seeds share a name or an address */
     public ClusterSeeds {
-        if (!clusterId.matches("[A-Za-z][A-Za-z0-9_-]{0,63}")) {
-            throw new IllegalArgumentException("genesis: clusterId '" + clusterId
-                    + "' must start with a letter, then up to 63 letters, digits, dashes or underscores");
-        }
+        faultOfId(clusterId).ifPresent(fault -> {
+            throw new IllegalArgumentException("genesis: clusterId " + fault);
+        });
         seeds = List.copyOf(seeds);
         if (seeds.isEmpty()) {
             throw new IllegalArgumentException("genesis: seeds is empty; name at least one member");
@@ -36,5 +36,13 @@ public record ClusterSeeds(String clusterId, List<Member> seeds) {
     /** The seed of that name, if it is one. */
     public Optional<Member> seed(NodeId node) {
         return seeds.stream().filter(s -> s.node().equals(node)).findFirst();
+    }
+
+    /** Why a cluster cannot have this id; empty if it can. */
+    public static Optional<String> faultOfId(String clusterId) {
+        return clusterId.matches("[A-Za-z][A-Za-z0-9_-]{0,63}")
+                ? Optional.empty()
+                : Optional.of("'" + clusterId
+                        + "' must start with a letter, then up to 63 letters, digits, dashes or underscores");
     }
 }
