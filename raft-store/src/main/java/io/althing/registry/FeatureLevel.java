@@ -85,7 +85,10 @@ public final class FeatureLevel {
      */
     public static final int AS_SEEN = 13;
 
-    /** From this level on, a token that is limited to some regions opens no vote whose result could take the version from other regions. */
+    /**
+     * From this level on, a token that is limited to some regions opens no vote whose result could take the version from other regions.
+     * Late harm takes no region out of another version's rollout that waits for approval, and a region that went back for it meets no {@code requires}.
+     */
     public static final int REACH = 14;
 
     private static final int OF_BUILD = Math.max(REACH, CommandRules.newest(Command.class));

@@ -2,6 +2,8 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.rules.Regions;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -127,5 +129,123 @@ class LateVerdictTest {
         RolloutId first = town.rollout(Town.V2, Town.AP);
         town.promote(first, Town.AP);
         return Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), first, Town.AP);
+    }
+
+    @Test
+    void a_region_that_is_left_with_nothing_gets_the_version_that_waited_for_approval() {
+        Town plain = withoutWayBack();
+        RolloutId next = requested(plain, Town.V3);
+        failsLate(plain);
+        assertThat(Regions.leftWithNothing(plain.state(), plain.target(Town.AP))).isTrue();
+
+        plain.doesAt(Town.APPROVER, plain.rollout(next).revision(), approval(next));
+        plain.promote(next, Town.US);
+        plain.passes(1_000);
+        plain.promote(next, Town.EU);
+        plain.promote(next, Town.AP);
+        assertThat(plain.target(Town.AP).words()).isEqualTo("v3");
+        assertThat(plain.rollout(next).state()).isEqualTo(Rollout.State.SUCCEEDED);
+    }
+
+    @Test
+    void a_canary_is_not_approved_once_none_of_its_regions_has_a_version_to_compare_it_with() {
+        Town plain = withoutWayBack();
+        RolloutId next = requested(plain, Town.V3, Town.AP);
+        failsLate(plain);
+
+        assertThat(plain.asks(Town.APPROVER, Optional.of(plain.rollout(next).revision()), approval(next)))
+                .isInstanceOfSatisfying(Outcome.Rejected.class, refused -> assertThat(refused.rejection().detail())
+                        .contains("nothing can be compared with v3", "althing rollout abort " + next));
+    }
+
+    @Test
+    void a_rollout_of_the_way_back_goes_on_waiting_for_approval() {
+        Town plain = Town.serving();
+        plain.live(Town.V2);
+        RolloutId next = requested(plain, Town.V1, Town.AP);
+        failsLate(plain);
+        assertThat(plain.rollout(next).state()).isEqualTo(Rollout.State.AWAITING_APPROVAL);
+
+        plain.doesAt(Town.APPROVER, plain.rollout(next).revision(), approval(next));
+        plain.promote(next, Town.AP);
+        assertThat(plain.rollout(next).state()).isEqualTo(Rollout.State.SUCCEEDED);
+    }
+
+    @Test
+    void a_cluster_at_an_earlier_level_takes_the_region_out_of_a_rollout_that_waits_for_approval() {
+        Town old = belowReach(Town.old(p -> p, g -> g));
+        old.live(Town.V2);
+        RolloutId next = requested(old, Town.V1);
+        failsLate(old);
+        assertThat(old.part(next, Town.AP).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
+    }
+
+    @Test
+    void a_region_does_not_begin_after_a_resume_if_the_region_that_it_requires_went_back() {
+        Town wary = Town.serving(LateVerdictTest::europeRequiresAsia, LateVerdictTest::untrusting);
+        RolloutId next = resumedAfterHarm(wary);
+        assertThat(wary.part(next, Town.EU).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
+        assertThat(wary.part(next, Town.EU).why()).contains("requires that ap-south serves v2");
+        assertThat(wary.part(next, Town.US).phase()).isEqualTo(RegionRollout.Phase.WAITING);
+    }
+
+    @Test
+    void a_cluster_at_an_earlier_level_lets_that_region_begin() {
+        Town old = belowReach(Town.old(LateVerdictTest::europeRequiresAsia, LateVerdictTest::untrusting));
+        assertThat(old.part(resumedAfterHarm(old), Town.EU).phase()).isEqualTo(RegionRollout.Phase.WAITING);
+    }
+
+    private static RolloutId resumedAfterHarm(Town town) {
+        town.promote(town.rollout(Town.V2, Town.AP), Town.AP);
+        RolloutId next = town.rollout(Town.V2, Town.EU, Town.US);
+        failsLate(town);
+        town.doesAt(Town.OPERATOR, town.rollout(next).revision(), new Command.ResumeRollout(next, "only in Asia"));
+        return next;
+    }
+
+    private static RegionPolicy europeRequiresAsia(RegionPolicy p) {
+        var gates = new RegionPolicy.Gates(1, 60_000, p.region().equals(Town.EU) ? List.of(Town.AP) : List.of());
+        return new RegionPolicy(p.region(), p.owner(), p.strategy(), p.steps(), p.analysis(), gates, p.rollback(),
+                p.partition(), p.accepts());
+    }
+
+    private static GlobalPolicy untrusting(GlobalPolicy g) {
+        GlobalPolicy.RollbackVoteRules v = g.rollbackVote();
+        return new GlobalPolicy(g.waves(), g.barrier(), g.bakeMillis(), 1, g.policyQuorum(),
+                new GlobalPolicy.RollbackVoteRules(v.quorum(), v.votes(), v.veto(), v.alpha(), v.alphaVote(),
+                        v.deadlineMillis(), v.onSilence(), 1));
+    }
+
+    private static Town withoutWayBack() {
+        Town town = Town.serving();
+        town.live(Town.V2);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V1)));
+        return town;
+    }
+
+    private static Town belowReach(Town town) {
+        for (int level = FeatureLevel.FIRST + 1; level < FeatureLevel.REACH; level++) {
+            town.does(Town.node(Town.AP), new Command.RaiseFeatureLevel(level));
+        }
+        return town;
+    }
+
+    private static RolloutId requested(Town town, VersionId version, Region... regions) {
+        var id = new RolloutId(town.ulid());
+        town.does(Town.OPERATOR, new Command.RequestRollout(id, Town.DIGITS, version, List.of(regions), "better"));
+        return id;
+    }
+
+    private static Command approval(RolloutId id) {
+        return new Command.ApproveRollout(id, Command.ApprovalMeaning.APPROVE, "");
+    }
+
+    /** ap-south says that v2 failed in the rollout that brought it there. */
+    private static void failsLate(Town town) {
+        Rollout brought = town.state().all(Table.ROLLOUTS, "").stream()
+                .filter(r -> r.version().equals(Town.V2) && r.scope().contains(Town.AP)).findFirst().orElseThrow();
+        town.does(Town.agent(Town.AP),
+                Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), brought.id(), Town.AP));
+        town.confirm(Town.AP);
     }
 }

@@ -67,7 +67,8 @@ final class LateVerdict {
         Succession.condemned(story, model, version, why);
         story.add(new Event.RegionRolledBack(rollout.id(), command.region(), false, false,
                 command.evidence().check(), why));
-        Optional<Rollout> next = Rollbacks.running(story.state(), model).filter(r -> !r.id().equals(rollout.id()));
+        Optional<Rollout> next = Rollbacks.running(story.state(), model).filter(r -> !r.id().equals(rollout.id()))
+                .filter(r -> r.state() != Rollout.State.AWAITING_APPROVAL || !asked.follows(FeatureLevel.REACH));
         next.filter(r -> goal.isEmpty() || goal.equals(Optional.of(r.version()))
                 || (asked.follows(FeatureLevel.REGIONAL_ROLLBACK) && r.version().equals(version)
                         && !trustsEveryRegion(story, r)))

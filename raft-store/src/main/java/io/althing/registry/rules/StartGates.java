@@ -144,12 +144,15 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
                 || part.previous().equals(Optional.of(rollout.version()))) {
             return Optional.empty();
         }
+        // late harm quarantines a version and leaves it among those that the region has served
+        boolean failed = FeatureLevel.agreed(state) >= FeatureLevel.REACH
+                && !WayBack.sound(state, rollout.model(), rollout.version());
         return required.stream()
                 .filter(r -> !rollout.scope().contains(r) && Regions.present(state, r)
                         && !Departure.waived(state, rollout.id(), r))
                 .filter(r -> state.get(Table.TARGETS, Table.key(rollout.model(), r))
-                        .filter(t -> t.names(rollout.version()) || WayBack.served(state, t).stream()
-                                .anyMatch(s -> s.version().equals(rollout.version())))
+                        .filter(t -> t.names(rollout.version()) || (!failed && WayBack.served(state, t).stream()
+                                .anyMatch(s -> s.version().equals(rollout.version()))))
                         .isEmpty())
                 .findFirst().map(r -> part.region() + "'s policy requires that " + r + " serves " + rollout.version()
                         + " first, and it does not now");

@@ -117,9 +117,10 @@ final class Succession {
     /** Why an approved rollout cannot start yet; empty if it can. */
     static Optional<Outcome> refusal(DecisionContext asked, Rollout next) {
         Optional<Rollout> former = former(asked.state(), next.model(), next.id());
-        boolean stopped = isBeside(asked.state(), next) && next.kind() == Rollout.Kind.CANARY && next.scope().stream()
-                .allMatch(r -> asked.state().get(Table.TARGETS, Table.key(next.model(), r))
-                        .flatMap(target -> target.stable()).isEmpty());
+        boolean stopped = (isBeside(asked.state(), next) || asked.follows(FeatureLevel.REACH))
+                && next.kind() == Rollout.Kind.CANARY && next.scope().stream()
+                        .allMatch(r -> asked.state().get(Table.TARGETS, Table.key(next.model(), r))
+                                .flatMap(target -> target.stable()).isEmpty());
         if (stopped) {
             return Optional.of(DecisionContext.notNow("not-served", "no region serves " + next.model()
                     + " any more, so nothing can be compared with " + next.version()
