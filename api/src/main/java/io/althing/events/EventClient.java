@@ -1,8 +1,10 @@
 package io.althing.events;
 
 import io.althing.http.ApiContext;
+import io.althing.http.Workers;
 import io.althing.registry.Table;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
@@ -37,6 +39,7 @@ final class EventClient {
     private final CloudEvents events;
     private final boolean tags;
     private final BooleanSupplier mayRead;
+    private final Optional<Workers> urgent;
     private Position next;
     private boolean busy;
     private boolean closed;
@@ -47,9 +50,13 @@ final class EventClient {
     /** How many entries there were when the last came that this client wants to hear of. */
     private final AtomicLong wanted = new AtomicLong();
 
-    /** @param mayRead whether its token still is good */
+    /**
+     * @param mayRead whether its token still is good
+     * @param urgent present for an agent, whose rollbacks must not wait for other readers
+     */
     EventClient(RoutingContext context, ApiContext api, CloudEvents events, Position start,
-            boolean tags, BooleanSupplier mayRead) {
+            boolean tags, BooleanSupplier mayRead, Optional<Workers> urgent) {
+        this.urgent = urgent;
         this.mayRead = mayRead;
         this.tags = tags;
         this.vertx = context.vertx();
@@ -120,7 +127,9 @@ final class EventClient {
         }
         busy = true;
         Position from = next;
-        vertx.executeBlocking(() -> read(from), false).onComplete(batch -> {
+        Future<Batch> reading = urgent.map(workers -> workers.urgently(() -> read(from)))
+                .orElseGet(() -> vertx.executeBlocking(() -> read(from), false));
+        reading.onComplete(batch -> {
             busy = false;
             next = batch.next();
             write(batch.frames());

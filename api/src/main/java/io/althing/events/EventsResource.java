@@ -5,6 +5,7 @@ import io.althing.http.ProblemException;
 import io.althing.http.Problems;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
+import io.althing.registry.Actor;
 import io.althing.store.RegistryStore;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
@@ -35,14 +36,14 @@ public final class EventsResource implements Resource {
         routes.stream(HttpMethod.GET, "/v1/events", context -> routes.actor(context)
                 .filter(actor -> routes.admitsStream(context, actor)).ifPresent(actor -> {
                     try {
-                        open(routes, context);
+                        open(routes, context, actor);
                     } catch (ProblemException e) {
                         routes.fail(context, e);
                     }
                 }));
     }
 
-    private void open(Routes routes, RoutingContext context) {
+    private void open(Routes routes, RoutingContext context, Actor actor) {
         long size = api.store().audit().size();
         Optional<Position> asked = header(context, "Last-Event-ID")
                 .map(id -> Problems.parse("Last-Event-ID", id, Position::parse))
@@ -60,7 +61,8 @@ public final class EventsResource implements Resource {
             context.response().end();
             return;
         }
-        var client = new EventClient(context, api, events, start, tags, () -> routes.mayRead(context));
+        var client = new EventClient(context, api, events, start, tags, () -> routes.mayRead(context),
+                actor.kind() == Actor.Kind.AGENT ? Optional.of(routes.workers()) : Optional.empty());
         clients.add(client);
         client.run(asked.isEmpty() && size > 0 ? Optional.of(Position.endOf(size - 1)) : Optional.empty(),
                 () -> clients.remove(client));

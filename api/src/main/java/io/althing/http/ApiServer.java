@@ -74,7 +74,7 @@ public final class ApiServer implements AutoCloseable {
         var server = new ApiServer(vertx(api), resources, api.settings());
         try {
             server.listen(new Call.Serving(api, meters, new CallerLimits(),
-                    new Sessions(api.node(), api.clock())));
+                    new Sessions(api.node(), api.clock()), new Workers(server.vertx)));
             LOG.info("The API of {} listens on {}:{}", api.node(), api.settings().host(), server.port());
             return server;
         } catch (RuntimeException e) {
@@ -140,17 +140,17 @@ public final class ApiServer implements AutoCloseable {
         var contract = new Contract();
         await(vertx.deployVerticle(() -> new Loop(contract, serving, this),
                 new DeploymentOptions().setInstances(serving.api().settings().eventLoops())));
-        refreshLater(serving.api().authenticator());
+        refreshLater(serving.api().authenticator(), serving.workers());
     }
 
     /** The next time begins when this one is over, so that a slow one does not take every thread. */
-    private void refreshLater(Authenticator authenticator) {
-        vertx.setTimer(REFRESH.toMillis(), timer -> vertx.executeBlocking(() -> {
+    private void refreshLater(Authenticator authenticator, Workers workers) {
+        vertx.setTimer(REFRESH.toMillis(), timer -> workers.urgently(() -> {
             authenticator.refresh();
             return timer;
-        }, false).onFailure(e -> LOG.warn("who may sign in could not be renewed; trying again in a second", e))
+        }).onFailure(e -> LOG.warn("who may sign in could not be renewed; trying again in a second", e))
                 .eventually(() -> {
-                    refreshLater(authenticator);
+                    refreshLater(authenticator, workers);
                     return Future.succeededFuture();
                 }));
     }

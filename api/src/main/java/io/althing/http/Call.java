@@ -38,6 +38,7 @@ public final class Call {
     private final RoutingContext context;
     private final ApiContext api;
     private final Meters meters;
+    private final Workers workers;
     private final Actor actor;
     private final Buffer body;
     private final Conditions conditions;
@@ -45,12 +46,13 @@ public final class Call {
     private boolean confirmed;
 
     /** What every call of a server shares. */
-    record Serving(ApiContext api, Meters meters, CallerLimits limits, Sessions sessions) {}
+    record Serving(ApiContext api, Meters meters, CallerLimits limits, Sessions sessions, Workers workers) {}
 
     Call(RoutingContext context, Serving serving, Actor actor, Buffer body) {
         this.context = context;
         this.api = serving.api();
         this.meters = serving.meters();
+        this.workers = serving.workers();
         this.actor = actor;
         this.body = body;
         this.conditions = new Conditions(context.request(), api, Gate.conditional(context));
@@ -302,5 +304,24 @@ public final class Call {
     /** Runs something that blocks where blocking is allowed. */
     public <T> Future<T> aside(Callable<T> work) {
         return context.vertx().executeBlocking(work, false);
+    }
+
+    /** The same for what a rollback's answer waits for. */
+    public <T> Future<T> urgently(Callable<T> work) {
+        return workers.urgently(work);
+    }
+
+    /** Makes an answer from much of the audit log when it is this request's turn; fails with 429 if that is not within its deadline. */
+    public Future<Answer> search(Callable<Answer> work) {
+        return workers.searches().run(context, CallerLimits.who(context, actor), left(), work);
+    }
+
+    /** Answers with many rows, at the consistency asked for. They are read only when it is this request's turn, as in {@link #search}. */
+    public <T> Future<Answer> list(Function<RegistryState, T> query, Function<T, Json> show) {
+        return read(state -> true).compose(fresh -> workers.lists().run(context, CallerLimits.who(context, actor),
+                left(), () -> {
+                    Read<T> rows = api.store().read(new Consistency.Local(), query).join();
+                    return answer(rows, show.apply(rows.value()));
+                }));
     }
 }

@@ -1,9 +1,11 @@
 package io.althing.http;
 
 import io.althing.registry.Actor;
+import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,6 +20,11 @@ final class CallerLimits {
     private static final long ROOM = Runtime.getRuntime().maxMemory() / 4;
     private static final String ALL = "BYTES";
     private static final String PLACE = "althing.place";
+    private static final String WHO = "althing.who";
+    /** A smaller answer fits into what the system keeps for its connection. */
+    private static final int LARGE = 64 << 10;
+    /** Counted by themselves: a load balancer asks these from the address that its strangers come from. */
+    private static final Set<String> PROBES = Set.of("/healthz", "/readyz");
 
     private final Map<String, Long> going = new ConcurrentHashMap<>();
 
@@ -43,7 +50,7 @@ final class CallerLimits {
             return Optional.empty();
         }
         String who = who(context, actor);
-        String key = kind + " " + who;
+        String key = (PROBES.contains(context.normalizedPath()) ? "PROBES" : kind) + " " + who;
         if (!take(key, 1, kind.most)) {
             giveBack(key, 1);
             return Optional.of(Problem.of("overloaded", 429, "'" + who + "' has " + kind.most + " " + kind.words
@@ -55,7 +62,7 @@ final class CallerLimits {
                 giveBack(key, 1);
             }
         };
-        context.put(PLACE, place);
+        context.put(PLACE, place).put(WHO, who);
         context.addEndHandler(done -> place.run());
         return Optional.empty();
     }
@@ -83,11 +90,30 @@ final class CallerLimits {
         };
     }
 
+    /** Why a reader cannot have an answer of this size now: it has yet to take in too much of earlier ones. */
+    Optional<Problem> unread(RoutingContext context, int bytes) {
+        return unsent(context, bytes).map(going::get).filter(earlier -> earlier + bytes > ROOM / 4)
+                .map(earlier -> Problem.of("overloaded", 429, "'" + context.get(WHO) + "' has yet to take in " + earlier
+                        + " bytes of earlier answers at this node; read them, or ask for less at once"));
+    }
+
+    /** Counts an answer until it has left, or its connection has ended. */
+    void sending(RoutingContext context, int bytes, Future<Void> sent) {
+        unsent(context, bytes).ifPresent(key -> {
+            going.merge(key, (long) bytes, Long::sum);
+            sent.onComplete(over -> giveBack(key, bytes));
+        });
+    }
+
+    private static Optional<String> unsent(RoutingContext context, int bytes) {
+        return Optional.ofNullable(context.<String>get(WHO)).filter(who -> bytes >= LARGE).map(who -> "UNSENT " + who);
+    }
+
     private static boolean isFree(Actor actor) {
         return actor.kind() == Actor.Kind.AGENT || actor.kind() == Actor.Kind.NODE;
     }
 
-    private static String who(RoutingContext context, Actor actor) {
+    static String who(RoutingContext context, Actor actor) {
         return actor.kind() == Actor.Kind.ANONYMOUS
                 ? "at " + context.request().remoteAddress().hostAddress()
                 : actor.id();

@@ -190,6 +190,11 @@ public final class Routes {
         return serving.sessions();
     }
 
+    /** The server's threads for what blocks. */
+    public Workers workers() {
+        return serving.workers();
+    }
+
     /** Offered Basic, a browser keeps the answer from a page's script and opens its own password dialog. */
     private static List<String> challenges(HttpServerRequest request) {
         return request.getHeader("X-Requested-With") == null
@@ -337,6 +342,9 @@ public final class Routes {
         if (response.closed()) {
             return;
         }
+        serving.limits().unread(context, isRead(context) ? answer.body().length() : 0).ifPresent(excess -> {
+            throw excess.asException();
+        });
         answer.headers().forEach(response::putHeader);
         response.putHeader("Cache-Control",
                 caching(context, answer.headers().getOrDefault("Cache-Control", "no-cache")))
@@ -383,7 +391,7 @@ public final class Routes {
         if (context.request().method().equals(HttpMethod.HEAD)) {
             response.putHeader("Content-Length", Integer.toString(body.length())).end();
         } else {
-            response.end(body);
+            serving.limits().sending(context, body.length(), response.end(body));
         }
     }
 }

@@ -37,8 +37,7 @@ final class AuditResource implements Resource {
 
     private Future<Answer> list(Call call) {
         AuditSearch.Query query = query(call);
-        return call.read(state -> true).compose(read -> call.aside(() -> search.find(query))
-                .map(page -> call.answer(read, body(page))));
+        return call.read(state -> true).compose(read -> call.search(() -> call.answer(read, body(search.find(query)))));
     }
 
     private static AuditSearch.Query query(Call call) {

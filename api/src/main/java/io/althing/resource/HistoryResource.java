@@ -12,6 +12,7 @@ import io.althing.http.Call;
 import io.althing.http.Problems;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
+import io.althing.http.Wire;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
@@ -48,7 +49,7 @@ final class HistoryResource implements Resource {
         RolloutId id = call.path("rollout", RolloutId::new);
         return call.read(state -> RolloutRows.of(state, id)).compose(read -> {
             RolloutRows rows = read.value().orElseThrow(() -> Problems.missing("rollout '" + id + "'").asException());
-            return call.aside(() -> answer.apply(rows)).map(done -> call.fresh(read, done));
+            return call.search(() -> answer.apply(rows)).map(done -> call.fresh(read, done));
         });
     }
 
@@ -62,11 +63,11 @@ final class HistoryResource implements Resource {
         ModelName model = call.path("model", ModelName::new);
         Optional<Instant> at = call.query("at", this::past);
         Pages.Wanted wanted = Pages.Wanted.of(call);
-        return known(call, model).compose(read -> call.aside(() -> at.map(then -> history.periods(model, then))
-                .orElseGet(() -> history.periods(model, newest -> wanted.within(newest, HistoryResource::key))))
-                .map(periods -> call
-                        .answer(read, Pages.items(wanted.cut(periods, HistoryResource::key), call.wire(),
-                                (wire, p) -> wire.json(p)))));
+        return known(call, model).compose(read -> call.search(() -> {
+            List<Period> periods = at.map(then -> history.periods(model, then))
+                    .orElseGet(() -> history.periods(model, newest -> wanted.within(newest, HistoryResource::key)));
+            return call.answer(read, Pages.items(wanted.cut(periods, HistoryResource::key), call.wire(), Wire::json));
+        }));
     }
 
     private static String key(Period period) {
@@ -77,8 +78,7 @@ final class HistoryResource implements Resource {
         Optional<ModelName> model = call.query("model", ModelName::new);
         Instant since = call.query("since", this::past).orElseGet(() -> api.clock().instant().minus(History.USUAL));
         return model.map(name -> known(call, name)).orElseGet(() -> call.read(state -> true))
-                .compose(read -> call.aside(() -> history.success(model, since))
-                        .map(rates -> call.answer(read, items(call, rates))));
+                .compose(read -> call.search(() -> call.answer(read, items(call, history.success(model, since)))));
     }
 
     private Instant past(String text) {

@@ -68,7 +68,7 @@ final class ModelResource implements Resource {
         return call.propose(command).compose(receipt -> call
                 .readBack(receipt, state -> state.all(Table.TARGETS, call.path("model") + "/").stream()
                         .filter(t -> command.regions().isEmpty() || command.regions().contains(t.region())).toList())
-                .compose(targets -> call.aside(
+                .compose(targets -> call.urgently(
                         () -> Call.written(receipt, Answer.ok(takenBack(receipt, targets.value()))))));
     }
 

@@ -112,8 +112,8 @@ final class Pages {
         if (wanted.after().filter(key -> !key.startsWith(prefix)).isPresent()) {
             throw Wanted.notTheOneBefore();
         }
-        return call.read(state -> wanted.read(state, table, prefix, row -> filter.test(state, row)))
-                .map(read -> call.answer(read, items(read.value(), call.wire(), show)));
+        return call.list(state -> wanted.read(state, table, prefix, row -> filter.test(state, row)),
+                page -> items(page, call.wire(), show));
     }
 
     static <T> Json items(Page<T> page, Wire wire, BiFunction<Wire, T, Json> show) {

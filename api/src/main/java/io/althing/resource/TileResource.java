@@ -83,8 +83,8 @@ final class TileResource implements Resource {
 
     private static Future<Answer> file(Call call, Callable<Optional<byte[]>> source) {
         boolean gzip = call.header("Accept-Encoding").filter(TileResource::takesGzip).isPresent();
-        return call.aside(() -> source.call().map(bytes -> answer(bytes, gzip)))
-                .map(found -> found.orElseThrow(() -> Problems.missing(name(call) + " yet").asException()));
+        return call.search(() -> source.call().map(bytes -> answer(bytes, gzip))
+                .orElseThrow(() -> Problems.missing(name(call) + " yet").asException()));
     }
 
     private static boolean takesGzip(String encodings) {

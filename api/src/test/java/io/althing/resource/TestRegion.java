@@ -97,6 +97,10 @@ public final class TestRegion implements AutoCloseable {
         return start(data, view, settings, ROOM, NOBODY);
     }
 
+    static TestRegion start(Path data, UnaryOperator<RegistryStore> view, Settings settings, Authenticator signOn) {
+        return start(data, view, settings, ROOM, signOn);
+    }
+
     private static TestRegion start(Path data, UnaryOperator<RegistryStore> view, Settings settings,
             ArtifactStore.Limits limits, Authenticator signOn) {
         try {
