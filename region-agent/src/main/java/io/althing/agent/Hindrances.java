@@ -77,6 +77,11 @@ final class Hindrances {
         counted = lacking.isEmpty();
     }
 
+    /** Whether any check saw a request. */
+    boolean anybodyCame() {
+        return used;
+    }
+
     /** Whether no check saw a request, and the last one had all numbers. */
     boolean nobodyCame() {
         return counted && !used;

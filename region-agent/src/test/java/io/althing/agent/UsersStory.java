@@ -3,6 +3,7 @@ package io.althing.agent;
 import static io.althing.agent.World.AP;
 import static io.althing.agent.World.V2;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -43,6 +44,16 @@ abstract class UsersStory {
                   %s
                 """.formatted(region, strategy, analysis, metrics, String.join("\n  ", more))));
         world.serving();
+    }
+
+    /** A second agent of ap-south, with a gateway and users of its own. */
+    World.Station standby() throws IOException {
+        world.station(AP).named();
+        World.Station standby = world.second(AP, new FakeRouter());
+        standby.users();
+        standby.named();
+        world.passes(1_000);
+        return standby;
     }
 
     /** Rolls v2 out in ap-south, and lets so many seconds pass. */

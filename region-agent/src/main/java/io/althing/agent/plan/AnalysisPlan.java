@@ -65,8 +65,8 @@ final class AnalysisPlan {
     private static List<AgentAction> passed(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
         boolean promotable = state.finding() == AnalysisState.Finding.PROMOTE;
         boolean news = part.part().passed() < part.part().step() || (promotable && !part.part().promotable());
-        boolean sound = state.finding().sound();
-        boolean let = letGo(part) && state.finding() == AnalysisState.Finding.INCONCLUSIVE;
+        boolean let = letGo(part) && !promotable;
+        boolean sound = state.finding().sound() || (let && state.finding() == AnalysisState.Finding.DOUBTFUL);
         boolean seen = let || convinces(part, state);
         RegionEvidence evidence = now.team().after(part.part().lastCheck(), state.evidence());
         boolean later = evidence.check() > part.part().lastCheck();
@@ -87,16 +87,18 @@ final class AnalysisPlan {
         boolean steps = part.part().phase() != RegionRollout.Phase.MONITORING;
         return switch (state.finding()) {
             case ROLLBACK, INVALID -> true;
-            case PARTIAL, DOUBTFUL -> steps;
-            case INCONCLUSIVE -> steps && state.early() == AnalysisState.Finding.DOUBTFUL && !letGo(part);
+            case PARTIAL -> steps;
+            case DOUBTFUL, INCONCLUSIVE -> steps && state.early() == AnalysisState.Finding.DOUBTFUL && !letGo(part);
             case NONE, PROMOTE, CONTINUE, NO_DATA -> false;
         };
     }
 
     /** Whether the policy or a person lets the region go on without a result. */
     private static boolean letGo(RegionView.Part part) {
-        return part.part().promotable() && (part.part().findings().contains(Finding.INCONCLUSIVE)
-                || part.part().findings().contains(Finding.NO_DATA));
+        return part.part().promotable()
+                && part.policy().analysis().onInconclusive() != RegionPolicy.OnInconclusive.EXTEND
+                && (part.part().findings().contains(Finding.INCONCLUSIVE)
+                        || part.part().findings().contains(Finding.NO_DATA));
     }
 
     /** Whether the analysis had its result. Where no metric has to be proven, a passed step is one. */
@@ -111,23 +113,26 @@ final class AnalysisPlan {
         if (deserted(part, state) && now.team().mayPass(part.rollout().id())) {
             return Optional.of(FindingPlan.tell(now, part, Finding.NO_DATA, state.words()));
         }
-        boolean silent = Math.min(state.stepCanary(), state.stepStable()) == 0;
+        RegionPolicy.OnNoData onNoData = part.policy().analysis().onNoData();
+        boolean lacks = state.finding() == AnalysisState.Finding.PARTIAL;
+        // a standby may be without users while its region has many
+        boolean silent = Math.min(state.stepCanary(), state.stepStable()) == 0 && now.team().leads();
+        boolean noData = silent && onNoData != RegionPolicy.OnNoData.WAIT && !letGo(part)
+                && (!state.counted() || overdue(part, state));
         boolean over = switch (state.finding()) {
             case INCONCLUSIVE -> !decided(part) || (!letGo(part) && !convinces(part, state) && stuck(part, state));
             case NO_DATA, CONTINUE -> silent && overdue(part, state) && stuck(part, state);
-            case PARTIAL -> stuck(part, state) && (silent || stops(part.policy()));
+            case PARTIAL -> stuck(part, state)
+                    && (stops(part.policy()) || (noData && onNoData == RegionPolicy.OnNoData.ROLLBACK));
             case NONE, ROLLBACK, PROMOTE, INVALID, DOUBTFUL -> false;
         };
         boolean speaks = now.team().mayPass(part.rollout().id()) || state.early() == AnalysisState.Finding.DOUBTFUL
-                || (state.finding() == AnalysisState.Finding.PARTIAL && (!silent || now.team().leads()));
-        if (!over || !speaks) {
-            return Optional.empty();
-        }
-        boolean waits = silent && part.policy().analysis().onNoData() == RegionPolicy.OnNoData.WAIT;
-        return waits
+                || (lacks && (now.team().leads() || RollCallPlan.holdsUp(part, state)));
+        boolean waits = silent && !noData && !lacks;
+        return !over || !speaks || waits
                 ? Optional.empty()
-                : Optional.of(FindingPlan.tell(now, part, silent ? Finding.NO_DATA : Finding.INCONCLUSIVE,
-                        silent ? state.words() : state.basis()));
+                : Optional.of(FindingPlan.tell(now, part, noData ? Finding.NO_DATA : Finding.INCONCLUSIVE,
+                        noData ? state.words() : state.basis()));
     }
 
     /** Whether a version has been without users for so long that the policy takes the canary back, even if the step had some before. */

@@ -85,11 +85,16 @@ public final class RollCallPlan {
                         .toList(),
                 now.view().rollouts().stream().filter(RollCallPlan::compares)
                         .flatMap(part -> Stream.ofNullable(local.analyses().get(part.rollout().id()))
-                                .filter(state -> AnalysisPlan.doubts(part, state) && !unused(state)))
+                                .filter(state -> holdsUp(part, state)))
                         .map(AnalysisState::rollout).limit(AgentReport.MOST).toList(),
                 running.stream().filter(id -> local.wentBack(id) && !local.wentBackForLittle(id))
                         .limit(AgentReport.MOST).toList(),
                 !analyses.isEmpty() && analyses.stream().allMatch(state -> unused(state) || unusedInStep(now, state)));
+    }
+
+    /** Whether the leader has to wait for this analysis. It waits for none to which nobody came. */
+    static boolean holdsUp(RegionView.Part part, AnalysisState state) {
+        return AnalysisPlan.doubts(part, state) && (state.visited() || !unused(state));
     }
 
     private static boolean unusedInStep(AgentPlan.Situation now, AnalysisState state) {
@@ -98,7 +103,6 @@ public final class RollCallPlan {
     }
 
     private static boolean unused(AnalysisState state) {
-        return state.lasted().compareTo(LEASE) >= 0 && state.evidence().metrics().stream()
-                .allMatch(metric -> metric.stable().trials() + metric.canary().trials() == 0);
+        return state.lasted().compareTo(LEASE) >= 0 && !state.counted();
     }
 }

@@ -1,0 +1,56 @@
+package io.althing.agent;
+
+import static io.althing.agent.World.AP;
+import static io.althing.agent.World.V2;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The later steps of a region that goes on without a result. */
+class GoingOnTest extends UsersStory {
+    private static final String TWO = steps(
+            "{setWeight: 25}, {pause: {duration: 5s}}, {setWeight: 50}, {pause: {duration: 5s}}");
+    private static final String TOO_MANY = "interval: 1s, minSampleSize: 100000, maxDuration: 20s";
+
+    GoingOnTest(@TempDir Path directory) {
+        super(directory);
+    }
+
+    @Test
+    void a_restart_does_not_bring_the_wait_for_users_back() {
+        policy(TWO, TOO_MANY + ", onInconclusive: promote", ERRORS + "," + ACCURACY.replace("3s", "15s"));
+        world.rollout(V2, AP);
+        world.until("half", () -> world.weight(AP) == 5_000);
+        world.passes(1_500);
+        world.station(AP).restart();
+        world.passes(8_000);
+        assertThat(world.serves(AP, V2)).isTrue();
+    }
+
+    @Test
+    void a_step_that_counts_nobody_is_not_rolled_back_for_it() {
+        policy(TWO, TOO_MANY + ", onNoData: rollback", ERRORS);
+        RolloutId id = world.rollout(V2, AP);
+        world.until("a person is asked", () -> world.state(id) == Rollout.State.PAUSED);
+        users.turnedAway = 1;
+        world.resume(id);
+        world.passes(24_000);
+        assertThat(world.weight(AP)).isEqualTo(5_000);
+    }
+
+    @Test
+    void an_extended_analysis_that_once_had_no_data_still_waits_for_users() {
+        policy(TWO, BRISK + ", onNoData: inconclusive, onInconclusive: extend", ERRORS);
+        users.perTick = 0;
+        rollsOutFor(23);
+        users.perTick = 40;
+        world.until("half", () -> world.weight(AP) == 5_000);
+        users.perTick = 0;
+        world.passes(8_000);
+        assertThat(world.weight(AP)).isEqualTo(5_000);
+    }
+}
