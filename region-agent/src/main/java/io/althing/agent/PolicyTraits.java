@@ -1,8 +1,10 @@
 package io.althing.agent;
 
 import io.althing.agent.plan.Gating;
+import io.althing.canary.StepStart;
 import io.althing.registry.MetricNames;
 import io.althing.registry.RegionPolicy;
+import io.althing.registry.rules.Policies;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -18,6 +20,11 @@ final class PolicyTraits {
         return index >= 0 && index < policy.steps().size()
                 ? Optional.of(policy.steps().get(index)).filter(kind::isInstance).map(kind::cast)
                 : Optional.empty();
+    }
+
+    /** Whether the step gives everybody the version, but for a holdback. */
+    static boolean monitors(RegionPolicy policy, int index) {
+        return Policies.weightAt(policy, index) == StepStart.FULL;
     }
 
     /** The age at which requests are judged. A dry run does not shorten it for the business metrics that count. */

@@ -196,7 +196,7 @@ final class RolloutAnalysis {
     }
 
     private void judgeAsIn(int index) {
-        analysis.waive(Gating.leftToPerson(matter.policy(), index));
+        analysis.waive(Gating.leftToPerson(matter.policy(), index), PolicyTraits.monitors(matter.policy(), index));
         analysis.shifting(PolicyTraits.step(matter.policy(), index, RegionPolicy.Step.Explore.class).isPresent());
     }
 

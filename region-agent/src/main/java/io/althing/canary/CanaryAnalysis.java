@@ -41,7 +41,7 @@ public final class CanaryAnalysis {
     private boolean shifting;
     private Optional<Instant> startedAt = Optional.empty();
     private LogWealth peak = LogWealth.ONE;
-    private Set<String> waived = Set.of();
+    private VerdictRule.Waiver waived = new VerdictRule.Waiver(Set.of(), false);
     private Set<String> sizing = Set.of();
 
     /** Nothing seen yet. */
@@ -220,9 +220,9 @@ public final class CanaryAnalysis {
         return new Check(time, counts, totals, verdict, evidence);
     }
 
-    /** From now on these metrics need not be shown to be within their margins, and nothing is promised of them. Not part of a snapshot. */
-    public void waive(List<String> names) {
-        waived = new TreeSet<>(names);
+    /** From now on these metrics need not be shown to be within their margins, and nothing is promised of them; with {@code size}, a step needs no number of units. Not part of a snapshot. */
+    public void waive(List<String> names, boolean size) {
+        waived = new VerdictRule.Waiver(new TreeSet<>(names), size);
     }
 
     /** These metrics are of the requests themselves: if there are any, only they tell how many units a step had. Not part of a snapshot. */

@@ -19,7 +19,10 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
 
     /** What besides the evidence matters. */
     record Circumstances(SampleRatio ratio, Optional<String> unevenLabels, Duration elapsed, boolean silent,
-            Set<String> waived) {}
+            Waiver waived) {}
+
+    /** The metrics that need no proof, and whether {@code minSampleSize} is waived. */
+    record Waiver(Set<String> metrics, boolean size) {}
 
     Verdict verdict(Circumstances now) {
         if (now.ratio().evidence().atLeast(RATIO_BOUND)) {
@@ -39,17 +42,20 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
         for (MetricSettings metric : settings.metrics()) {
             if (metric.gating() && metric.limits().promoteWithin().isPresent()) {
                 judged = true;
-                if (!now.waived().contains(metric.name())
+                if (!now.waived().metrics().contains(metric.name())
                         && !evidence.of(metric.name()).peak().promote().atLeast(bound(settings.alpha().promote()))) {
                     open.add(metric.name() + unproven(metric));
                 }
             }
         }
-        boolean enough = Math.min(totals.stepCanary(), totals.stepStable()) >= settings.minSampleSize();
+        boolean enough = now.waived().size()
+                || Math.min(totals.stepCanary(), totals.stepStable()) >= settings.minSampleSize();
         if (judged && open.isEmpty() && enough) {
             return new Verdict.Promote("every gating metric is within its margin, wrong at most once in "
                     + inverse(settings.alpha().promote())
-                    + (now.waived().isEmpty() ? "" : "; not judged: " + String.join(", ", now.waived())));
+                    + (now.waived().metrics().isEmpty()
+                            ? ""
+                            : "; not judged: " + String.join(", ", now.waived().metrics())));
         }
         if (now.elapsed().compareTo(settings.maxDuration()) >= 0) {
             return new Verdict.Inconclusive(

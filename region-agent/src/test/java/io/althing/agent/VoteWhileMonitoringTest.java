@@ -1,0 +1,46 @@
+package io.althing.agent;
+
+import static io.althing.agent.World.AP;
+import static io.althing.agent.World.V2;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.Event;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Vote;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a region's steps have proven stays proven while it monitors the version. */
+class VoteWhileMonitoringTest extends UsersStory {
+    VoteWhileMonitoringTest(@TempDir Path directory) {
+        super(directory);
+    }
+
+    private Vote.Choice vote(boolean restart) {
+        RolloutId id = world.rollout(V2, AP);
+        world.until("it monitors", () -> world.part(id, AP).full());
+        world.passes(3_000);
+        if (restart) {
+            world.station(AP).restart();
+        }
+        world.callVote(id);
+        world.passes(500);
+        return world.events(Event.VoteCast.class).getLast().vote().choice();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void a_region_votes_to_keep_however_few_users_the_holdback_has(int holdback) {
+        policy(QUARTER, BRISK, ERRORS, "monitoring: {holdback: " + holdback + ", duration: 1h}");
+        assertThat(vote(holdback == 0)).isEqualTo(Vote.Choice.KEEP);
+    }
+
+    @Test
+    void a_region_that_compared_nothing_abstains() {
+        policy("blueGreen: {keep: 1h}", BRISK, ERRORS);
+        assertThat(vote(false)).isEqualTo(Vote.Choice.ABSTAIN);
+    }
+}
