@@ -42,7 +42,7 @@ final class RecoveryPlan {
         if (late < 0) {
             return List.of();
         }
-        if (recovery.idle() && late >= Math.min(window, OTHERS_FIRST_MILLIS)) {
+        if (recovery.idle() && now.team().leads() && late >= Math.min(window, OTHERS_FIRST_MILLIS)) {
             return tell(now, part, new Recovery.Finding(true, "no request was counted during the rollout or since"));
         }
         return recovery.finding(part.policy()).map(finding -> tell(now, part, finding)).orElseGet(List::of);

@@ -1,0 +1,46 @@
+package io.althing.agent;
+
+import static io.althing.agent.World.AP;
+import static io.althing.agent.World.V1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.Command;
+import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An agent without users does not know whether its region had any. */
+class IdleStandbyTest extends UsersStory {
+    IdleStandbyTest(@TempDir Path directory) {
+        super(directory);
+    }
+
+    @Test
+    void it_reports_no_recovery_of_users_who_stay_away_from_the_leader() throws IOException {
+        policy(QUARTER, BRISK, ERRORS);
+        standby().users().perTick = 0;
+        RolloutId id = rollsOutFor(5);
+        users.failing = 0.5;
+        world.until("back", () -> world.serves(AP, V1));
+        users.perTick = 0;
+        world.passes(15_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.ROLLED_BACK);
+    }
+
+    @Test
+    void a_region_whose_agents_all_had_no_users_recovers() throws IOException {
+        policy(QUARTER, BRISK, ERRORS);
+        standby().users().perTick = 0;
+        users.perTick = 0;
+        RolloutId id = rollsOutFor(5);
+        world.asks(World.ADMIN, Optional.empty(),
+                new Command.RollbackModel(World.DIGITS, Optional.of(World.V2), Optional.empty(), List.of(), "harm"));
+        world.passes(15_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.RECOVERED);
+    }
+}
