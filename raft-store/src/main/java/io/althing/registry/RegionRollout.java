@@ -131,7 +131,8 @@ public record RegionRollout(RolloutId rollout, Region region, Phase phase, Optio
     public RegionRollout found(Finding finding, long index) {
         return new RegionRollout(rollout, region, phase, previous, step, weightBasisPoints, stepSince, passed, lifted,
                 outside, outsideUntil, promotable, lastCheck, policy, validated,
-                Stream.concat(findings.stream(), Stream.of(finding)).toList(), slow, gradual, recovery, why, index);
+                Stream.concat(findings.stream(), Stream.of(finding)).distinct().toList(), slow, gradual, recovery, why,
+                index);
     }
 
     public RegionRollout validated(long index) {

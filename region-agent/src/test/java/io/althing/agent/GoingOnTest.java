@@ -43,6 +43,34 @@ class GoingOnTest extends UsersStory {
     }
 
     @Test
+    void a_later_step_that_is_held_up_asks_a_person_again() {
+        policy(TWO, TOO_MANY, ERRORS);
+        RolloutId id = world.rollout(V2, AP);
+        world.until("a person is asked", () -> world.state(id) == Rollout.State.PAUSED);
+        users.turnedAway = 0.9;
+        world.resume(id);
+        world.passes(15_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.RUNNING);
+        world.passes(9_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);
+        assertThat(world.rollout(id).why()).contains("the canary is overloaded");
+
+        world.resume(id);
+        world.until("promoted", () -> world.serves(AP, V2));
+    }
+
+    @Test
+    void a_later_step_that_only_lacks_users_asks_nobody_again() {
+        policy(steps("{setWeight: 25}, {pause: {duration: 5s}}, {setWeight: 50}, {pause: {}}"), TOO_MANY, ERRORS);
+        RolloutId id = world.rollout(V2, AP);
+        world.until("a person is asked", () -> world.state(id) == Rollout.State.PAUSED);
+        world.resume(id);
+        world.passes(24_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.RUNNING);
+        assertThat(world.weight(AP)).isEqualTo(5_000);
+    }
+
+    @Test
     void an_extended_analysis_that_once_had_no_data_still_waits_for_users() {
         policy(TWO, BRISK + ", onNoData: inconclusive, onInconclusive: extend", ERRORS);
         users.perTick = 0;

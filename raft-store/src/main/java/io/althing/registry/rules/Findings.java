@@ -9,6 +9,7 @@ import io.althing.registry.Outcome;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
+import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
@@ -33,7 +34,10 @@ final class Findings {
                 ? place.part().phase() == RegionRollout.Phase.WAITING && !place.part().validated()
                         && place.rollout().state() == Rollout.State.RUNNING
                 : place.part().compares() && place.rollout().state().analysed();
-        if (place.part().findings().contains(command.finding())) {
+        // a report that was on its way when the step began is of the step before
+        boolean again = command.finding() == Finding.INCONCLUSIVE && asksAgain(asked.state(), place)
+                && asked.agreed() - place.part().stepSince() >= place.policy().analysis().maxDurationMillis() / 2;
+        if (place.part().findings().contains(command.finding()) && !again) {
             return DecisionContext.notNow("reported", command.region() + " has reported this already; a finding counts"
                     + " once in a rollout");
         }
@@ -42,6 +46,14 @@ final class Findings {
                     + place.rollout().state() + " and " + command.region() + " is " + place.part().phase());
         }
         return taken(asked, place, command);
+    }
+
+    /** Whether a person was asked at an earlier step, and is asked again if this one is held up. */
+    static boolean asksAgain(RegistryState state, RolloutSteps.Place place) {
+        RegionRollout part = place.part();
+        return FeatureLevel.agreed(state) >= FeatureLevel.REACH && part.findings().contains(Finding.INCONCLUSIVE)
+                && place.policy().analysis().onInconclusive() == RegionPolicy.OnInconclusive.PAUSE
+                && part.phase() == RegionRollout.Phase.CANARY && part.passed() < part.step();
     }
 
     private static Outcome taken(DecisionContext asked, RolloutSteps.Place place, Command.ReportFinding command) {

@@ -2,6 +2,7 @@ package io.althing.registry.rules;
 
 import io.althing.registry.Clock;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.Finding;
 import io.althing.registry.Genesis;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.JournalMark;
@@ -74,8 +75,17 @@ public record RegionView(Region region, String clusterId, long index, long agree
         }
     }
 
-    /** A rollout as it concerns the region, with the policy it is pinned to. */
-    public record Part(Rollout rollout, RegionRollout part, RegionPolicy policy) {
+    /**
+     * A rollout as it concerns the region, with the policy it is pinned to.
+     *
+     * @param again a finding that was reported at an earlier step, and counts once more in this one
+     */
+    public record Part(Rollout rollout, RegionRollout part, RegionPolicy policy, Optional<Finding> again) {
+        /** One in which no finding counts twice. */
+        public Part(Rollout rollout, RegionRollout part, RegionPolicy policy) {
+            this(rollout, part, policy, Optional.empty());
+        }
+
         /** Log index of the last change to either: what was refused before it may be accepted after it. */
         public long revision() {
             return Math.max(rollout.revision(), part.revision());
@@ -134,7 +144,9 @@ public record RegionView(Region region, String clusterId, long index, long agree
         return state.all(Table.MODELS, "").stream()
                 .flatMap(m -> state.get(Table.LATEST_ROLLOUTS, m.name().value()).stream())
                 .flatMap(latest -> RolloutSteps.place(state, latest.rollout(), region).stream())
-                .map(place -> new Part(place.rollout(), place.part(), place.policy())).toList();
+                .map(place -> new Part(place.rollout(), place.part(), place.policy(),
+                        Optional.of(Finding.INCONCLUSIVE).filter(finding -> Findings.asksAgain(state, place))))
+                .toList();
     }
 
     private static List<RollbackVoteView> rollbackVotes(RegistryState state, Region region) {

@@ -67,7 +67,7 @@ final class FindingPlan {
 
     /** Tells the registry what was found until it knows. A paused rollout refuses a question to a person, and each refusal is an audit entry. */
     static List<AgentAction> tell(AgentPlan.Situation now, RegionView.Part part, Finding finding, String basis) {
-        if (part.part().findings().contains(finding)
+        if ((part.part().findings().contains(finding) && !part.again().equals(Optional.of(finding)))
                 || (part.rollout().state() == Rollout.State.PAUSED && asksPerson(part.policy(), finding))) {
             return List.of();
         }

@@ -1,0 +1,48 @@
+package io.althing.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+/** A person's word at one step does not leave a later step waiting without a question. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class AskedAgainTest {
+    private static Command.ReportFinding askedAtTheStepBefore(Town town) {
+        RolloutId id = town.rollout(Town.V2, Town.AP);
+        town.advance(id, Town.AP);
+        town.confirmAll();
+        var held = new Command.ReportFinding(id, Town.AP, Finding.INCONCLUSIVE, "overloaded", Town.signed(Town.AP));
+        town.does(Town.agent(Town.AP), held);
+        town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.ResumeRollout(id, "we know"));
+        town.passes(2_000);
+        town.advance(id, Town.AP);
+        town.confirmAll();
+        return held;
+    }
+
+    @Test
+    void a_person_is_asked_once_in_each_step_that_is_held_up() {
+        Town town = Town.serving();
+        Command.ReportFinding held = askedAtTheStepBefore(town);
+        assertThat(town.refused(Town.agent(Town.AP), held).detail()).as("it is of the step before").contains("already");
+        town.passes(Papers.regionPolicy(Town.AP).analysis().maxDurationMillis());
+        town.does(Town.agent(Town.AP), held);
+        assertThat(town.rollout(held.rollout()).state()).isEqualTo(Rollout.State.PAUSED);
+        town.doesAt(Town.OPERATOR, town.rollout(held.rollout()).revision(),
+                new Command.ResumeRollout(held.rollout(), "we know"));
+        assertThat(town.refused(Town.agent(Town.AP), held).detail()).contains("already");
+    }
+
+    @Test
+    void a_cluster_at_an_earlier_level_asks_a_person_once_in_a_rollout() {
+        Town town = Town.old(p -> p, g -> g);
+        for (int level = FeatureLevel.FIRST + 1; level < FeatureLevel.REACH; level++) {
+            town.does(Town.node(Town.AP), new Command.RaiseFeatureLevel(level));
+        }
+        Command.ReportFinding held = askedAtTheStepBefore(town);
+        town.passes(Papers.regionPolicy(Town.AP).analysis().maxDurationMillis());
+        assertThat(town.refused(Town.agent(Town.AP), held).detail()).contains("already");
+    }
+}
