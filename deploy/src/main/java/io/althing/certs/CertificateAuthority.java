@@ -117,7 +117,9 @@ public final class CertificateAuthority {
      * @throws IOException naming the file that is missing or unfit
      */
     public static CertificateAuthority open(Path directory, Sources sources) throws IOException {
-        if (!exists(directory)) {
+        boolean restIsThere = Stream.of("cluster-id", "authorities.pem", "authority.key").map(directory::resolve)
+                .allMatch(Files::exists);
+        if (!exists(directory) && !restIsThere) {
             throw new IOException("there is no authority in " + directory + foreign(directory)
                     .map(file -> ", only " + file.getFileName() + "; certificates of your own PKI are renewed there")
                     .orElse("; `althing certs init " + directory + "` makes one"));
@@ -126,10 +128,11 @@ public final class CertificateAuthority {
         Path key = directory.resolve("authority.key");
         Path authorities = directory.resolve("authorities.pem");
         List<X509Certificate> trusted = PemFiles.certificates(authorities);
-        if (!NodeCertificates.fits(key, PemFiles.certificates(certificate).getFirst())
+        if (!(exists(directory) && NodeCertificates.fits(key, PemFiles.certificates(certificate).getFirst()))
                 && NodeCertificates.fits(key, trusted.getFirst())) {
-            // a succession was cut short between its key and its certificate
+            // the certificate was moved away, or a run was cut short between the key and it
             NodeCertificates.open(authorities, key, sources.clock, sources.random).save(certificate, key);
+            GitIgnore.file(key);
         }
         NodeCertificates alone = NodeCertificates.open(certificate, key, sources.clock, sources.random);
         String clusterId = Files.readString(directory.resolve("cluster-id")).strip();

@@ -39,7 +39,7 @@ public record NodeDirectory(Path path) {
     }
 
     /** Whom the node trusts; nobody if that cannot be read, which a new certificate mends. */
-    List<X509Certificate> authorities() {
+    public List<X509Certificate> authorities() {
         try {
             return PemFiles.certificates(files().authorities());
         } catch (IOException e) {

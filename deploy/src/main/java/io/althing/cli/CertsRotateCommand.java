@@ -70,8 +70,13 @@ final class CertsRotateCommand implements Callable<Integer> {
 
     private void renew(CertificateAuthority issuer, List<NodeDirectory> all) throws IOException {
         for (NodeDirectory node : all) {
+            boolean stranger = !node.isOf(issuer.trusted());
             issuer.renew(node, days.map(CertsCommands::life).orElse(CertificateAuthority.NODE_LIFE));
             say("new certificate and key in " + node.path() + " for " + node.identity());
+            if (stranger) {
+                spec.commandLine().getErr().println("warning: " + node.path() + " had a certificate of no authority in "
+                        + authority + ". From now on its node reaches only nodes that trust " + authority);
+            }
         }
         if (issuer.followsAnother()) {
             say("when every node has its new certificate: althing certs rotate --authority finish");
@@ -101,8 +106,11 @@ final class CertsRotateCommand implements Callable<Integer> {
                         + " rotate it first, or its node is shut out");
             }
         }
+        boolean underWay = issuer.followsAnother() || all.stream().anyMatch(node -> node.authorities().size() > 1);
         tell(issuer.alone(), all);
-        say("the former authority is no longer trusted by " + all.size() + " nodes");
+        say(underWay
+                ? "the former authority is no longer trusted by " + all.size() + " nodes"
+                : "no change of the authority is under way: it is finished, or `--authority begin` was not run");
     }
 
     private static void tell(CertificateAuthority issuer, List<NodeDirectory> all) throws IOException {

@@ -235,4 +235,33 @@ class AuthorityDirectoryTest {
         steps(0, 3, "/n1");
         assertOfTheNewAuthorityAlone("n1");
     }
+
+    @Test
+    void an_authority_whose_certificate_was_moved_away_goes_on_with_its_key() throws IOException {
+        Files.delete(dir.resolve("ca/authority.pem"));
+        done("rotate --ca /ca /n1");
+        assertThat(PemFiles.certificates(dir.resolve("ca/authority.pem"))).containsExactly(first);
+        assertThat(node("n1").isOf(List.of(first))).isTrue();
+    }
+
+    @Test
+    void a_change_that_never_began_is_not_reported_as_finished() {
+        done("rotate --ca /ca --authority finish /n1");
+        assertThat(said.toString()).contains("no change of the authority is under way")
+                .doesNotContain("no longer trusted");
+        steps(0, 2, "/n1 /n2");
+        steps(2, 3, "/n1");
+        said.getBuffer().setLength(0);
+        steps(2, 3, "/n2");
+        assertThat(said.toString()).contains("no longer trusted");
+    }
+
+    @Test
+    void who_rotates_with_an_unrelated_authority_is_told_that_the_node_leaves_the_others() {
+        done("rotate --ca /ca /n1");
+        done("init /fresh --cluster-id town");
+        assertThat(said.toString()).doesNotContain("warning");
+        done("rotate --ca /fresh /n1");
+        assertThat(said.toString()).contains("warning: " + node("n1").path() + " had a certificate of no authority");
+    }
 }
