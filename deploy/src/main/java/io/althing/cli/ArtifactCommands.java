@@ -17,6 +17,8 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,13 +33,13 @@ final class ArtifactCommands {
         return cluster.print(files(cluster.reader(), model, version), ArtifactCommands::table);
     }
 
-    @Command(description = "Fetch a version's files and check them by their digests.")
+    @Command(description = "Fetch a version's files and check them by their digests. Files in DIR are replaced only once all have arrived.")
     int get(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
             @Parameters(paramLabel = "VERSION") VersionId version,
             @Parameters(paramLabel = "DIR", defaultValue = ".", description = "where to (default: here)") Path directory) {
         ApiClient client = cluster.reader();
         JsonNode files = files(client, model, version);
-        files.path("items").forEach(file -> fetch(client, file, directory));
+        fetch(client, files.path("items"), directory);
         return cluster.print(files, (json, out) -> json.path("items")
                 .forEach(file -> out.println(directory.resolve(Views.text(file, "name")))));
     }
@@ -57,27 +59,52 @@ final class ArtifactCommands {
         return JsonNodes.object().set("items", files);
     }
 
-    private static void fetch(ApiClient client, JsonNode file, Path directory) {
+    /** A file that is fetched beside its place. */
+    private record Arriving(Path part, Path to) {}
+
+    /** No file takes its place before all have arrived: a model may load with the weights of another version. */
+    private static void fetch(ApiClient client, JsonNode files, Path directory) {
+        List<Arriving> all = new ArrayList<>();
+        try {
+            for (JsonNode file : files) {
+                Arriving next = prepare(place(Views.text(file, "name"), directory));
+                all.add(next);
+                String digest = Views.text(file, "digest");
+                client.fetch("/v1/artifacts/" + digest, next.part(), file.path("size").asLong(),
+                        arrived -> ArtifactFile.of(arrived).digest().equals(digest));
+            }
+            all.forEach(ArtifactCommands::move);
+        } finally {
+            all.forEach(left -> left.part().toFile().delete());
+        }
+    }
+
+    private static Path place(String name, Path directory) {
         Path home = directory.toAbsolutePath().normalize();
-        Path to = home.resolve(Views.text(file, "name")).normalize();
+        Path to = home.resolve(name).normalize();
         if (to.equals(home) || !to.startsWith(home)) {
-            throw new UserError(ExitCode.REFUSED, "a file of this version is named '" + Views.text(file, "name")
+            throw new UserError(ExitCode.REFUSED, "a file of this version is named '" + name
                     + "', which leads out of " + directory + "; nothing was written there");
         }
+        return to;
+    }
+
+    private static Arriving prepare(Path to) {
         try {
             Files.createDirectories(to.resolveSibling(""));
             Path part = Files.createFile(to.resolveSibling("althing-" + UUID.randomUUID() + ".part"));
             part.toFile().deleteOnExit();
-            try {
-                String digest = Views.text(file, "digest");
-                client.fetch("/v1/artifacts/" + digest, part, file.path("size").asLong(),
-                        arrived -> ArtifactFile.of(arrived).digest().equals(digest));
-                Files.move(part, to, StandardCopyOption.REPLACE_EXISTING);
-            } finally {
-                Files.deleteIfExists(part);
-            }
+            return new Arriving(part, to);
         } catch (IOException e) {
             throw new UserError(ExitCode.USAGE, Trouble.with(to, e), e);
+        }
+    }
+
+    private static void move(Arriving file) {
+        try {
+            Files.move(file.part(), file.to(), StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException e) {
+            throw new UserError(ExitCode.USAGE, Trouble.with(file.to(), e), e);
         }
     }
 

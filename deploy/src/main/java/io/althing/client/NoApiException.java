@@ -2,25 +2,29 @@ package io.althing.client;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.util.Set;
 
-/** The answer is a redirect, a web page or a 404 in plain text or of no type, which the API never sends: a proxy has answered, and no node got the request. */
+/** The answer is a redirect, a web page or a 404 of another server, which the API never sends: a proxy has answered, and no node took the request. */
 final class NoApiException extends IOException {
     private static final long serialVersionUID = 1L;
     private static final int FIRST_REDIRECT = 300;
     private static final int NOT_MODIFIED = 304;
     private static final int FIRST_ERROR = 400;
     private static final int NOT_FOUND = 404;
+    private static final Set<Integer> SIGN_IN = Set.of(401, 403);
 
     private NoApiException(String what) {
         super(what + "; write the API's own address into endpoints.json, or let the proxy pass requests on");
     }
 
-    static void check(HttpResponse<?> answer) throws NoApiException {
+    static void check(HttpResponse<byte[]> answer) throws NoApiException {
         int status = answer.statusCode();
         String type = answer.headers().firstValue("Content-Type").orElse("");
-        if (status == NOT_FOUND
-                && (type.startsWith("text/") || (type.isEmpty() && !answer.request().method().equals("HEAD")))) {
+        if (status == NOT_FOUND && isForeign(answer, type)) {
             throw new NoApiException("the answer is a 404 of another server, as of a proxy whose node is down");
+        }
+        if (SIGN_IN.contains(status) && type.startsWith("text/html")) {
+            throw new NoApiException("the answer is a web page (HTTP " + status + ")");
         }
         if (status >= FIRST_ERROR || status == NOT_MODIFIED) {
             return;
@@ -33,5 +37,17 @@ final class NoApiException extends IOException {
         if (type.startsWith("text/html")) {
             throw new NoApiException("the answer is a web page");
         }
+    }
+
+    /** API gateways answer with a {@code message} in JSON; the API's problems have none. */
+    private static boolean isForeign(HttpResponse<byte[]> answer, String type) {
+        if (type.startsWith("application/json")) {
+            try {
+                return JsonNodes.mapper().readTree(answer.body()).has("message");
+            } catch (IOException notJson) {
+                return true;
+            }
+        }
+        return type.startsWith("text/") || (type.isEmpty() && !answer.request().method().equals("HEAD"));
     }
 }

@@ -228,4 +228,31 @@ class ReadsInTroubleTest {
         assertThat(run("artifact", "get", "digits", "v1", dir.toString())).isZero();
         assertThat(dir.resolve("model.onnx")).hasContent("weights");
     }
+
+    @Test
+    void a_fetch_that_fails_leaves_the_files_of_the_version_before_together() throws IOException {
+        String digest = ArtifactFile.of(Files.writeString(dir.resolve("original"), "new graph")).digest();
+        Path files = Files.createDirectory(dir.resolve("files"));
+        Files.writeString(files.resolve("model.onnx"), "old graph");
+        Files.writeString(files.resolve("model.onnx.data"), "old weights");
+        us.answer("GET /v1/models/digits/versions/v2", 200, """
+                {"artifacts": [{"name": "model.onnx", "digest": "%s"}, {"name": "model.onnx.data", "digest": "d"}]}"""
+                .formatted(digest)).answer("GET /v1/artifacts/" + digest, 200, "new graph")
+                .answer("GET /v1/artifacts/d", 503, "{}");
+        eu.close();
+
+        assertThat(run("artifact", "get", "digits", "v2", files.toString())).isEqualTo(ExitCode.UNREACHABLE);
+        assertThat(files.resolve("model.onnx")).hasContent("old graph");
+        assertThat(files.toFile().list()).containsExactlyInAnyOrder("model.onnx", "model.onnx.data");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"401, <html>Sign in</html>", "403, <html>Sign in</html>", "404, {\"message\": \"no Route matched\"}"})
+    void a_region_whose_proxy_refuses_by_itself_is_passed_over(int status, String body) {
+        us.answer("POST /v1/models", status, body);
+        eu.answer("POST /v1/models", 201, "{}");
+
+        assertThat(run("model", "create", "digits")).as(said.toString()).isZero();
+        assertThat(run("model", "create", "digits", "--via", "us-east")).isEqualTo(ExitCode.UNREACHABLE);
+    }
 }
