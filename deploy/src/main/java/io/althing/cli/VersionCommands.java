@@ -79,7 +79,7 @@ final class VersionCommands {
         private SortedMap<String, ArtifactFile> files(Path file) {
             SortedMap<String, ArtifactFile> files = new TreeMap<>();
             files.put(file.getFileName().toString(), ArtifactFile.of(file));
-            if (format.equals(ONNX)) {
+            if (format.equalsIgnoreCase(ONNX)) {
                 RegisteredModel.weights(file).forEach((name, weights) -> files.put(name, ArtifactFile.of(weights)));
             }
             profile.map(VersionCommands::checked)
@@ -102,7 +102,7 @@ final class VersionCommands {
 
         private JsonNode schema(ModelName model, VersionId version, Path file) {
             Optional<JsonNode> declared = schema.map(VersionCommands::json);
-            if (!untried && format.equals(ONNX)) {
+            if (!untried && format.equalsIgnoreCase(ONNX)) {
                 return RegisteredModel.tried(model, version, file, declared, examples);
             }
             examples.ifPresent(VersionCommands::needExamples);

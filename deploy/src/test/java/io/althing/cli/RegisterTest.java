@@ -223,4 +223,18 @@ class RegisterTest {
         }
         assertThat(told.toString()).contains("the reference profile names x, but the model reads X,", "such as X[0]");
     }
+
+    @Test
+    void a_format_in_capitals_is_tried_and_has_its_weights_too() throws Exception {
+        Path model = MODELS.resolve("torch-weights-beside/model.onnx");
+        try (var region = new FakeRegion("us-east")) {
+            for (String file : List.of("model.onnx", "model.onnx.data")) {
+                region.answer("PUT /v1/artifacts/" + ArtifactFile.of(model.resolveSibling(file)).digest(), 201, "{}");
+            }
+            region.answer("POST /v1/models/m/versions", 201, "{}");
+
+            assertThat(register(region, model, "--format", "ONNX")).as(told.toString()).isZero();
+            assertThat(List.copyOf(region.asked).getLast().body()).contains("model.onnx.data", "scores");
+        }
+    }
 }
