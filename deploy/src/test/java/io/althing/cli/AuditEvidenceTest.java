@@ -123,4 +123,29 @@ class AuditEvidenceTest {
         }
         assertThat(home.resolve("cold/tile/entries/000")).exists();
     }
+
+    @Test
+    void a_flipped_high_bit_in_a_bundle_s_export_is_damage() throws IOException {
+        run("export", "--format", "bundle", "--dir", at("log"), "--out", at("bundle"));
+        Path export = home.resolve("bundle/entries.jsonl");
+        byte[] bytes = Files.readAllBytes(export);
+        bytes[5] ^= (byte) 0x80;
+        Files.write(export, bytes);
+
+        assertThat(run("verify", "--dir", at("bundle"))).isEqualTo(ExitCode.REFUSED);
+        assertThat(said.toString()).contains("entries.jsonl");
+    }
+
+    @Test
+    void watch_and_diff_say_when_only_a_bundle_vouches_for_itself() throws IOException {
+        run("export", "--format", "bundle", "--dir", at("log"), "--out", at("bundle"));
+        watch("bundle");
+        assertThat(said.toString()).doesNotContain("NOT vouched for");
+        Files.move(home.resolve("trust"), home.resolve("elsewhere"));
+
+        assertThat(watch("bundle")).isZero();
+        assertThat(said.toString()).contains("NOT vouched for");
+        assertThat(run("diff", at("bundle"), at("bundle"))).isZero();
+        assertThat(said.toString()).contains("NOT vouched for");
+    }
 }

@@ -97,6 +97,11 @@ class AuditOfRegionsTest {
 
         assertThat(audit("export", "--format", "bundle", "--dir", at("eu-west"), "--out", at("bare"))).isZero();
         assertThat(said.toString()).contains("warning: 1 of the blobs");
+
+        said.getBuffer().setLength(0);
+        Files.writeString(home.resolve("whole/blobs/" + Sha256.of(BLOB)), "damaged");
+        assertThat(audit("export", "--format", "bundle", "--dir", at("whole"), "--out", at("again"))).isZero();
+        assertThat(said.toString()).contains("warning: 1 of the blobs");
     }
 
     @Test

@@ -34,6 +34,8 @@ final class DiffCommand implements Callable<Integer> {
     public Integer call() {
         Log left = logs.named(one, cluster);
         Log right = logs.named(other, cluster);
+        left.warnIfUnvouched(cluster.err());
+        right.warnIfUnvouched(cluster.err());
         LogDiff.Side leftSide = side(left);
         LogDiff.Side rightSide = side(right);
         LogDiff.Outcome outcome = Failing.at(one + " or " + other, () -> LogDiff.compare(leftSide, rightSide));

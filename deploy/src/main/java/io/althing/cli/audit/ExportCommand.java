@@ -14,6 +14,7 @@ import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
+import io.althing.registry.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -135,7 +136,7 @@ final class ExportCommand implements Callable<Integer> {
         });
         if (!lacking.isEmpty()) {
             cluster.err().println("warning: " + lacking.size() + " of the blobs that these entries name, such as policy"
-                    + " files, could not be read and are not in the bundle; export from a region, with a token");
+                    + " files, are missing or damaged, and not in the bundle; export from a region, with a token");
             cluster.err().flush();
         }
         done(directory, receipts, verified.checkpoint());
@@ -145,7 +146,7 @@ final class ExportCommand implements Callable<Integer> {
     private static BlobSource noting(BlobSource source, Set<String> lacking) {
         return digest -> {
             Optional<byte[]> blob = source.blob(digest);
-            if (blob.isEmpty()) {
+            if (blob.filter(bytes -> Sha256.of(bytes).value().equals(digest)).isEmpty()) {
                 lacking.add(digest);
             }
             return blob;

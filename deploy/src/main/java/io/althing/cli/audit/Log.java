@@ -14,6 +14,7 @@ import io.althing.client.ExitCode;
 import io.althing.client.UserError;
 import io.althing.files.Trees;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -43,6 +44,15 @@ record Log(String name, TileSource tiles, boolean local, Optional<TrustPolicy> p
             throw UserError
                     .usage("all that vouches for " + name + " is the trust policy in it, which whoever forged the rest"
                             + " would forge too; give --policy FILE, got from people you trust");
+        }
+    }
+
+    /** For commands that go on with such a log. */
+    void warnIfUnvouched(PrintWriter err) {
+        if (!vouched) {
+            err.println("warning: " + name + " is NOT vouched for: only the policy in it says whose signatures count."
+                    + " Give --policy FILE, got from people you trust");
+            err.flush();
         }
     }
 

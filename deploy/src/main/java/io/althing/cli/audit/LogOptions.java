@@ -182,6 +182,7 @@ final class LogOptions {
      * the other.
      */
     CheckpointReader watching(Log log, ClusterOptions cluster) {
+        log.warnIfUnvouched(cluster.err());
         return log.policy().isPresent() && log.vouched()
                 ? new WatchedPolicies(() -> policies(cluster))
                 : log.reader();

@@ -14,6 +14,7 @@ import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.files.EditedText;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,7 +97,14 @@ final class VerifyCommand implements Callable<Integer> {
 
     private boolean bundle(Log log) {
         Path dir = logs.directory().orElseThrow();
-        BundleCheck.Outcome outcome = Failing.at(log.name(), () -> new BundleCheck(log.demanded()).check(dir));
+        BundleCheck.Outcome outcome = Failing.at(log.name(), () -> {
+            try {
+                return new BundleCheck(log.demanded()).check(dir);
+            } catch (CharacterCodingException e) {
+                throw new UserError(ExitCode.REFUSED,
+                        dir.resolve("entries.jsonl") + " is damaged: it has a byte that is not UTF-8", e);
+            }
+        });
         boolean whole = whole(log, outcome.log());
         ObjectNode result = (ObjectNode) results.get(results.size() - 1);
         result.put("receipts", outcome.receipts()).put("exported", outcome.exported());
