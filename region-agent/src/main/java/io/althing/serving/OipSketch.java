@@ -21,8 +21,9 @@ import java.util.function.Consumer;
  * @param shapes of its inputs
  * @param wanted the outputs that it names
  * @param classified whether it asks for Triton's classification, which turns scores into texts such as {@code 12.3:7:cat}
+ * @param incomplete the first input that lacks a fraction
  */
-record OipSketch(List<long[]> shapes, List<String> wanted, boolean classified) {
+record OipSketch(List<long[]> shapes, List<String> wanted, boolean classified, Optional<String> incomplete) {
     private static final ObjectMapper JSON = new ObjectMapper(OipTensors.OF_CLIENTS);
     /** Of all that a request holds beside its data. */
     private static final int MOST_TOKENS = 100_000;
@@ -48,7 +49,9 @@ record OipSketch(List<long[]> shapes, List<String> wanted, boolean classified) {
             boolean classified = body.path("outputs").findValue("classification") != null;
             List<String> wanted = body.path("outputs").valueStream().map(output -> output.path("name"))
                     .filter(JsonNode::isTextual).map(JsonNode::textValue).toList();
-            return whole ? Optional.of(new OipSketch(shapes, wanted, classified)) : Optional.empty();
+            Optional<String> incomplete = inputs.valueStream().filter(OipSketch::lacksFraction).findFirst()
+                    .map(input -> input.path("name").asText());
+            return whole ? Optional.of(new OipSketch(shapes, wanted, classified, incomplete)) : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -59,7 +62,11 @@ record OipSketch(List<long[]> shapes, List<String> wanted, boolean classified) {
         if (!classified) {
             check.requireOutputs(wanted, outputs);
         }
-        check.requireNumbers(outputs);
+        try {
+            check.requireNumbers(outputs);
+        } catch (InferenceException e) {
+            throw incomplete.map(input -> OutputCheck.unread("input '" + input + "' lacks a value", e)).orElse(e);
+        }
     }
 
     /** The prediction in an answer to this request. */
@@ -92,10 +99,16 @@ record OipSketch(List<long[]> shapes, List<String> wanted, boolean classified) {
         return input.path("data").path(0).asLong();
     }
 
-    /** Reads JSON as a tree in which each array named {@code data} holds only the number of its values. */
+    private static boolean lacksFraction(JsonNode input) {
+        String datatype = input.path("datatype").asText();
+        return (datatype.startsWith("FP") || datatype.startsWith("BF")) && input.path("data").path(1).asBoolean();
+    }
+
+    /** Reads JSON as a tree in which each array named {@code data} holds only the number of its values, and whether one is missing. */
     private static final class Outline {
         private final JsonParser parser;
         private int tokens;
+        private boolean missing;
 
         Outline(JsonParser parser) {
             this.parser = parser;
@@ -109,7 +122,7 @@ record OipSketch(List<long[]> shapes, List<String> wanted, boolean classified) {
                 ObjectNode object = JSON.createObjectNode();
                 for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
                     boolean data = parser.nextToken() == JsonToken.START_ARRAY && name.equals("data");
-                    object.set(name, data ? JSON.createArrayNode().add(count()) : value());
+                    object.set(name, data ? summary() : value());
                 }
                 return object;
             }
@@ -123,9 +136,16 @@ record OipSketch(List<long[]> shapes, List<String> wanted, boolean classified) {
             return JSON.readTree(parser);
         }
 
+        private ArrayNode summary() throws IOException {
+            missing = false;
+            long leaves = count();
+            return JSON.createArrayNode().add(leaves).add(missing);
+        }
+
         private long count() throws IOException {
             long leaves = 0;
             while (parser.nextToken() != JsonToken.END_ARRAY) {
+                missing |= Values.missing(parser);
                 leaves += parser.isExpectedStartArrayToken() ? count() : 1;
                 parser.skipChildren();
             }

@@ -30,15 +30,17 @@ final class OutputCheck {
             for (Tensor input : question.inputs()) {
                 int missing = firstBad(input);
                 if (missing >= 0) {
-                    throw new InferenceException(Fault.REQUEST,
-                            "input '" + input.name() + "' has no number at position "
-                                    + missing + ", and this model does not read missing values: " + e.getMessage()
-                                    + ". Send what stood for them in training",
-                            e);
+                    throw unread("input '" + input.name() + "' has no number at position " + missing, e);
                 }
             }
             throw e;
         }
+    }
+
+    /** The caller's fault for an answer without a number, given a clause that says which value the request lacks. */
+    static InferenceException unread(String lack, InferenceException noNumber) {
+        return new InferenceException(Fault.REQUEST, lack + ", and this model does not read missing values: "
+                + noNumber.getMessage() + ". Send what stood for them in training", noNumber);
     }
 
     /** Looks at names, kinds and shapes, and at no value. */
