@@ -126,6 +126,9 @@ public record Rehearsal(long requests, long errors, long labelled, long right, l
                 return new Asked(Optional.of(prediction), System.nanoTime() - begin);
             } catch (InferenceException e) {
                 if (e.fault() != InferenceException.Fault.AWAY && e.fault() != InferenceException.Fault.BUSY) {
+                    if (model.restarting()) {
+                        throw new IOException(e.getMessage(), e);
+                    }
                     return new Asked(Optional.empty(), System.nanoTime() - begin);
                 }
                 if (!busy.waitedAfter(e)) {

@@ -33,7 +33,7 @@ class RehearsalTest {
         Tensor to(double number) throws InferenceException;
     }
 
-    private record Model(Answers answers) implements LoadedModel {
+    private record Model(Answers answers, boolean restarting) implements LoadedModel {
         @Override
         public ModelSchema schema() {
             return ModelSchema.UNKNOWN;
@@ -58,7 +58,8 @@ class RehearsalTest {
     }
 
     private Rehearsal rehearse(Answers answers, String text, Charset charset) throws IOException {
-        return Rehearsal.of(new Model(answers), Files.writeString(directory.resolve("recorded.jsonl"), text, charset),
+        return Rehearsal.of(new Model(answers, false),
+                Files.writeString(directory.resolve("recorded.jsonl"), text, charset),
                 Duration.ofSeconds(1));
     }
 
@@ -161,5 +162,18 @@ class RehearsalTest {
 
         assertThat(seen.incomparable()).isEqualTo(1);
         assertThat(seen.figure("accuracy")).isEmpty();
+    }
+
+    @Test
+    void requests_are_no_errors_while_a_process_starts_again_but_are_once_it_keeps_ending() throws IOException {
+        Path recording = Files.writeString(directory.resolve("recorded.jsonl"), labelled("\"stays\""));
+        Duration patience = Duration.ofSeconds(1);
+        Answers ended = number -> {
+            throw ModelProcess.gone("signal 9 ended it");
+        };
+
+        assertThatThrownBy(() -> Rehearsal.of(new Model(ended, true), recording, patience))
+                .isInstanceOf(IOException.class).hasMessageContaining("signal 9");
+        assertThat(Rehearsal.of(new Model(ended, false), recording, patience).errors()).isOne();
     }
 }
