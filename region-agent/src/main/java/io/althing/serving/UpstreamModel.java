@@ -1,5 +1,6 @@
 package io.althing.serving;
 
+import io.althing.registry.ModelName;
 import io.althing.serving.InferenceException.Fault;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -43,8 +44,9 @@ final class UpstreamModel implements UpstreamRelay {
     private final Absence absence;
     private final Absence refusal;
     private final Absence loading;
+    private final Presence presence;
 
-    UpstreamModel(UpstreamRuntime runtime, URI at, ModelSchema schema, Optional<Path> examples) {
+    UpstreamModel(UpstreamRuntime runtime, ModelName model, URI at, ModelSchema schema, Optional<Path> examples) {
         this.runtime = runtime;
         this.at = at;
         this.schema = schema;
@@ -52,6 +54,7 @@ final class UpstreamModel implements UpstreamRelay {
         this.absence = runtime.absence(at);
         this.refusal = new Absence(runtime.now());
         this.loading = new Absence(runtime.now(), LOADING);
+        this.presence = new Presence(runtime, model, at);
     }
 
     @Override
@@ -174,27 +177,9 @@ final class UpstreamModel implements UpstreamRelay {
         new OutputCheck(schema, blame()).requireSomeAsAnnounced(answer);
     }
 
-    /**
-     * Why its server does not have it now; empty if it does, or is too busy to tell. A rollback asks for the way back and at once for the present version.
-     * If only the second answer is 503, that is taken for a rate limit; any other 503 may come from a proxy whose server is down.
-     */
+    /** Why its server does not have it now; empty if it does. */
     Optional<String> missing() {
-        try {
-            boolean second = runtime.justLackedAnother(at);
-            int status = runtime.ready(at);
-            if (status == 200 || status == 429 || (status == 503 && second)) {
-                return Optional.empty();
-            }
-            if (status != 503) {
-                runtime.lacks(at);
-            }
-            return Optional.of("its server answers " + status + " to GET " + at.getPath()
-                    + "/ready; load the version there again");
-        } catch (ConnectException e) {
-            return Optional.of("its server does not answer (" + e.getMessage() + "); check that it runs");
-        } catch (IOException e) {
-            return Optional.empty();
-        }
+        return presence.missing();
     }
 
     /** Itself, if its server says that it is ready. A 503 may be that of a rate limit. */

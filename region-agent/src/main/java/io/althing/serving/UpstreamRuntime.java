@@ -49,8 +49,8 @@ public final class UpstreamRuntime implements ModelRuntime {
     private final Map<String, Absence> absences = new ConcurrentHashMap<>();
     /** The model and version that was loaded last at each address given in full. */
     private final Map<URI, String> lastLoaded = new ConcurrentHashMap<>();
-    /** The version that a server last said it lacks, by what the addresses of that model's versions have in common. */
-    private final Map<URI, Lack> lacks = new ConcurrentHashMap<>();
+    /** The version of each model that a server last said it lacks. */
+    private final Map<ModelName, Lack> lacks = new ConcurrentHashMap<>();
 
     private record Lack(URI version, long when) {}
 
@@ -117,7 +117,7 @@ public final class UpstreamRuntime implements ModelRuntime {
             warnIfShared(at, model + " " + version);
         }
         ModelSchema told = schema(answer.body());
-        return new UpstreamModel(this, at,
+        return new UpstreamModel(this, model, at,
                 new ModelSchema(told.inputs().isEmpty() ? declared.inputs() : told.inputs(),
                         told.outputs().isEmpty() ? declared.outputs() : told.outputs()),
                 Examples.beside(artifact));
@@ -151,13 +151,13 @@ public final class UpstreamRuntime implements ModelRuntime {
     }
 
     /** Notes that the server has said it lacks a version. */
-    void lacks(URI version) {
-        lacks.put(version.resolve("."), new Lack(version, now()));
+    void lacks(ModelName model, URI version) {
+        lacks.put(model, new Lack(version, now()));
     }
 
     /** Whether it has just said so of another version of the same model. */
-    boolean justLackedAnother(URI version) {
-        Lack last = lacks.get(version.resolve("."));
+    boolean justLackedAnother(ModelName model, URI version) {
+        Lack last = lacks.get(model);
         return last != null && !last.version().equals(version) && now() - last.when() < JUST_NOW.toNanos();
     }
 

@@ -136,7 +136,8 @@ class HostedVersionTest {
         URI there = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         try (var runtime = new UpstreamRuntime(there, PATIENCE)) {
             for (LoadedModel model : List.of(new Lengthy(),
-                    new UpstreamModel(runtime, there, ModelSchema.UNKNOWN, Optional.empty()))) {
+                    new UpstreamModel(runtime, TrafficRouterContract.DIGITS, there, ModelSchema.UNKNOWN,
+                            Optional.empty()))) {
                 var room = new BodyRoom(400_000);
                 var hosted = new HostedVersion(new ModelName("digits"), new VersionId("v1"), model,
                         Gateways.settings(Duration.ofSeconds(1)).limits(), GatewayParts.Chance.system(), room);

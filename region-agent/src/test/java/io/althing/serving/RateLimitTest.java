@@ -174,4 +174,59 @@ class RateLimitTest {
         now.addAndGet(Duration.ofSeconds(5).toNanos());
         assertThat(present.missing()).isPresent();
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {429, 503})
+    void a_rollback_that_waits_for_its_way_back_goes_on_waiting_while_callers_use_up_the_limit(int status)
+            throws Exception {
+        UpstreamModel before = runtime.load(DIGITS, V1, directory, ModelSchema.UNKNOWN);
+        UpstreamModel present = runtime.load(DIGITS, V2, directory, ModelSchema.UNKNOWN);
+        turnedAway = number -> true;
+        refusal = 404;
+        assertThat(before.missing()).isPresent();
+
+        refusal = status;
+        for (int round = 0; round < 20; round++) {
+            now.addAndGet(Duration.ofSeconds(5).toNanos());
+            assertThat(before.missing()).get().asString().contains("404");
+            assertThat(present.missing()).isEmpty();
+        }
+
+        turnedAway = number -> false;
+        assertThat(before.missing()).isEmpty();
+        turnedAway = number -> true;
+        refusal = 429;
+        assertThat(before.missing()).as("it is loaded again").isEmpty();
+    }
+
+    @Test
+    void what_a_server_said_before_an_earlier_rollback_delays_no_later_one() throws Exception {
+        UpstreamModel before = runtime.load(DIGITS, V1, directory, ModelSchema.UNKNOWN);
+        turnedAway = number -> true;
+        refusal = 404;
+        assertThat(before.missing()).isPresent();
+
+        now.addAndGet(Duration.ofHours(1).toNanos());
+        refusal = 429;
+
+        assertThat(before.missing()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/$model-$version", "/v2/models/$model-$version"})
+    void a_rollback_knows_the_versions_of_its_model_whatever_their_addresses_are(String path) throws Exception {
+        try (var named = new UpstreamRuntime(URI.create("http://127.0.0.1:" + server.getAddress().getPort() + path),
+                PATIENCE, now::get)) {
+            UpstreamModel before = named.load(DIGITS, V1, directory, ModelSchema.UNKNOWN);
+            UpstreamModel present = named.load(DIGITS, V2, directory, ModelSchema.UNKNOWN);
+            UpstreamModel other = named.load(new ModelName("other"), V1, directory, ModelSchema.UNKNOWN);
+            turnedAway = number -> true;
+            refusal = 404;
+            assertThat(before.missing()).isPresent();
+
+            refusal = 503;
+            assertThat(present.missing()).isEmpty();
+            assertThat(other.missing()).isPresent();
+        }
+    }
 }

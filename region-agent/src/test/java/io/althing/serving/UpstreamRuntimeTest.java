@@ -121,7 +121,7 @@ class UpstreamRuntimeTest extends ModelRuntimeContract {
         busy.start();
         try (UpstreamRuntime runtime = new UpstreamRuntime(URI.create("http://127.0.0.1:1"), Duration.ofSeconds(5))) {
             Map.of(429, Fault.BUSY, 503, Fault.BUSY, 500, Fault.UPSTREAM).forEach((status, fault) -> {
-                var model = new UpstreamModel(runtime,
+                var model = new UpstreamModel(runtime, TrafficRouterContract.DIGITS,
                         URI.create("http://127.0.0.1:" + busy.getAddress().getPort() + "/" + status),
                         ModelSchema.UNKNOWN, Optional.empty());
                 assertThatThrownBy(
@@ -144,7 +144,8 @@ class UpstreamRuntimeTest extends ModelRuntimeContract {
         var now = new AtomicLong();
         try (UpstreamRuntime runtime = new UpstreamRuntime(URI.create("http://127.0.0.1:1"), Duration.ofSeconds(5),
                 now::get)) {
-            var model = new UpstreamModel(runtime, URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
+            var model = new UpstreamModel(runtime, TrafficRouterContract.DIGITS,
+                    URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
                     ModelSchema.UNKNOWN, Optional.empty());
             for (int request = 1; request <= 10; request++) {
                 Fault fault = request < 10 ? Fault.BUSY : Fault.UPSTREAM;
@@ -173,7 +174,8 @@ class UpstreamRuntimeTest extends ModelRuntimeContract {
         server.start();
         URI at = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         try (UpstreamRuntime runtime = new UpstreamRuntime(at, Duration.ofSeconds(5))) {
-            var model = new UpstreamModel(runtime, at, ModelSchema.UNKNOWN, Optional.empty());
+            var model = new UpstreamModel(runtime, TrafficRouterContract.DIGITS, at, ModelSchema.UNKNOWN,
+                    Optional.empty());
             var request = new OipMessage(new byte[0], 0,
                     token ? Map.of("authorization", List.of("Bearer expired")) : Map.of(), "");
 
@@ -193,7 +195,8 @@ class UpstreamRuntimeTest extends ModelRuntimeContract {
         var now = new AtomicLong();
         try (UpstreamRuntime runtime = new UpstreamRuntime(URI.create("http://127.0.0.1:1"), Duration.ofSeconds(5),
                 now::get)) {
-            var model = new UpstreamModel(runtime, URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
+            var model = new UpstreamModel(runtime, TrafficRouterContract.DIGITS,
+                    URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
                     ModelSchema.UNKNOWN, Optional.empty());
             for (int seconds = 0; seconds <= 300; seconds += 20) {
                 Fault fault = seconds < 300 ? Fault.BUSY : Fault.UPSTREAM;
@@ -244,7 +247,8 @@ class UpstreamRuntimeTest extends ModelRuntimeContract {
                 UpstreamRuntime runtime = new UpstreamRuntime(URI.create("http://127.0.0.1:1"), Duration.ofSeconds(5),
                         now::get)) {
             URI there = URI.create("http://127.0.0.1:" + silent.getLocalPort());
-            var model = new UpstreamModel(runtime, there, ModelSchema.UNKNOWN, Optional.empty());
+            var model = new UpstreamModel(runtime, TrafficRouterContract.DIGITS, there, ModelSchema.UNKNOWN,
+                    Optional.empty());
             now.addAndGet(Duration.ofMinutes(2).toNanos());
             fill(silent, queue);
 
@@ -319,7 +323,8 @@ class UpstreamRuntimeTest extends ModelRuntimeContract {
                 UpstreamRuntime runtime = new UpstreamRuntime(URI.create("http://127.0.0.1:" + server.getLocalPort()),
                         Duration.ofMinutes(5))) {
             Thread.ofVirtual().start(() -> begin(server));
-            var model = new UpstreamModel(runtime, URI.create("http://127.0.0.1:" + server.getLocalPort()),
+            var model = new UpstreamModel(runtime, TrafficRouterContract.DIGITS,
+                    URI.create("http://127.0.0.1:" + server.getLocalPort()),
                     ModelSchema.UNKNOWN, Optional.empty());
 
             assertThatThrownBy(
