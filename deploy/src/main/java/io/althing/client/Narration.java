@@ -33,8 +33,9 @@ public final class Narration {
             case "region-rolled-back" -> say(region, d.path("gradual").asBoolean()
                     ? ": rolls back in steps, so users may get the version a while longer"
                     : ": rolled back", because(text(d, "why")));
-            case "region-recovery" ->
-                say(region, d.path("recovered").asBoolean() ? ": users recovered" : ": users did NOT recover");
+            case "region-recovery" -> say(region, d.path("recovered").asBoolean()
+                    ? ": users recovered"
+                    : d.hasNonNull("signature") ? ": users did NOT recover" : ": not known whether users recovered");
             case "actual-reported" -> say(region, " now serves ", text(d.path("actual"), "stable"), canary(d));
             case "rollback-vote-opened" -> say("rollback vote opened", opener(text(d, "opener") + text(d, "calledBy")),
                     because(text(d, "reason")));

@@ -9,6 +9,7 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionRollout.Phase;
 import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
+import io.althing.registry.Signature;
 import io.althing.registry.VersionId;
 import java.io.IOException;
 import java.util.Optional;
@@ -54,5 +55,14 @@ class NarrationTest {
                 .contains("us-east: rolls back in steps, so users may get the version a while longer (slow)");
         assertThat(said("region-rolled-back", new Event.RegionRolledBack(ROLLOUT, US, true, false, 1, "slow")))
                 .contains("us-east: rolled back (slow)");
+    }
+
+    @Test
+    void a_watch_that_the_next_rollout_ends_says_nothing_of_the_users() throws Exception {
+        assertThat(said("region-recovery", new Event.RegionRecovery(ROLLOUT, US, false, "began", Optional.empty())))
+                .contains("us-east: not known whether users recovered");
+        assertThat(said("region-recovery",
+                new Event.RegionRecovery(ROLLOUT, US, false, "errors", Optional.of(new Signature("signed")))))
+                .contains("us-east: users did NOT recover");
     }
 }
