@@ -3,15 +3,14 @@ package io.althing.agent;
 import io.althing.agent.plan.AnalysisState;
 import io.althing.agent.plan.Gating;
 import io.althing.canary.Arm;
+import io.althing.canary.ArmCounts;
 import io.althing.canary.Check;
 import io.althing.canary.Level;
 import io.althing.canary.MetricCounts;
-import io.althing.canary.StepStart;
 import io.althing.policy.AnalysisSettings;
 import io.althing.registry.MetricNames;
 import io.althing.registry.MetricRule;
 import io.althing.registry.RegionPolicy;
-import io.althing.registry.rules.Policies;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.Visits;
@@ -49,6 +48,8 @@ final class Hindrances {
     private boolean lostValues;
     /** So many users the canary had in this step before a restart, up to {@code minSampleSize}. */
     private long toReplace;
+    /** Present while the version is monitored. */
+    private Optional<Failures> failures = Optional.empty();
 
     Hindrances(RolloutAnalysis.Matter matter, LabelTrust labels) {
         this.matter = matter;
@@ -73,6 +74,7 @@ final class Hindrances {
                 .or(() -> visits.map(Visits::canaryInStep).flatMap(this::replaced)).or(() -> replaced(canaryInStep))
                 .or(() -> came.crossed().copies() ? lateCopies(came.crossed()) : crossed(came.crossed()));
         noteLabels(windows);
+        failures.ifPresent(monitored -> monitored.check(windows.canary()));
         used |= Stream.of(windows.stable(), windows.canary()).anyMatch(arm -> arm.arrivals() + arm.requests() > 0);
         counted = lacking.isEmpty();
     }
@@ -95,7 +97,8 @@ final class Hindrances {
      */
     void newStep(int step, Optional<Check> interrupted, long arrived, Observations.Counting counting) {
         canaryInStep = Visits.Count.NONE;
-        boolean compares = !mirrors(step) && Policies.weightAt(matter.policy(), step) < StepStart.FULL;
+        failures = PolicyTraits.monitors(matter.policy(), step) ? Optional.of(new Failures()) : Optional.empty();
+        boolean compares = !mirrors(step) && failures.isEmpty();
         toReplace = interrupted.filter(check -> compares)
                 .map(check -> Math.max(arrived,
                         counting == Observations.Counting.UNITS ? check.totals().stepCanary() : 0))
@@ -106,8 +109,21 @@ final class Hindrances {
         return PolicyTraits.step(matter.policy(), step, RegionPolicy.Step.Mirror.class).isPresent();
     }
 
+    /** The first of those that show only beside the counts so far, for people. */
+    Optional<String> beside(Check.Totals totals) {
+        return lostUsers(totals)
+                .or(() -> failures.flatMap(monitored -> errorsOfStable(totals).flatMap(monitored::beside)));
+    }
+
+    private Optional<ArmCounts> errorsOfStable(Check.Totals totals) {
+        return Gating.metrics(matter.policy()).stream()
+                .filter(rule -> MetricNames.source(rule) == MetricNames.Source.REQUESTS)
+                .flatMap(rule -> totals.cumulative().stream().filter(counts -> counts.metric().equals(rule.name())))
+                .findFirst().map(MetricCounts::stable);
+    }
+
     /** A business metric without a margin asks for no proof, so its step would pass unjudged once a restart has lost its users. */
-    Optional<String> lostUsers(Check.Totals totals) {
+    private Optional<String> lostUsers(Check.Totals totals) {
         return Gating.metrics(matter.policy()).stream()
                 .filter(rule -> MetricNames.source(rule) == MetricNames.Source.BUSINESS
                         && rule.labelWindowMillis().isPresent() && rule.promoteWithin().isEmpty())

@@ -365,7 +365,7 @@ final class RolloutAnalysis {
     /** Why nothing goes forward by what is known; empty if it may. */
     Optional<String> lacking() {
         return hindrances.first(analysis::ofStep).or(analysis::cutAtZero).or(analysis::offGrid)
-                .or(() -> last.map(Check::totals).flatMap(hindrances::lostUsers))
+                .or(() -> last.map(Check::totals).flatMap(hindrances::beside))
                 .or(() -> last.filter(check -> current).map(Check::totals).flatMap(absence::lacking));
     }
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a region's steps have proven stays proven while it monitors the version. */
@@ -42,5 +43,21 @@ class VoteWhileMonitoringTest extends UsersStory {
     void a_region_that_compared_nothing_abstains() {
         policy("blueGreen: {keep: 1h}", BRISK, ERRORS);
         assertThat(vote(false)).isEqualTo(Vote.Choice.ABSTAIN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0, ABSTAIN", "1, 2000, KEEP", "0.02, 0, KEEP"})
+    void a_region_does_not_vote_to_keep_a_version_while_it_fails_many_users(double failing, long wellSince,
+            Vote.Choice expected) {
+        policy(QUARTER, BRISK, ERRORS, "monitoring: {duration: 1h}");
+        RolloutId id = world.rollout(V2, AP);
+        world.until("it monitors", () -> world.part(id, AP).full());
+        users.failing = failing;
+        world.passes(3_000);
+        users.failing = 0;
+        world.passes(wellSince);
+        world.callVote(id);
+        world.passes(500);
+        assertThat(world.events(Event.VoteCast.class).getFirst().vote().choice()).isEqualTo(expected);
     }
 }
