@@ -44,6 +44,9 @@ final class Hindrances {
     private Optional<String> unequal = Optional.empty();
     private Optional<Duration> lastBucket = Optional.empty();
     private boolean used;
+    /** Whether the agent's own gateway has had nobody, not even a user whom it knows from before a restart. */
+    private boolean unvisited = true;
+    private boolean checked;
     private boolean counted;
     private boolean lostValues;
     /** So many users the canary had in this step before a restart, up to {@code minSampleSize}. */
@@ -76,12 +79,18 @@ final class Hindrances {
         noteLabels(windows);
         failures.ifPresent(monitored -> monitored.check(windows.canary()));
         used |= Stream.of(windows.stable(), windows.canary()).anyMatch(arm -> arm.arrivals() + arm.requests() > 0);
+        // the first check after a restart repeats the last visits before it
+        unvisited &= placed && (!checked || came.stable().arrivals() + came.canary().arrivals() == 0);
+        checked = true;
         counted = lacking.isEmpty();
     }
 
-    /** Whether any check saw a request. */
-    boolean anybodyCame() {
-        return used;
+    /** Whom the checks saw. */
+    AnalysisState.Visitors visitors() {
+        if (used) {
+            return AnalysisState.Visitors.SOME;
+        }
+        return unvisited ? AnalysisState.Visitors.NONE : AnalysisState.Visitors.UNKNOWN;
     }
 
     /** Whether no check saw a request, and the last one had all numbers. */

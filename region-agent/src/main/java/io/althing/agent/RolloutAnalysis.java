@@ -330,7 +330,7 @@ final class RolloutAnalysis {
                 MetricWords.figures(hindrances.lostFigures(), metrics(), mirrored),
                 !entered() || explored().isPresent() ? chosen : weight,
                 signals, finding(true),
-                lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.anybodyCame());
+                lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.visitors());
     }
 
     /** @param extended whether there is more time than the policy's {@code maxDuration} */

@@ -128,7 +128,7 @@ final class AnalysisPlan {
         };
         boolean speaks = now.team().mayPass(part.rollout().id()) || state.early() == AnalysisState.Finding.DOUBTFUL
                 || (lacks && (now.team().leads() || RollCallPlan.holdsUp(part, state)));
-        boolean waits = silent && !noData && !lacks;
+        boolean waits = !noData && ((silent && !lacks) || state.idle());
         return !over || !speaks || waits
                 ? Optional.empty()
                 : Optional.of(FindingPlan.tell(now, part, noData ? Finding.NO_DATA : Finding.INCONCLUSIVE,
@@ -141,7 +141,7 @@ final class AnalysisPlan {
                 && state.unseen().toMillis() >= longest(part) && stuck(part, state);
     }
 
-    private static boolean overdue(RegionView.Part part, AnalysisState state) {
+    static boolean overdue(RegionView.Part part, AnalysisState state) {
         return state.stepLasted().toMillis() >= longest(part);
     }
 

@@ -25,12 +25,12 @@ import java.util.Map;
  * @param stepLasted how much of the analysis' time this step has had since the agent started
  * @param watchedEarlier how much of the step's pause was over at {@code since}, by what the agent saw before it restarted; less the time whose numbers are missing
  * @param unseen for how much of {@code stepLasted} one of the versions had been without users at the last check
- * @param visited whether any user came since the agent started, even one who could not be counted
+ * @param visitors whether any user came since the agent started, even one who could not be counted
  */
 public record AnalysisState(ModelName model, RolloutId rollout, int step, int weightBasisPoints, long since,
         RegionEvidence evidence, Finding finding, String words, long stepCanary, long stepStable,
         boolean minor, String figures, int chosen, Map<io.althing.registry.Finding, String> signals, Finding early,
-        Duration lasted, Duration stepLasted, Duration watchedEarlier, Duration unseen, boolean visited) {
+        Duration lasted, Duration stepLasted, Duration watchedEarlier, Duration unseen, Visitors visitors) {
     /** Characters; an audit entry repeats a region's reason several times. */
     private static final int LONGEST_BASIS = 1_000;
 
@@ -39,12 +39,17 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
             RegionEvidence evidence, Finding finding, String words, long stepCanary, long stepStable) {
         this(model, rollout, step, weightBasisPoints, since, evidence, finding, words, stepCanary, stepStable, false,
                 "", weightBasisPoints, Map.of(), finding, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO,
-                false);
+                Visitors.UNKNOWN);
     }
 
     /** Whether any metric has evidence of a user, in whichever step. */
     boolean counted() {
         return evidence.metrics().stream().anyMatch(metric -> metric.stable().trials() + metric.canary().trials() > 0);
+    }
+
+    /** Whether the step is empty, and the agent knows that nobody came to it who could have been counted. */
+    boolean idle() {
+        return visitors == Visitors.NONE && stepCanary + stepStable == 0;
     }
 
     /** The reason and as many figures as fit, for the audit log: the agent forgets an analysis when its rollout ends. */
@@ -59,7 +64,12 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
     AnalysisState extended() {
         return new AnalysisState(model, rollout, step, weightBasisPoints, since, evidence, early, words, stepCanary,
                 stepStable, minor, figures, chosen, signals, early, lasted, stepLasted, watchedEarlier, unseen,
-                visited);
+                visitors);
+    }
+
+    /** Only an agent whose gateway splits the traffic knows that there were none. */
+    public enum Visitors {
+        SOME, NONE, UNKNOWN
     }
 
     /** What the last verdict was. */

@@ -94,7 +94,9 @@ public final class RollCallPlan {
 
     /** Whether the leader has to wait for this analysis. It waits for none to which nobody came. */
     static boolean holdsUp(RegionView.Part part, AnalysisState state) {
-        return AnalysisPlan.doubts(part, state) && (state.visited() || !unused(state));
+        boolean nobody = (state.visitors() != AnalysisState.Visitors.SOME && unused(state))
+                || (state.idle() && AnalysisPlan.overdue(part, state));
+        return AnalysisPlan.doubts(part, state) && !nobody;
     }
 
     private static boolean unusedInStep(AgentPlan.Situation now, AnalysisState state) {
