@@ -88,7 +88,8 @@ final class AnalysisPlan {
         return switch (state.finding()) {
             case ROLLBACK, INVALID -> true;
             case PARTIAL -> steps;
-            case DOUBTFUL, INCONCLUSIVE -> steps && state.early() == AnalysisState.Finding.DOUBTFUL && !letGo(part);
+            case DOUBTFUL, INCONCLUSIVE -> steps && state.early() == AnalysisState.Finding.DOUBTFUL && !letGo(part)
+                    && !(promotes(part.policy()) && stuck(part, state));
             case NONE, PROMOTE, CONTINUE, NO_DATA -> false;
         };
     }
@@ -126,7 +127,10 @@ final class AnalysisPlan {
                     && (stops(part.policy()) || (noData && onNoData == RegionPolicy.OnNoData.ROLLBACK));
             case NONE, ROLLBACK, PROMOTE, INVALID, DOUBTFUL -> false;
         };
-        boolean speaks = now.team().mayPass(part.rollout().id()) || state.early() == AnalysisState.Finding.DOUBTFUL
+        // under `promote` the finding passes the step for all agents
+        boolean mayDoubt = !promotes(part.policy()) || now.team().noneHoldsUp(part.rollout().id());
+        boolean speaks = now.team().mayPass(part.rollout().id())
+                || (state.early() == AnalysisState.Finding.DOUBTFUL && mayDoubt)
                 || (lacks && (now.team().leads() || RollCallPlan.holdsUp(part, state)));
         boolean waits = !noData && ((silent && !lacks) || state.idle());
         return !over || !speaks || waits
@@ -149,6 +153,10 @@ final class AnalysisPlan {
     private static boolean stuck(RegionView.Part part, AnalysisState state) {
         return state.lasted().toMillis() >= longest(part) && (!decided(part)
                 || (part.part().passed() < part.part().step() && overdue(part, state)));
+    }
+
+    private static boolean promotes(RegionPolicy policy) {
+        return policy.analysis().onInconclusive() == RegionPolicy.OnInconclusive.PROMOTE;
     }
 
     private static boolean stops(RegionPolicy policy) {

@@ -67,7 +67,11 @@ public record Team(Optional<String> name, String journal, RegionAgents agents) {
     }
 
     boolean mayPass(RolloutId rollout) {
-        return leads() && living().noneMatch(other -> other.doubts().contains(rollout));
+        return leads() && noneHoldsUp(rollout);
+    }
+
+    boolean noneHoldsUp(RolloutId rollout) {
+        return living().noneMatch(other -> other.doubts().contains(rollout));
     }
 
     boolean mayConfirm(ServingTarget target) {
