@@ -32,15 +32,29 @@ class IdleStandbyTest extends UsersStory {
         assertThat(world.state(id)).isEqualTo(Rollout.State.ROLLED_BACK);
     }
 
-    @Test
-    void a_region_whose_agents_all_had_no_users_recovers() throws IOException {
+    private RolloutId rolledBackWithoutUsers() throws IOException {
         policy(QUARTER, BRISK, ERRORS);
         standby().users().perTick = 0;
         users.perTick = 0;
         RolloutId id = rollsOutFor(5);
         world.asks(World.ADMIN, Optional.empty(),
                 new Command.RollbackModel(World.DIGITS, Optional.of(World.V2), Optional.empty(), List.of(), "harm"));
+        return id;
+    }
+
+    @Test
+    void a_region_whose_agents_all_had_no_users_recovers() throws IOException {
+        RolloutId id = rolledBackWithoutUsers();
         world.passes(15_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.RECOVERED);
+    }
+
+    @Test
+    void a_region_without_users_recovers_although_its_leader_stops() throws IOException {
+        RolloutId id = rolledBackWithoutUsers();
+        world.passes(2_000);
+        world.station(AP).down = true;
+        world.passes(30_000);
         assertThat(world.state(id)).isEqualTo(Rollout.State.RECOVERED);
     }
 }

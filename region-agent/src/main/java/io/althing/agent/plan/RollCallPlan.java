@@ -4,6 +4,7 @@ import io.althing.agent.Signer;
 import io.althing.registry.AgentReport;
 import io.althing.registry.Command;
 import io.althing.registry.RegionAgents;
+import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.rules.RegionView;
@@ -62,7 +63,14 @@ public final class RollCallPlan {
         return !view.rollbackVotes().isEmpty()
                 || view.targets().stream().anyMatch(target -> !target.confirmed() && target.fault().isEmpty())
                 || view.rollouts().stream()
-                        .anyMatch(part -> compares(part) && part.rollout().state() != Rollout.State.PAUSED);
+                        .anyMatch(part -> (compares(part) && part.rollout().state() != Rollout.State.PAUSED)
+                                || recovers(part));
+    }
+
+    /** A watch can outlast its deadline without end; a person was called then. */
+    private static boolean recovers(RegionView.Part part) {
+        return part.part().recovery() == RegionRollout.Recovery.WATCHING
+                && part.rollout().state() == Rollout.State.ROLLED_BACK;
     }
 
     private static boolean compares(RegionView.Part part) {
