@@ -46,6 +46,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -244,7 +245,8 @@ public final class ConsoleResource implements Resource {
                 return;
             }
             try {
-                show(context, known.actor(), draft.apply(context)).onFailure(failure -> routes.fail(context, failure));
+                show(routes, context, known.actor(), draft.apply(context))
+                        .onFailure(failure -> routes.fail(context, failure));
             } catch (ProblemException e) {
                 send(context, 404, Page.of("console/nothing.jte", frame("Nothing", "", known.actor())));
             }
@@ -263,7 +265,7 @@ public final class ConsoleResource implements Resource {
      * Browsers that keep a page as it is now ask for its content alone, again and again. It is the same for all who have the same rights, is made
      * once, and has a tag that changes with the log, and every few seconds for what no entry tells: how agents are, and how long something still waits.
      */
-    private <T> Future<Void> show(RoutingContext context, Actor actor, Draft<T> draft) {
+    private <T> Future<Void> show(Routes routes, RoutingContext context, Actor actor, Draft<T> draft) {
         boolean whole = context.request().getHeader("Althing-Part") == null;
         Frame frame = frame(draft.title(), draft.section(), actor).with(whole);
         context.response().putHeader("Althing-Reader", URLEncoder.encode(actor.id(), StandardCharsets.UTF_8))
@@ -278,9 +280,11 @@ public final class ConsoleResource implements Resource {
         if (!whole && tag.equals(context.request().getHeader("If-None-Match"))) {
             return context.response().setStatusCode(304).putHeader("ETag", tag).end();
         }
-        Future<Optional<String>> page = whole
-                ? made(loop, draft, frame)
-                : shared.get(key + " " + agents.at(), () -> made(loop, draft, frame));
+        Callable<Future<Optional<String>>> making = () -> whole
+                ? Future.succeededFuture(made(draft, frame))
+                : shared.get(key + " " + agents.at(), () -> made(draft, frame));
+        Future<Optional<String>> page = routes.workers()
+                .page(context, actor, draft.template(), api.settings().deadline(), making).compose(made -> made);
         return page.map(text -> {
             loop.runOnContext(now -> {
                 context.response().putHeader("ETag", tag);
@@ -292,12 +296,9 @@ public final class ConsoleResource implements Resource {
     }
 
     /** A local read runs on the thread that asks, and the event loop also carries rollbacks and their confirmations. */
-    private <T> Future<Optional<String>> made(Context loop, Draft<T> draft, Frame frame) {
-        return loop.owner().executeBlocking(
-                () -> api.store().read(new Consistency.Local(), state -> draft.state().apply(state, frame)), false)
-                .compose(reading -> Future.fromCompletionStage(reading, loop))
-                .compose(read -> loop.owner().executeBlocking(() -> read.value().map(draft.rest())
-                        .map(page -> Page.of("console/" + draft.template() + ".jte", page)), false));
+    private <T> Optional<String> made(Draft<T> draft, Frame frame) {
+        return api.store().read(new Consistency.Local(), state -> draft.state().apply(state, frame)).join().value()
+                .map(draft.rest()).map(page -> Page.of("console/" + draft.template() + ".jte", page));
     }
 
     private String signIn(RoutingContext context) {

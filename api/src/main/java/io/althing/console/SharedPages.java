@@ -1,6 +1,7 @@
 package io.althing.console;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -19,13 +20,25 @@ final class SharedPages {
         }
     };
 
-    /** @param key of what the page shows: the address, the reader's rights, and what it is made from */
-    synchronized Future<Optional<String>> get(String key, Supplier<Future<Optional<String>>> maker) {
-        Future<Optional<String>> known = made.get(key);
-        if (known == null || known.failed()) {
-            known = maker.get();
-            made.put(key, known);
+    /**
+     * The page that is made or in the making; otherwise makes it on this thread.
+     *
+     * @param key of what the page shows: the address, the reader's rights, and what it is made from
+     */
+    Future<Optional<String>> get(String key, Supplier<Optional<String>> maker) {
+        Promise<Optional<String>> page = Promise.promise();
+        synchronized (this) {
+            Future<Optional<String>> known = made.get(key);
+            if (known != null && !known.failed()) {
+                return known;
+            }
+            made.put(key, page.future());
         }
-        return known;
+        try {
+            page.complete(maker.get());
+        } catch (RuntimeException | Error e) {
+            page.fail(e);
+        }
+        return page.future();
     }
 }

@@ -14,10 +14,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +41,7 @@ final class EventClient {
     private final CloudEvents events;
     private final boolean tags;
     private final BooleanSupplier mayRead;
-    private final Optional<Workers> urgent;
+    private final Function<Callable<Batch>, Future<Batch>> reader;
     private Position next;
     private boolean busy;
     private boolean closed;
@@ -52,11 +54,11 @@ final class EventClient {
 
     /**
      * @param mayRead whether its token still is good
-     * @param urgent present for an agent, whose rollbacks must not wait for other readers
+     * @param urgent true for an agent, whose rollbacks must not wait for other readers
      */
     EventClient(RoutingContext context, ApiContext api, CloudEvents events, Position start,
-            boolean tags, BooleanSupplier mayRead, Optional<Workers> urgent) {
-        this.urgent = urgent;
+            boolean tags, BooleanSupplier mayRead, Workers workers, boolean urgent) {
+        this.reader = urgent ? workers::urgently : workers::forStream;
         this.mayRead = mayRead;
         this.tags = tags;
         this.vertx = context.vertx();
@@ -127,9 +129,7 @@ final class EventClient {
         }
         busy = true;
         Position from = next;
-        Future<Batch> reading = urgent.map(workers -> workers.urgently(() -> read(from)))
-                .orElseGet(() -> vertx.executeBlocking(() -> read(from), false));
-        reading.onComplete(batch -> {
+        reader.apply(() -> read(from)).onComplete(batch -> {
             busy = false;
             next = batch.next();
             write(batch.frames());

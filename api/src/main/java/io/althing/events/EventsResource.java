@@ -62,7 +62,7 @@ public final class EventsResource implements Resource {
             return;
         }
         var client = new EventClient(context, api, events, start, tags, () -> routes.mayRead(context),
-                actor.kind() == Actor.Kind.AGENT ? Optional.of(routes.workers()) : Optional.empty());
+                routes.workers(), actor.kind() == Actor.Kind.AGENT);
         clients.add(client);
         client.run(asked.isEmpty() && size > 0 ? Optional.of(Position.endOf(size - 1)) : Optional.empty(),
                 () -> clients.remove(client));

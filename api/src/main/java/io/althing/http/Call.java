@@ -316,6 +316,11 @@ public final class Call {
         return workers.searches().run(context, CallerLimits.who(context, actor), left(), work);
     }
 
+    /** The same for a tile, bundle or receipt. These are quick and their clients give up at 429, so they wait for no search. */
+    public Future<Answer> fromTiles(Callable<Answer> work) {
+        return workers.tiles().run(context, CallerLimits.who(context, actor), left(), work);
+    }
+
     /** Answers with many rows, at the consistency asked for. They are read only when it is this request's turn, as in {@link #search}. */
     public <T> Future<Answer> list(Function<RegistryState, T> query, Function<T, Json> show) {
         return read(state -> true).compose(fresh -> workers.lists().run(context, CallerLimits.who(context, actor),

@@ -1,5 +1,6 @@
 package io.althing.http;
 
+import io.althing.registry.Actor;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -10,20 +11,49 @@ import java.util.concurrent.Callable;
 /** The threads of a server besides its event loops and their common pool. Each sort of work has its own, so that none waits for another. Any thread. */
 public final class Workers {
     private static final int URGENT_AT_ONCE = 8;
+    private static final int STREAMS_AT_ONCE = 20;
 
     private final WorkerExecutor urgent;
+    private final WorkerExecutor streams;
     private final Line searches;
     private final Line lists;
+    private final Line tiles;
+    private final Line pages;
 
     Workers(Vertx vertx) {
         this.urgent = vertx.createSharedWorkerExecutor("api-urgent", URGENT_AT_ONCE);
-        this.searches = new Line(vertx.createSharedWorkerExecutor("api-search", Turns.AT_ONCE), new Turns());
-        this.lists = new Line(vertx.createSharedWorkerExecutor("api-list", Turns.AT_ONCE), new Turns());
+        this.streams = vertx.createSharedWorkerExecutor("api-stream", STREAMS_AT_ONCE);
+        this.searches = line(vertx, "api-search");
+        this.lists = line(vertx, "api-list");
+        this.tiles = line(vertx, "api-tile");
+        this.pages = line(vertx, "api-page");
+    }
+
+    private static Line line(Vertx vertx, String name) {
+        return new Line(vertx.createSharedWorkerExecutor(name, Turns.AT_ONCE), new Turns());
     }
 
     /** Runs short work that a rollback or a revocation waits for. Readers must not be able to cause it. */
     public <T> Future<T> urgently(Callable<T> work) {
         return urgent.executeBlocking(work, false);
+    }
+
+    /** Reads for an event stream that is not an agent's. */
+    public <T> Future<T> forStream(Callable<T> work) {
+        return streams.executeBlocking(work, false);
+    }
+
+    /**
+     * Makes a page of the console when it is this request's turn; fails with 429 if that does not come in time.
+     *
+     * @param kind has turns of its own, so that a reader's slow pages leave room for the one with the emergency rollback
+     */
+    public <T> Future<T> page(RoutingContext context, Actor actor, String kind, Duration patience, Callable<T> work) {
+        return pages.run(context, kind + " " + CallerLimits.who(context, actor), patience, work);
+    }
+
+    Line tiles() {
+        return tiles;
     }
 
     Line searches() {

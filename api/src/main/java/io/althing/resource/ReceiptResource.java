@@ -28,7 +28,7 @@ final class ReceiptResource implements Resource {
 
     private Future<Answer> proof(Call call) {
         long index = call.path("index", ReceiptResource::index);
-        return call.aside(() -> checkpoints.prove(index)).map(found -> found
+        return call.fromTiles(() -> checkpoints.prove(index)
                 .map(proof -> Answer.bytes("text/plain; charset=utf-8", proof.bytes()).with("Cache-Control",
                         "no-cache"))
                 .orElseThrow(() -> notYet(index).asException()));

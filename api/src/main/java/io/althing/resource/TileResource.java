@@ -2,7 +2,7 @@ package io.althing.resource;
 
 import io.althing.audit.EntryBundle;
 import io.althing.audit.Tile;
-import io.althing.audit.TreeTiles;
+import io.althing.audit.TreeReader;
 import io.althing.audit.json.MalformedException;
 import io.althing.checkpoint.CheckpointService;
 import io.althing.http.Answer;
@@ -19,7 +19,6 @@ import io.vertx.core.http.HttpMethod;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -41,20 +40,11 @@ final class TileResource implements Resource {
     private static final Pattern NO_GZIP = Pattern.compile("(?i)gzip\\s*;\\s*q=0(\\.0+)?\\s*(,|$)");
 
     private final CheckpointService checkpoints;
-    private final TreeTiles tiles;
+    private final AuditReader audit;
 
     TileResource(ApiContext api, CheckpointService checkpoints) {
         this.checkpoints = checkpoints;
-        AuditReader audit = api.store().audit();
-        this.tiles = new TreeTiles(Optional::empty, audit, index -> entry(audit, index));
-    }
-
-    private static byte[] entry(AuditReader audit, long index) {
-        List<byte[]> found = audit.entries(index, 1);
-        if (found.isEmpty()) {
-            throw new NoSuchElementException("no audit entry " + index);
-        }
-        return found.getFirst();
+        this.audit = api.store().audit();
     }
 
     @Override
@@ -73,17 +63,41 @@ final class TileResource implements Resource {
 
     private Future<Answer> tile(Call call) {
         Tile tile = where(() -> Tile.parse(name(call)));
-        return file(call, () -> tiles.tile(tile));
+        return file(call, () -> bytes(tile));
+    }
+
+    private Optional<byte[]> bytes(Tile tile) {
+        long hashes = tile.level() * Tile.HEIGHT < Long.SIZE ? audit.size() >> (tile.level() * Tile.HEIGHT) : 0;
+        try {
+            return within(hashes, tile.index(), tile.width())
+                    ? Optional.of(new TreeReader(audit).tile(tile))
+                    : Optional.empty();
+        } catch (NoSuchElementException e) {
+            return Optional.empty();
+        }
     }
 
     private Future<Answer> bundle(Call call) {
         EntryBundle bundle = where(() -> EntryBundle.parsePath(name(call)));
-        return file(call, () -> tiles.bundle(bundle));
+        return file(call, () -> bytes(bundle));
+    }
+
+    /** All entries at once: a cold store reads the whole bundle for each call. */
+    private Optional<byte[]> bytes(EntryBundle bundle) {
+        return within(audit.size(), bundle.index(), bundle.width())
+                ? Optional.of(audit.entries(bundle.firstEntry(), bundle.width()))
+                        .filter(entries -> entries.size() == bundle.width()).map(EntryBundle::encode)
+                : Optional.empty();
+    }
+
+    /** Divides, because the number of the first item may not fit into a long. */
+    private static boolean within(long items, long index, int width) {
+        return index <= Math.floorDiv(items - width, Tile.FULL);
     }
 
     private static Future<Answer> file(Call call, Callable<Optional<byte[]>> source) {
         boolean gzip = call.header("Accept-Encoding").filter(TileResource::takesGzip).isPresent();
-        return call.search(() -> source.call().map(bytes -> answer(bytes, gzip))
+        return call.fromTiles(() -> source.call().map(bytes -> answer(bytes, gzip))
                 .orElseThrow(() -> Problems.missing(name(call) + " yet").asException()));
     }
 

@@ -181,5 +181,10 @@ class AuditFilesTest {
         assertThat(region.anyone().get("/audit/tile/0/001.p/47").status()).isEqualTo(404);
         assertThat(region.anyone().get("/audit/tile/0/1").status()).isEqualTo(404);
         assertThat(region.anyone().get("/audit/tile/entries/x001/000").status()).isEqualTo(404);
+        assertThat(region.anyone().get("/audit/tile/entries/001").status()).isEqualTo(404);
+        for (String beyondLong : List.of("x036/x028/x797/x018/x963/968", "x072/x057/x594/x037/x927/936")) {
+            assertThat(region.anyone().get("/audit/tile/entries/" + beyondLong).status()).isEqualTo(404);
+            assertThat(region.anyone().get("/audit/tile/0/" + beyondLong).status()).isEqualTo(404);
+        }
     }
 }

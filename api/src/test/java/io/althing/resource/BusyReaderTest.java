@@ -48,11 +48,14 @@ class BusyReaderTest {
     private static final String SLOW = "/v1/audit/entries?from=1&consistency=local";
     private static final String QUICK = "/v1/audit/entries?from=2&consistency=local";
     private static final int MORE_THAN_THREADS = 30;
+    private static final long SECOND_BUNDLE = 256;
 
     private final CompletableFuture<Boolean> diskAnswers = new CompletableFuture<>();
     private final Semaphore slowReads = new Semaphore(0);
     private final Semaphore refreshes = new Semaphore(0);
     private final AtomicInteger slow = new AtomicInteger(-1);
+    private final AtomicInteger readsWithinBundle = new AtomicInteger();
+    private volatile boolean slowHashes;
     private final List<Socket> sockets = new ArrayList<>();
     private Optional<TestRegion> started = Optional.empty();
 
@@ -96,6 +99,13 @@ class BusyReaderTest {
         var audit = (AuditReader) Proxy.newProxyInstance(getClass().getClassLoader(),
                 new Class<?>[]{AuditReader.class}, (proxy, method, arguments) -> {
                     if (method.getName().equals("entries") && (long) arguments[0] == slow.get()) {
+                        waitForDisk();
+                    }
+                    if (method.getName().equals("entries") && (long) arguments[0] == SECOND_BUNDLE + 1) {
+                        readsWithinBundle.incrementAndGet();
+                    }
+                    if (method.getName().equals("hash") && slowHashes
+                            && Thread.currentThread().getName().matches("vert\\.x-.*|api-.*")) {
                         waitForDisk();
                     }
                     return method.invoke(store.audit(), arguments);
@@ -160,6 +170,75 @@ class BusyReaderTest {
         }
     }
 
+    private void assertThatTheNodeServesOthers() throws IOException {
+        assertThat(send("POST /audit/add-checkpoint HTTP/1.1\r\n").readLine()).contains(" 400 ");
+        assertThat(get(Town.agent(Town.EU), "/v1/artifacts/" + "0".repeat(64)).readLine()).contains(" 404 ");
+        assertThat(get(Town.ADMIN, "/metrics").readLine()).contains(" 200 ");
+        assertThat(get(Town.ADMIN, "/console/cluster").readLine()).contains(" 200 ");
+    }
+
+    @Test
+    void many_slow_receipts_hold_up_no_cosigning_download_scrape_or_page() throws Exception {
+        while (region().checkpoints().prove(2).isEmpty()) {
+            Thread.onSpinWait();
+        }
+        slowHashes = true;
+        occupy("/audit/proof/1", 3);
+
+        assertThatTheNodeServesOthers();
+    }
+
+    @Test
+    void many_slow_pages_hold_up_neither_others_nor_their_readers_other_pages() throws Exception {
+        slow.set(0);
+        List<BufferedReader> pages = occupy("/console/audit", 3);
+
+        assertThatTheNodeServesOthers();
+        assertThat(get(TestRegion.VIEWER, "/console/policies").readLine()).contains(" 200 ");
+        diskAnswers.complete(true);
+        for (BufferedReader page : pages) {
+            assertThat(page.readLine()).contains(" 200 ");
+        }
+    }
+
+    @Test
+    void browsers_that_wait_for_the_same_slow_page_take_no_turns() throws Exception {
+        slow.set(0);
+        for (Actor reader : List.of(Town.OPERATOR, TestRegion.ROBOT, Town.APPROVER, TestRegion.VIEWER)) {
+            for (int i = 0; i < 3; i++) {
+                send("GET /console/audit HTTP/1.1\r\nAlthing-Part: content\r\nAuthorization: Bearer " + reader.id()
+                        + "\r\n");
+            }
+        }
+        assertThat(slowReads.tryAcquire(3, 20, TimeUnit.SECONDS)).isTrue();
+
+        assertThatTheNodeServesOthers();
+    }
+
+    @Test
+    void many_slow_event_streams_hold_up_no_cosigning_download_scrape_or_page() throws Exception {
+        occupy("/v1/events?from=1", 20);
+
+        assertThatTheNodeServesOthers();
+    }
+
+    @Test
+    void an_auditor_gets_tiles_while_slow_searches_use_the_same_token() throws Exception {
+        occupy(SLOW, 3);
+
+        assertThat(get(TestRegion.VIEWER, "/audit/tile/0/000.p/3").readLine()).contains(" 200 ");
+    }
+
+    @Test
+    void a_bundle_is_read_once_and_not_for_each_of_its_entries() throws Exception {
+        for (int i = 0; i < SECOND_BUNDLE; i++) {
+            region().propose(Town.OPERATOR, new Command.SetTag(MODEL, "n", Integer.toString(i)));
+        }
+
+        assertThat(get(TestRegion.VIEWER, "/audit/tile/entries/001.p/3").readLine()).contains(" 200 ");
+        assertThat(readsWithinBundle).hasValue(0);
+    }
+
     @Test
     void many_slow_lists_of_one_caller_hold_up_no_other_caller() throws Exception {
         occupy("/v1/models/busy/tags?consistency=local", 1);
@@ -190,7 +269,7 @@ class BusyReaderTest {
     }
 
     @Test
-    void agents_hear_of_changes_and_token_files_are_read_while_readers_have_every_common_thread() throws Exception {
+    void agents_hear_of_changes_and_token_files_are_read_while_other_streams_have_all_their_threads() throws Exception {
         BufferedReader agent = get(Town.agent(Town.EU), "/v1/events");
         assertThat(agent.readLine()).contains(" 200 ");
         occupy("/v1/events?from=1", 20);
