@@ -66,8 +66,9 @@ public final class TreeReader {
     /** The bytes of a hash tile: the nodes at eight times its level, 32 bytes each. */
     public byte[] tile(Tile tile) {
         byte[] bytes = new byte[tile.width() * Hash.BYTES];
+        List<Hash> hashes = stored.hashes(tile);
         for (int i = 0; i < tile.width(); i++) {
-            byte[] hash = stored.hash(tile.level() * Tile.HEIGHT, tile.firstHash() + i).toBytes();
+            byte[] hash = hashes.get(i).toBytes();
             System.arraycopy(hash, 0, bytes, i * Hash.BYTES, Hash.BYTES);
         }
         return bytes;

@@ -23,6 +23,12 @@ final class ColdTiles {
         return sound(() -> bundle.entries(read(bundle.path())));
     }
 
+    /** The leaf hashes of a full bundle. */
+    List<Hash> leaves(long number) {
+        Tile tile = new Tile(0, number, Tile.FULL);
+        return sound(() -> tile.hashes(read(tile.path())));
+    }
+
     /** The root of a complete subtree below level 8. */
     Hash hash(int level, long index) {
         long leaf = index << level;

@@ -75,6 +75,13 @@ public final class StoredAudit implements AuditReader {
                 () -> new NoSuchElementException("no complete subtree at level " + level + ", index " + index));
     }
 
+    @Override
+    public List<Hash> hashes(Tile tile) {
+        return tile.level() == 0 && tile.index() < applier.get().coldEntries() / Tile.FULL
+                ? coldTiles().leaves(tile.index()).subList(0, tile.width())
+                : AuditReader.super.hashes(tile);
+    }
+
     private ColdTiles coldTiles() {
         return cold.orElseThrow(() -> new ColdStoreFault("the oldest " + applier.get().coldEntries()
                 + " audit entries were moved to a cold store, and this node has none: name it under audit.cold"));

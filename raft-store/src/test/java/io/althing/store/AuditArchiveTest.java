@@ -3,6 +3,7 @@ package io.althing.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.althing.audit.ColdStore;
 import io.althing.audit.MerkleTree;
 import java.util.Arrays;
 import io.althing.audit.DirectoryColdStore;
@@ -29,6 +30,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -111,6 +113,23 @@ class AuditArchiveTest {
         tag(7777);
         requireWhole();
         assertThat(new Applier(values, new Registry((k, s, g) -> true), CODECS).coldEntries()).isEqualTo(1024);
+    }
+
+    @Test
+    void a_tile_that_was_moved_is_read_from_the_cold_store_once() throws IOException {
+        var tile = new Tile(0, 1, Tile.FULL);
+        byte[] before = new TreeReader(audit).tile(tile);
+        archive.move(500, 3);
+        var reads = new AtomicInteger();
+        var counting = (ColdStore) Proxy.newProxyInstance(ColdStore.class.getClassLoader(),
+                new Class<?>[]{ColdStore.class}, (proxy, method, arguments) -> {
+                    reads.incrementAndGet();
+                    return method.invoke(cold, arguments);
+                });
+        var reader = new TreeReader(new StoredAudit(() -> applier, Optional.of(counting)));
+        assertThat(reader.tile(tile)).isEqualTo(before);
+        assertThat(reads).hasValue(1);
+        assertThat(reader.tile(new Tile(0, 1, 5))).isEqualTo(Arrays.copyOf(before, 5 * 32));
     }
 
     @Test
