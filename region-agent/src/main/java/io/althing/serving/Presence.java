@@ -2,8 +2,8 @@ package io.althing.serving;
 
 import io.althing.registry.ModelName;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.URI;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -21,11 +21,12 @@ final class Presence {
     private volatile Optional<Lack> last = Optional.empty();
 
     /**
-     * The server's word that it lacks the version.
+     * Why the version counts as missing.
      *
+     * @param certain not after a 503 or without a connection
      * @param asked when it was asked last, with or without an answer
      */
-    private record Lack(int status, long asked) {}
+    private record Lack(String why, boolean certain, long asked) {}
 
     Presence(UpstreamRuntime runtime, ModelName model, URI at) {
         this.runtime = runtime;
@@ -35,36 +36,43 @@ final class Presence {
 
     /**
      * Why the server does not have it now; empty if it does. Where it is too busy to tell, its last word holds, and without one the version counts as
-     * there. A 503 is taken for a rate limit once another status has said that this version or the way back is missing; any other may come from a proxy
-     * whose server is down.
+     * there. A 503 or a lost connection is taken for a rate limit or a restart once another status has said that this version or the way back is missing;
+     * otherwise for a server that is down.
      */
     Optional<String> missing() {
-        Optional<Integer> before = last.filter(lack -> runtime.now() - lack.asked() < SAME_ROLLBACK.toNanos())
-                .map(Lack::status);
-        Optional<Integer> certain = before.filter(status -> status != 503);
-        boolean limited = certain.isPresent() || runtime.justLackedAnother(model, at);
+        Optional<Lack> before = last.filter(lack -> runtime.now() - lack.asked() < SAME_ROLLBACK.toNanos());
+        Optional<Lack> certain = before.filter(Lack::certain);
+        boolean waiting = certain.isPresent() || runtime.justLackedAnother(model, at);
         try {
             int status = runtime.ready(at);
             if (status == 429) {
                 return noted(before);
             }
-            if (status == 503 && limited) {
+            if (status == 503 && waiting) {
                 return noted(certain);
             }
-            return noted(status == 200 ? Optional.empty() : Optional.of(status));
-        } catch (ConnectException e) {
-            return Optional.of("its server does not answer (" + e.getMessage() + "); check that it runs");
-        } catch (IOException e) {
+            return status == 200
+                    ? noted(Optional.empty())
+                    : lacking("its server answers " + status + " to GET " + at.getPath()
+                            + "/ready; load the version there again", status != 503);
+        } catch (HttpTimeoutException e) {
             return noted(before);
+        } catch (IOException e) {
+            return waiting
+                    ? noted(certain)
+                    : lacking("its server does not answer (" + e.getMessage() + "); check that it runs", false);
         }
     }
 
-    private Optional<String> noted(Optional<Integer> lacking) {
-        last = lacking.map(status -> new Lack(status, runtime.now()));
-        if (lacking.filter(status -> status != 503).isPresent()) {
+    private Optional<String> lacking(String why, boolean certain) {
+        return noted(Optional.of(new Lack(why, certain, runtime.now())));
+    }
+
+    private Optional<String> noted(Optional<Lack> lack) {
+        last = lack.map(known -> new Lack(known.why(), known.certain(), runtime.now()));
+        if (lack.filter(Lack::certain).isPresent()) {
             runtime.lacks(model, at);
         }
-        return lacking.map(status -> "its server answers " + status + " to GET " + at.getPath()
-                + "/ready; load the version there again");
+        return lack.map(Lack::why);
     }
 }

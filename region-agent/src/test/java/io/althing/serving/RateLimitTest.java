@@ -34,6 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RateLimitTest {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final String ANSWER = "{'outputs':[{'name':'y','datatype':'INT64','shape':[1,1],'data':[2]}]}";
+    /** In place of a status: the connection is accepted and closed, as by a TCP proxy without its server. */
+    private static final int CLOSES = 0;
 
     @TempDir
     Path directory = Path.of("");
@@ -64,8 +66,11 @@ class RateLimitTest {
             boolean infer = exchange.getRequestMethod().equals("POST");
             int status = infer && !request.contains(needed) ? 400 : 200;
             byte[] body = (infer ? ANSWER : metadata).replace('\'', '"').getBytes(UTF_8);
-            exchange.sendResponseHeaders(turnedAway.test(asked.incrementAndGet()) ? refusal : status, body.length);
-            exchange.getResponseBody().write(body);
+            int answer = turnedAway.test(asked.incrementAndGet()) ? refusal : status;
+            if (answer != CLOSES) {
+                exchange.sendResponseHeaders(answer, body.length);
+                exchange.getResponseBody().write(body);
+            }
         }
     }
 
@@ -197,6 +202,37 @@ class RateLimitTest {
         turnedAway = number -> true;
         refusal = 429;
         assertThat(before.missing()).as("it is loaded again").isEmpty();
+    }
+
+    @Test
+    void a_way_back_whose_proxy_closes_each_connection_is_missing_until_its_server_answers() throws Exception {
+        UpstreamModel before = runtime.load(DIGITS, V1, directory, ModelSchema.UNKNOWN);
+        UpstreamModel present = runtime.load(DIGITS, V2, directory, ModelSchema.UNKNOWN);
+        turnedAway = number -> true;
+
+        refusal = CLOSES;
+        assertThat(before.missing()).get().asString().contains("does not answer");
+        assertThat(present.missing()).as("where one server has both").isPresent();
+        refusal = 429;
+        assertThat(before.missing()).isPresent();
+
+        turnedAway = number -> false;
+        assertThat(before.missing()).isEmpty();
+    }
+
+    @Test
+    void a_rollback_that_waits_for_its_way_back_goes_on_waiting_while_the_server_restarts() throws Exception {
+        UpstreamModel before = runtime.load(DIGITS, V1, directory, ModelSchema.UNKNOWN);
+        UpstreamModel present = runtime.load(DIGITS, V2, directory, ModelSchema.UNKNOWN);
+        turnedAway = number -> true;
+        refusal = 404;
+        assertThat(before.missing()).isPresent();
+
+        server.stop(0);
+        now.addAndGet(Duration.ofSeconds(5).toNanos());
+
+        assertThat(before.missing()).isPresent();
+        assertThat(present.missing()).isEmpty();
     }
 
     @Test
