@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** An upload, which may go on after its deadline for as long as it gets on. */
+/** An upload, which goes on for as long as it gets on. Once all has gone, the answer may take until the deadline: a proxy may only then pass it on. */
 final class Sending {
     /** What has to go in each pause. */
     private static final long LEAST = 64 << 10;
@@ -28,17 +28,19 @@ final class Sending {
 
     HttpResponse<byte[]> send(HttpRequest.Builder request, ApiRequest call) throws IOException, InterruptedException {
         var gone = new AtomicLong();
-        request.method(call.method(), FileBody.counted(call.publisher(), gone::set));
+        HttpRequest.BodyPublisher body = call.publisher();
+        request.method(call.method(), FileBody.counted(body, gone::set));
+        long end = System.nanoTime() + call.deadline().toNanos();
         Future<HttpResponse<byte[]>> answer = http.sendAsync(request.build(), BodyHandlers.ofByteArray());
         try {
-            Duration wait = call.deadline();
+            Duration wait = call.deadline().compareTo(pause) < 0 ? call.deadline() : pause;
             long before = 0;
             while (true) {
                 try {
                     return answer.get(wait.toMillis(), TimeUnit.MILLISECONDS);
                 } catch (TimeoutException e) {
                     long now = gone.get();
-                    if (now - before < LEAST) {
+                    if (now - before < LEAST && (now < body.contentLength() || System.nanoTime() - end >= 0)) {
                         throw new HttpTimeoutException("less than " + LEAST + " bytes went in " + wait.toSeconds()
                                 + " s");
                     }

@@ -17,6 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class SendingTest {
@@ -54,5 +55,12 @@ class SendingTest {
     @Test
     void an_upload_that_a_node_takes_no_more_of_is_given_up() {
         assertThatThrownBy(() -> upload(Duration.ofSeconds(3), SHORT, SHORT)).isInstanceOf(HttpTimeoutException.class);
+    }
+
+    @Test
+    @Timeout(30)
+    void a_large_upload_that_stands_still_is_given_up_long_before_its_deadline() {
+        assertThatThrownBy(() -> upload(Duration.ofSeconds(3), Duration.ofHours(1), SHORT))
+                .isInstanceOf(HttpTimeoutException.class);
     }
 }
