@@ -6,6 +6,7 @@ import io.althing.backup.Manifest;
 import io.althing.backup.Restore;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
+import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
 import java.time.Clock;
@@ -23,6 +24,8 @@ import picocli.CommandLine.Mixin;
 @Command(name = "recover", description = "When a majority is lost for good: back up the surviving node that has come furthest, and write a new cluster's directories from that. Changes no running process.")
 final class RecoverCommand implements Callable<Integer> {
     private static final Duration QUORUM = Duration.ofSeconds(5);
+    /** The answer of a rate limit, which says nothing of a quorum. */
+    private static final int TOO_MANY = 429;
 
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
@@ -71,7 +74,11 @@ final class RecoverCommand implements Callable<Integer> {
         try {
             JsonNode status = node.need(ApiRequest.get("/v1/cluster")).json();
             Instant heard = Instant.now().minusMillis(status.path("leaderSilenceMillis").asLong());
-            if (node.send(ApiRequest.get("/v1/regions").within(QUORUM)).ok()) {
+            ApiResponse withQuorum = node.send(ApiRequest.get("/v1/regions").within(QUORUM));
+            if (withQuorum.status() == TOO_MANY) {
+                withQuorum.orThrow();
+            }
+            if (withQuorum.ok()) {
                 throw new UserError(ExitCode.REFUSED, region + " has a quorum, so there is nothing to recover."
                         + " For a lost machine: althing cluster replace NODE");
             }

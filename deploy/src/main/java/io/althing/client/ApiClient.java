@@ -155,12 +155,15 @@ public final class ApiClient {
 
     private boolean hasQuorum(Place place) {
         try {
-            return !UNAVAILABLE
-                    .contains(
-                            exchange(place, ApiRequest.get("/v1/models?consistency=linearizable&pageSize=1")).status());
+            return !othersMayDoBetter(
+                    exchange(place, ApiRequest.get("/v1/models?consistency=linearizable&pageSize=1")));
         } catch (IOException e) {
             return false;
         }
+    }
+
+    private static boolean othersMayDoBetter(ApiResponse answer) {
+        return UNAVAILABLE.contains(answer.status()) || answer.errorOfProxy();
     }
 
     /** The same, asking these in this order. */
@@ -190,7 +193,7 @@ public final class ApiClient {
                 boolean unknown = unanswered.isPresent()
                         || refused.filter(earlier -> earlier.problem().outcomeUnknown()).isPresent();
                 if (!call.repeatable()
-                        || !(UNAVAILABLE.contains(answer.status()) || (unknown && UNHEARD.contains(answer.status())))) {
+                        || !(othersMayDoBetter(answer) || (unknown && UNHEARD.contains(answer.status())))) {
                     order = places.stream().sorted(Comparator.comparing(other -> !other.equals(place))).toList();
                     return answer;
                 }
@@ -294,7 +297,7 @@ public final class ApiClient {
         }
     }
 
-    private ApiResponse exchange(Place place, ApiRequest call) throws IOException {
+    ApiResponse exchange(Place place, ApiRequest call) throws IOException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(place.api() + call.path()));
         call.contentType().ifPresent(type -> request.header("Content-Type", type));
         call.headers().forEach(request::header);
@@ -316,7 +319,7 @@ public final class ApiClient {
     /**
      * Fetches bytes into a file, from the first region that has them.
      *
-     * @param size how many are expected, for how long it may take
+     * @param size how many are expected, for how long the line may stand still; two minutes at most
      * @throws UserError if no region gives them
      */
     public void fetch(String path, Path into, long size) {
@@ -327,20 +330,24 @@ public final class ApiClient {
     public void fetch(String path, Path into, long size, Predicate<Path> whole) {
         StringBuilder tried = new StringBuilder();
         boolean refused = false;
-        for (Place place : places) {
+        Duration patience = ApiRequest.patience(size);
+        for (Place place : order) {
             HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(place.api() + path))
-                    .timeout(ApiRequest.patience(size));
+                    .timeout(patience.compareTo(PAUSE) < 0 ? patience : PAUSE);
             token.ifPresent(secret -> request.header("Authorization", bearer(secret)));
             try {
                 HttpResponse<Path> answer = Http.send(http, request.build(), BodyHandlers.ofFile(into,
                         StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING));
-                boolean given = answer.statusCode() == HTTP_OK;
+                String type = answer.headers().firstValue("Content-Type").orElse("");
+                boolean page = type.startsWith("text/html");
+                boolean given = answer.statusCode() == HTTP_OK && !page;
                 if (given && whole.test(into)) {
                     return;
                 }
-                refused |= !UNAVAILABLE.contains(answer.statusCode());
+                refused |= given || (type.contains("json") && !UNAVAILABLE.contains(answer.statusCode()));
                 tried.append("\n  ").append(place.region())
-                        .append(given ? ": it arrived damaged" : " answers " + answer.statusCode());
+                        .append(given ? ": it arrived damaged" : " answers " + answer.statusCode())
+                        .append(page ? " with a web page" : "");
             } catch (IOException e) {
                 refused |= !neverSent(e) && !(e instanceof HttpTimeoutException);
                 tried.append("\n  ").append(place.region()).append(": ").append(e);
@@ -354,8 +361,9 @@ public final class ApiClient {
 
     /** A place's audit log. */
     public TileSource log(Place place) {
-        return new HttpTiles(http, URI.create(place.api() + "/audit/"),
-                () -> token.map(SharedSecret::shown));
+        return new RegionTiles(
+                new HttpTiles(http, URI.create(place.api() + "/audit/"), () -> token.map(SharedSecret::shown)), this,
+                place);
     }
 
     /** The event stream of the first place that gives one, without changes of tags; the caller closes it. */

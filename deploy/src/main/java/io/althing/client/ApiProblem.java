@@ -29,6 +29,10 @@ public record ApiProblem(int status, String type, String title, String detail, S
         return NO_ANSWER.contains(status) || OUTCOME_UNKNOWN.equals(type);
     }
 
+    ApiProblem saying(String otherDetail) {
+        return new ApiProblem(status, type, title, otherDetail, field, rule);
+    }
+
     ApiProblem withUnknownOutcome() {
         return new ApiProblem(status, OUTCOME_UNKNOWN, title, detail, field, rule);
     }

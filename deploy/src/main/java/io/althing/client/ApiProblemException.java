@@ -30,8 +30,7 @@ public final class ApiProblemException extends UserError {
 
     /** The same with another detail, where the API's advice is of no use on the command line. */
     public ApiProblemException saying(String detail) {
-        return new ApiProblemException(new ApiProblem(problem.status(), problem.type(), problem.title(), detail,
-                problem.field(), problem.rule()));
+        return new ApiProblemException(problem.saying(detail));
     }
 
     /** What the API said. */

@@ -16,6 +16,7 @@ import java.util.Optional;
  */
 public record ApiResponse(String region, int status, HttpHeaders headers, byte[] body, boolean toChange) {
     private static final int FIRST_ERROR = 400;
+    private static final int TOO_LONG = 413;
     private static final Duration FRESH = Duration.ofSeconds(1);
 
     /** Whether the region did what was asked. */
@@ -58,10 +59,21 @@ public record ApiResponse(String region, int status, HttpHeaders headers, byte[]
         return age().compareTo(FRESH) > 0;
     }
 
+    /** Whether it is an error that a proxy gave in place of the node. */
+    boolean errorOfProxy() {
+        return !ok() && headers.firstValue("Althing-Region").isEmpty()
+                && NoApiException.isForeign(headers.firstValue("Content-Type").orElse(""), body);
+    }
+
     /** The problem in an error answer. */
     public ApiProblem problem() {
         boolean json = headers.firstValue("Content-Type").filter(t -> t.contains("json")).isPresent();
         ApiProblem problem = ApiProblem.of(status, json ? Optional.of(json()) : Optional.empty());
+        if (errorOfProxy() && problem.detail().isEmpty()) {
+            problem = problem.saying("a proxy before " + region + (status == TOO_LONG
+                    ? " takes no request of this size; raise its limit (in nginx, client_max_body_size)"
+                    : " answers in place of the node"));
+        }
         // a proxy such as Envoy says 503 also if it lost its node after it had passed the request on
         return toChange && !json && problem.unavailable() ? problem.withUnknownOutcome() : problem;
     }

@@ -20,7 +20,8 @@ final class NoApiException extends IOException {
     static void check(HttpResponse<byte[]> answer) throws NoApiException {
         int status = answer.statusCode();
         String type = answer.headers().firstValue("Content-Type").orElse("");
-        if (status == NOT_FOUND && isForeign(answer, type)) {
+        if (status == NOT_FOUND && isForeign(type, answer.body())
+                && !(type.isEmpty() && answer.request().method().equals("HEAD"))) {
             throw new NoApiException("the answer is a 404 of another server, as of a proxy whose node is down");
         }
         if (SIGN_IN.contains(status) && type.startsWith("text/html")) {
@@ -40,14 +41,14 @@ final class NoApiException extends IOException {
     }
 
     /** API gateways answer with a {@code message} in JSON; the API's problems have none. */
-    private static boolean isForeign(HttpResponse<byte[]> answer, String type) {
+    static boolean isForeign(String type, byte[] body) {
         if (type.startsWith("application/json")) {
             try {
-                return JsonNodes.mapper().readTree(answer.body()).has("message");
+                return JsonNodes.mapper().readTree(body).has("message");
             } catch (IOException notJson) {
                 return true;
             }
         }
-        return type.startsWith("text/") || (type.isEmpty() && !answer.request().method().equals("HEAD"));
+        return type.startsWith("text/") || type.isEmpty();
     }
 }

@@ -250,6 +250,8 @@ class AuditOfRegionsTest {
             Path file = nodes.get(turn.getAndIncrement() % nodes.size())
                     .resolve(exchange.getRequestURI().getPath().substring("/audit/".length()));
             byte[] body = Files.exists(file) ? Files.readAllBytes(file) : new byte[]{'{', '}'};
+            exchange.getResponseHeaders().set("Content-Type",
+                    Files.exists(file) ? "application/octet-stream" : "application/problem+json");
             exchange.sendResponseHeaders(Files.exists(file) ? 200 : 404, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();

@@ -1,0 +1,147 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.althing.audit.Tile;
+import io.althing.audit.TileSource;
+import io.althing.client.ApiClient;
+import io.althing.client.ArtifactFile;
+import io.althing.client.Endpoints;
+import io.althing.client.ExitCode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The proxy before the first region answers in place of its node. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class BehindProxiesTest {
+    private static final String QUORUM = "GET /v1/models?consistency=linearizable&pageSize=1";
+    private static final String VERSION = "GET /v1/models/digits/versions/v1";
+
+    private final Path dir;
+    private final StringWriter said = new StringWriter();
+    private final FakeRegion us = new FakeRegion("us-east");
+    private final FakeRegion eu = new FakeRegion("eu-west");
+    private final Endpoints endpoints = new Endpoints("test", List.of(us.endpoint(), eu.endpoint()), Optional.empty(),
+            Optional.empty());
+    private final Path model;
+    private final String artifact;
+    private final String files;
+
+    BehindProxiesTest(@TempDir Path dir) throws IOException {
+        this.dir = dir;
+        endpoints.write(dir.resolve("endpoints.json"));
+        model = Files.writeString(dir.resolve("original"), "weights");
+        String digest = ArtifactFile.of(model).digest();
+        artifact = "/v1/artifacts/" + digest;
+        files = "{\"artifacts\": [{\"name\": \"model.onnx\", \"digest\": \"" + digest + "\"}]}";
+    }
+
+    @AfterEach
+    void stop() {
+        us.close();
+        eu.close();
+    }
+
+    private int run(String... words) {
+        said.getBuffer().setLength(0);
+        String[] all = Stream
+                .concat(Stream.of(words), Stream.of("--token=secret", "--target=" + dir.resolve("endpoints.json")))
+                .toArray(String[]::new);
+        return Althing.commandLine(List.of(), all).setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
+                .execute(all);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, <html>", "429, <html>", "401, " + FakeRegion.UNTYPED, "403, {\"message\": \"Forbidden\"}"})
+    void its_own_error_keeps_no_command_from_the_next_region(int status, String body) {
+        String rollback = "POST /v1/models/digits/rollback";
+        us.answer(QUORUM, status, body).answer(rollback, status, body).answer("POST /v1/models", status, body);
+        eu.answer(QUORUM, 200, "{}").answer(rollback, 200, "{}").answer("POST /v1/models", 201, "{}");
+
+        assertThat(run("rollback", "digits", "--reason=wrong answers")).as(said.toString()).isZero();
+        assertThat(us.asked).noneMatch(asked -> asked.line().equals(rollback));
+        assertThat(run("model", "create", "digits")).isZero();
+
+        assertThat(run("model", "create", "digits", "--via=us-east")).isEqualTo(ExitCode.REFUSED);
+        assertThat(said.toString()).contains("HTTP " + status, "a proxy before us-east");
+    }
+
+    @Test
+    void a_refusal_of_the_node_itself_is_final() {
+        us.answer("POST /v1/models", 403, "{\"title\": \"Not permitted\"}");
+
+        assertThat(run("model", "create", "digits")).isEqualTo(ExitCode.REFUSED);
+        assertThat(eu.asked).isEmpty();
+    }
+
+    @Test
+    void a_file_that_is_too_long_for_it_is_refused_with_the_setting_to_change() {
+        us.answer("PUT " + artifact, 413, "<html>");
+
+        assertThat(run("artifact", "put", model.toString(), "--via=us-east")).isEqualTo(ExitCode.REFUSED);
+        assertThat(said.toString()).contains("client_max_body_size");
+    }
+
+    @Test
+    void its_404_is_no_missing_file_of_the_audit_log() throws IOException {
+        var tile = new Tile(0, 0, 14);
+        us.answer("GET /audit/" + tile.path(), 404, "<html>").answer("GET /audit/checkpoint", 404, "<html>");
+        ApiClient client = ApiClient.of(endpoints, Optional.empty());
+        TileSource behindProxy = client.log(client.places().getFirst());
+
+        assertThatThrownBy(() -> behindProxy.tile(tile)).isInstanceOf(IOException.class);
+        assertThatThrownBy(behindProxy::checkpoint).isInstanceOf(IOException.class);
+        assertThat(client.log(client.places().getLast()).tile(tile)).as("the node's own 404").isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200", "302", "403", "404"})
+    void its_page_in_place_of_a_file_is_no_refusal_of_the_cluster(int status) {
+        us.answer(VERSION, 200, files).answer("GET " + artifact, status, "<html>");
+
+        assertThat(run("artifact", "get", "digits", "v1", dir.toString(), "--via=us-east"))
+                .isEqualTo(ExitCode.UNREACHABLE);
+    }
+
+    @Test
+    void its_sign_in_page_is_not_taken_for_a_backups_state() {
+        us.answer("GET /state", 200, "<html>Sign in</html>");
+        eu.answer("GET /state", 200, "state");
+
+        ApiClient.of(endpoints, Optional.empty()).fetch("/state", dir.resolve("state"), 0);
+
+        assertThat(dir.resolve("state")).hasContent("state");
+    }
+
+    @Test
+    void a_region_that_did_not_answer_is_not_waited_for_again_with_each_file() {
+        us.answer(VERSION, 504, "<html>");
+        eu.answer(VERSION, 200, files).answer("GET " + artifact, 200, "weights");
+
+        assertThat(run("artifact", "get", "digits", "v1", dir.toString())).isZero();
+        assertThat(us.asked).hasSize(1);
+    }
+
+    @Test
+    void its_rate_limit_is_not_taken_for_a_lost_quorum() {
+        us.answer("GET /v1/cluster", 200, "{}").answer("GET /v1/regions", 429, "<html>");
+
+        assertThat(run("recover", dir.resolve("backups").toString(), "--into=" + dir.resolve("new"), "--reason=lost",
+                "--new-secrets", "--seed=us-1.us-east@127.0.0.1:7700", "--via=us-east")).isEqualTo(ExitCode.REFUSED);
+        assertThat(us.asked).hasSize(2);
+    }
+}
