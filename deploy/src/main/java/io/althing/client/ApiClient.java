@@ -40,6 +40,7 @@ import javax.net.ssl.SSLException;
 public final class ApiClient {
     /** Answers that say nothing about an earlier request with the same key. */
     private static final Set<Integer> UNHEARD = Set.of(401, 408, 429, 500);
+    private static final int TOO_MANY = 429;
     private static final Duration CONNECT = Duration.ofSeconds(2);
     /** Slow lines need a while for what has left this process and waits in the system's buffers. */
     private static final Duration PAUSE = Duration.ofMinutes(2);
@@ -192,8 +193,9 @@ public final class ApiClient {
                 ApiResponse answer = exchange(place, call);
                 boolean unknown = unanswered.isPresent()
                         || refused.filter(earlier -> earlier.problem().outcomeUnknown()).isPresent();
+                boolean busy = answer.status() == TOO_MANY && !call.changes();
                 if (!call.repeatable()
-                        || !(othersMayDoBetter(answer) || (unknown && UNHEARD.contains(answer.status())))) {
+                        || !(busy || othersMayDoBetter(answer) || (unknown && UNHEARD.contains(answer.status())))) {
                     order = places.stream().sorted(Comparator.comparing(other -> !other.equals(place))).toList();
                     return answer;
                 }

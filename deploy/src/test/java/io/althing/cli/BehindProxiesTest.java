@@ -89,6 +89,15 @@ class BehindProxiesTest {
     }
 
     @Test
+    void a_read_for_which_the_node_itself_is_too_busy_goes_to_the_next_region() {
+        us.answer(VERSION, 429, "{\"title\": \"Overloaded\"}");
+        eu.answer(VERSION, 200, files);
+
+        assertThat(run("artifact", "list", "digits", "v1")).as(said.toString()).isZero();
+        assertThat(run("artifact", "list", "digits", "v1", "--via=us-east")).isEqualTo(ExitCode.REFUSED);
+    }
+
+    @Test
     void a_file_that_is_too_long_for_it_is_refused_with_the_setting_to_change() {
         us.answer("PUT " + artifact, 413, "<html>");
 
