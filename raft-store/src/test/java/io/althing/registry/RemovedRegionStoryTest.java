@@ -2,15 +2,18 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A region that is removed leaves nothing waiting, and gets no version without a policy when it is added again. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RemovedRegionStoryTest {
-    private final Town town = Town.serving();
+    private Town town = Town.serving();
 
     private void remove(Region region) {
         town.absent(region);
@@ -51,5 +54,47 @@ class RemovedRegionStoryTest {
         town.does(Town.agent(Town.AP), new Command.SendHeartbeat(Town.AP));
         assertThat(town.refused(Town.OPERATOR, new Command.ReleaseRegion(Town.AP, "")).detail())
                 .contains("not agreed on a policy");
+    }
+
+    private static GlobalPolicy with(GlobalPolicy.Barrier barrier, List<List<Region>> waves, GlobalPolicy g) {
+        return new GlobalPolicy(waves, barrier, 0, 1, g.policyQuorum(), g.rollbackVote());
+    }
+
+    private void allAccept() {
+        PolicyState now = town.state().get(Table.POLICY_STATE, Table.ONLY).orElseThrow();
+        town.does(Town.CONTROLLER, new Command.AssembleCandidate(now.active() + 1, 600_000));
+        List.of(Town.AP, Town.US)
+                .forEach(r -> town.does(Town.agent(r), Papers.accept(r, now.active() + 1, now.attempts() + 1)));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"WAVES", "LOCKSTEP"})
+    void no_rollout_starts_in_which_it_would_wait_for_a_region_that_still_requires_it(GlobalPolicy.Barrier barrier) {
+        town = Town.serving(p -> p.with(new RegionPolicy.Gates(0, 0,
+                p.region().equals(Town.AP) ? List.of(Town.EU) : List.of())),
+                g -> with(GlobalPolicy.Barrier.FREE, g.waves(), g));
+        GlobalPolicy waves = with(barrier,
+                barrier == GlobalPolicy.Barrier.WAVES ? Papers.global().policy().waves() : List.of(Town.REGIONS),
+                Papers.global().policy());
+        town.does(Town.ADMIN, new Command.ProposeGlobalPolicy(waves, Blob.of(new byte[]{1})));
+        remove(Town.EU);
+        allAccept();
+        town.does(Town.ADMIN, new Command.AddRegion(Town.EU, "key of eu-west", ""));
+        town.does(Town.agent(Town.EU), new Command.SendHeartbeat(Town.EU));
+        town.proposes(Papers.regionPolicy(Town.EU));
+        allAccept();
+        town.does(Town.OPERATOR, new Command.ReleaseRegion(Town.EU, ""));
+        town.advance(town.rollout(Town.V1, Town.EU), Town.EU);
+        town.confirmAll();
+
+        var everywhere = new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, Town.V2, List.of(), "");
+        assertThat(town.refused(Town.OPERATOR, everywhere).detail()).contains("ap-south's policy requires eu-west",
+                "--regions eu-west");
+        town.promote(town.rollout(Town.V2, Town.EU), Town.EU);
+        town.confirmAll();
+        RolloutId rest = town.rollout(Town.V2);
+        town.advance(rest, Town.EU);
+        town.confirmAll();
+        town.advance(rest, Town.AP);
     }
 }

@@ -248,6 +248,9 @@ final class RolloutRequests {
                 .map(RegionRecord::region)
                 .filter(r -> gates.stream().anyMatch(g -> g.requires().contains(r) || g.maxVersionSkew().isPresent()))
                 .forEach(r -> story.add(new Event.RegionExcused(command.rollout(), r, true)));
-        return story.accepted();
+        return story.state().get(Table.ROLLOUTS, command.rollout().value())
+                .filter(rollout -> asked.follows(FeatureLevel.REACH))
+                .flatMap(rollout -> StartGates.mutual(story.state(), rollout))
+                .map(why -> DecisionContext.invalid("regions", command.regions(), why)).orElseGet(story::accepted);
     }
 }

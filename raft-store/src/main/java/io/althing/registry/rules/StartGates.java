@@ -107,6 +107,30 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
                 .toList();
     }
 
+    /**
+     * Why two regions would wait for each other without end. No policies are agreed on that say so, but a region may come back after it was
+     * removed, while a policy still requires it.
+     */
+    static Optional<String> mutual(RegistryState state, Rollout rollout) {
+        List<RegionRollout> parts = Rollbacks.parts(state, rollout);
+        return parts.stream().filter(part -> hold(state, rollout, part)).flatMap(part -> parts.stream()
+                .filter(other -> ModelPolicies.of(state, rollout, part).gates().requires().contains(other.region())
+                        && !later(state, rollout, other, part) && waitsFor(state, rollout, other, part))
+                .map(other -> part.region() + "'s policy requires " + other.region()
+                        + ", which waits for it by the global policy's waves. Change one of the two, or begin there: althing rollout start "
+                        + rollout.model() + " " + rollout.version() + " --regions " + other.region()))
+                .findFirst();
+    }
+
+    private static boolean waitsFor(RegistryState state, Rollout rollout, RegionRollout waiting,
+            RegionRollout awaited) {
+        GlobalPolicy global = Policies.global(state, rollout.policySet());
+        boolean inLockstep = global.barrier() == GlobalPolicy.Barrier.LOCKSTEP
+                && PolicyRules.wave(global, waiting.region()) == PolicyRules.wave(global, awaited.region())
+                && !waiting.unjudged(rollout.version()) && !awaited.unjudged(rollout.version());
+        return inLockstep || (hold(state, rollout, waiting) && before(state, rollout, waiting).contains(awaited));
+    }
+
     /** Why the region's wave never starts: every region of one before it rolled the version back. */
     static Optional<String> unproven(RegistryState state, Rollout rollout, RegionRollout part) {
         GlobalPolicy global = Policies.global(state, rollout.policySet());
