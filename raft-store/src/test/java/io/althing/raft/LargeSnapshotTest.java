@@ -58,10 +58,7 @@ class LargeSnapshotTest {
             cluster.put(leader, "r0", "k", "0");
             cluster.stop(lagging);
             cluster.forgetState(lagging);
-            for (int round = 0; round < 3; round++) {
-                cluster.put(leader, "r-" + round, "k", "round " + round);
-                RaftTestCluster.get(cluster.node(leader).snapshotNow());
-            }
+            cluster.cutLogs();
             long term = cluster.node(leader).status().term();
             List<Long> latencies = new ArrayList<>();
             AtomicBoolean enough = new AtomicBoolean();

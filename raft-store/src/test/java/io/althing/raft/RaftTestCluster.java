@@ -309,6 +309,22 @@ public final class RaftTestCluster implements AutoCloseable {
         return get(node(through).propose(HeapMachine.put(requestId, key, value), false, PATIENCE));
     }
 
+    /**
+     * Writes {@code k} as "round 0" to "round 2" and has each running node take a snapshot after each write. A log is cut at the snapshot
+     * before the newest, so a node that is stopped now needs a snapshot, whoever leads when it returns.
+     */
+    void cutLogs() {
+        List<String> running = nodes.values().stream().map(RaftNode::status)
+                .filter(status -> status.role() != Status.Role.STOPPED).map(status -> status.self().value()).toList();
+        for (int round = 0; round < 3; round++) {
+            long last = put(running.getFirst(), "round-" + round, "k", "round " + round).index();
+            for (String name : running) {
+                await("the entry on " + name, () -> node(name).status().positions().applied() >= last);
+                get(node(name).snapshotNow());
+            }
+        }
+    }
+
     public static <T> T get(CompletableFuture<T> future) {
         try {
             return future.get(PATIENCE.toSeconds() + 5, TimeUnit.SECONDS);

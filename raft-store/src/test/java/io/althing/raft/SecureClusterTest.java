@@ -43,10 +43,7 @@ class SecureClusterTest {
             cluster.put(lagging, "r0", "a", "1");
             cluster.stop(lagging);
             cluster.forgetState(lagging);
-            for (int round = 0; round < 3; round++) {
-                cluster.put(leader, "r-" + round, "k", "round " + round);
-                RaftTestCluster.get(cluster.node(leader).snapshotNow());
-            }
+            cluster.cutLogs();
             cluster.start(lagging);
             RaftTestCluster.get(cluster.node(lagging).readIndex(RaftTestCluster.PATIENCE));
             assertThat(cluster.machine(lagging).get("k")).isEqualTo("round 2");

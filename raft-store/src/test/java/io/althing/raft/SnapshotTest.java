@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -44,15 +43,7 @@ class SnapshotTest {
             await("the first entry", () -> cluster.machine(lagging).appliedIndex() >= first);
             RaftTestCluster.get(cluster.node(lagging).snapshotNow());
             cluster.stop(lagging);
-            for (int round = 0; round < 3; round++) {
-                long last = cluster.put(leader, "round-" + round, "k", "round " + round).index();
-                for (String running : List.of("n1", "n2", "n3")) {
-                    if (!running.equals(lagging)) {
-                        await("the round's entry", () -> cluster.machine(running).appliedIndex() >= last);
-                        RaftTestCluster.get(cluster.node(running).snapshotNow());
-                    }
-                }
-            }
+            cluster.cutLogs();
             cluster.start(lagging);
             await("a snapshot to be installed", () -> cluster.machine(lagging).snapshotsLoaded() > 0);
             try (Stream<Path> all = Files.walk(cluster.dir(lagging).resolve("raft/snapshot"))) {
@@ -75,16 +66,10 @@ class SnapshotTest {
             cluster.stop(lagging);
             cluster.forgetState(lagging);
             remains.in(cluster.dir(lagging).resolve("raft"));
-            // the log is cut at the snapshot before the newest one
-            for (int round = 0; round < 3; round++) {
-                for (int i = 1; i <= 10; i++) {
-                    cluster.put(leader, "r" + round + "-" + i, "k" + i, "round " + round);
-                }
-                RaftTestCluster.get(cluster.node(leader).snapshotNow());
-            }
+            cluster.cutLogs();
             cluster.start(lagging);
             long target = cluster.put(leader, "last", "z", "1").index();
-            await("the lagging node to catch up", () -> cluster.machine(lagging).appliedIndex() == target);
+            await("the lagging node to catch up", () -> cluster.machine(lagging).appliedIndex() >= target);
             assertThat(cluster.machine(lagging).snapshotsLoaded()).isPositive();
             assertThat(cluster.machine(lagging).digest()).isEqualTo(cluster.machine(leader).digest());
         }
