@@ -129,6 +129,9 @@ final class MembershipChanges {
     }
 
     private CompletableFuture<Void> backToLearner(PeerId peer, Throwable failure) {
+        if (!node.isLeader()) {
+            return CompletableFuture.failedFuture(RaftFailures.cause(failure));
+        }
         return run(done -> node.addLearners(List.of(peer), done))
                 .thenCompose(v -> CompletableFuture.failedFuture(RaftFailures.cause(failure)));
     }

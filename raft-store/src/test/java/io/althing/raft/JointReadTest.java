@@ -13,6 +13,7 @@ import io.althing.registry.NodeId;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -48,18 +49,9 @@ class JointReadTest {
 
     @Test
     void a_read_while_membership_changes_waits_for_the_log_and_sees_what_was_written_before() throws Exception {
-        RaftTestCluster cluster = RaftTestCluster.of(3, dir).settings(PATIENT)
-                .transport(config -> Transports.standard(config, (direction, peer, number) -> fate(
-                        config.self().node().value(), peer, number)));
-        try (cluster) {
-            cluster.startAll();
-            String name = cluster.awaitLeader();
+        try (RaftTestCluster cluster = cluster()) {
+            String name = leaderOfALearner(cluster);
             RaftNode<String> leader = cluster.node(name);
-            Member joiner = RaftTestCluster.member("n4");
-            cluster.start(joiner);
-            RaftTestCluster.get(leader.addLearner(joiner));
-            cluster.put(name, "r1", "a", "1");
-            await("the joiner to catch up", () -> cluster.machine("n4").get("a").equals("1"));
             RaftTestCluster.get(leader.readIndex(RaftTestCluster.PATIENCE));
             long quiet = last(leader);
             RaftTestCluster.get(leader.readIndex(RaftTestCluster.PATIENCE));
@@ -74,15 +66,46 @@ class JointReadTest {
         }
     }
 
+    @Test
+    void a_leader_that_is_unseated_while_it_gives_a_vote_says_that_it_does_not_lead() {
+        try (RaftTestCluster cluster = cluster()) {
+            String name = leaderOfALearner(cluster);
+            assertThat(voteThatNoSeedHearsOf(cluster.node(name), name)).failsWithin(RaftTestCluster.PATIENCE)
+                    .withThrowableOfType(ExecutionException.class).havingCause()
+                    .isInstanceOfSatisfying(AdminFailure.class,
+                            failure -> assertThat(failure.kind()).isEqualTo(AdminFailure.Kind.NOT_LEADER));
+        }
+    }
+
+    private RaftTestCluster cluster() {
+        return RaftTestCluster.of(3, dir).settings(PATIENT).transport(config -> Transports.standard(config,
+                (direction, peer, number) -> fate(config.self().node().value(), peer, number)));
+    }
+
+    private static String leaderOfALearner(RaftTestCluster cluster) {
+        String name = cluster.startAll().electAtOnce().awaitLeader();
+        Member joiner = RaftTestCluster.member("n4");
+        cluster.start(joiner);
+        RaftTestCluster.get(cluster.node(name).addLearner(joiner));
+        cluster.put(name, "r1", "a", "1");
+        await("the joiner to catch up", () -> cluster.machine("n4").get("a").equals("1"));
+        return name;
+    }
+
     /** The learner leaves first, which the seeds must agree to; what they do not hear of is the joint configuration that follows. */
-    private void readsWhileJoint(RaftTestCluster cluster, String name, Supplier<String> follower) throws Exception {
-        RaftNode<String> leader = cluster.node(name);
+    private CompletableFuture<Void> voteThatNoSeedHearsOf(RaftNode<String> leader, String name) {
         joinerHearsNobody.set(true);
         CompletableFuture<Void> change = leader.makeVoter(new NodeId("n4"));
         await("the learner to have left, as the seeds agree", () -> leader.status().members().size() == 3
                 && leader.status().positions().committed() == last(leader));
         unheardBySeeds.set(name);
         joinerHearsNobody.set(false);
+        return change;
+    }
+
+    private void readsWhileJoint(RaftTestCluster cluster, String name, Supplier<String> follower) throws Exception {
+        RaftNode<String> leader = cluster.node(name);
+        CompletableFuture<Void> change = voteThatNoSeedHearsOf(leader, name);
         await("a follower to be given no point to read at", () -> follower.get().contains("membership is changing"));
         long joint = last(leader);
         CompletableFuture<ReadPoint> read = leader.readIndex(AN_ELECTION_OR_TWO);
