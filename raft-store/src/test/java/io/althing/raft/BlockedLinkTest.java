@@ -34,7 +34,7 @@ class BlockedLinkTest {
         RaftTestCluster cluster = RaftTestCluster.of(3, dir).transport(config -> Transports.standard(config,
                 (direction, peer, number) -> block.fate(config.self().node().value(), peer)));
         try (cluster) {
-            cluster.startAll();
+            cluster.startSteady();
             String leader = cluster.awaitLeader();
             String deaf = cluster.awaitFollower();
             cluster.put(deaf, "r1", "a", "1");

@@ -24,7 +24,7 @@ class FollowerReadTest {
 
     @Test
     void a_node_that_does_not_lead_says_so_and_hands_no_question_on_in_the_askers_name() throws Exception {
-        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startAll()) {
+        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startSteady()) {
             String leader = cluster.awaitLeader();
             String asked = cluster.awaitFollower();
             String asking = Stream.of("n1", "n2", "n3").filter(n -> !n.equals(leader) && !n.equals(asked)).findFirst()

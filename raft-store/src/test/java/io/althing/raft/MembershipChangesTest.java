@@ -23,7 +23,7 @@ class MembershipChangesTest {
 
     @Test
     void a_joiner_is_a_learner_first_and_then_votes() {
-        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startAll()) {
+        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startSteady()) {
             String leader = cluster.awaitLeader();
             cluster.put(leader, "r1", "a", "1");
             Member joiner = RaftTestCluster.member("n4");
@@ -45,7 +45,7 @@ class MembershipChangesTest {
 
     @Test
     void voters_are_removed_one_by_one_but_never_to_a_single_one() {
-        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startAll()) {
+        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startSteady()) {
             String leader = cluster.awaitLeader();
             String out = cluster.awaitFollower();
             RaftTestCluster.get(cluster.node(leader).removeMember(new NodeId(out)));
@@ -59,7 +59,7 @@ class MembershipChangesTest {
 
     @Test
     void leadership_moves_where_it_is_asked_to() {
-        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startAll()) {
+        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startSteady()) {
             String old = cluster.awaitLeader();
             String next = cluster.awaitFollower();
             refused(cluster.node(old).transferLeadership(new NodeId("nobody")), "does not vote");

@@ -114,6 +114,13 @@ public final class RaftTestCluster implements AutoCloseable {
         return this;
     }
 
+    /** For tests that count on one leader: it is elected at once, and a stall of the machine of a few seconds does not unseat it. */
+    RaftTestCluster startSteady() {
+        Duration seconds = Duration.ofSeconds(5);
+        return settings(settings.with(new RaftSettings.Timing(seconds, Duration.ofMillis(500), seconds, seconds)))
+                .startAll().electAtOnce();
+    }
+
     public void start(String name) {
         start(genesis.seed(new NodeId(name)).orElseThrow());
     }

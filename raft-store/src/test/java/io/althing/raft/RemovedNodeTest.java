@@ -40,7 +40,7 @@ class RemovedNodeTest {
     @Test
     void its_proposals_votes_and_reads_are_refused_with_the_reason_logged_once_each() throws Exception {
         Logger logger = (Logger) LoggerFactory.getLogger(NonMembers.class);
-        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startAll()) {
+        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startSteady()) {
             String leader = cluster.awaitLeader();
             String out = cluster.awaitFollower();
             cluster.put(leader, "r1", "a", "1");

@@ -37,7 +37,7 @@ class ReplicationTest {
     @Test
     void three_nodes_elect_a_leader_and_apply_the_same_entries() {
         try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).clock(() -> Instant.ofEpochMilli(1_234_567))
-                .startAll()) {
+                .startSteady()) {
             String leader = cluster.awaitLeader();
             Committed<String> first = cluster.put(leader, "r1", "a", "1");
             assertThat(first.result()).isEqualTo("a=1@" + first.index());
@@ -65,7 +65,7 @@ class ReplicationTest {
 
     @Test
     void a_follower_forwards_a_proposal_and_hands_back_the_result() {
-        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startAll()) {
+        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startSteady()) {
             Committed<String> done = cluster.put(cluster.awaitFollower(), "r1", "a", "1");
             assertThat(done.result()).isEqualTo("a=1@" + done.index());
             assertThat(cluster.machine(cluster.awaitLeader()).get("a")).isEqualTo("1");
@@ -74,7 +74,7 @@ class ReplicationTest {
 
     @Test
     void a_forwarded_proposal_travels_one_hop_and_keeps_its_request_id() throws Exception {
-        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startAll()) {
+        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startSteady()) {
             String leader = cluster.awaitLeader();
             List<Member> followers = cluster.genesis().seeds().stream().filter(s -> !s.node().value().equals(leader))
                     .toList();
@@ -158,7 +158,7 @@ class ReplicationTest {
 
     @Test
     void leader_only_work_is_refused_once_the_term_is_over() {
-        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startAll()) {
+        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startSteady()) {
             String leader = cluster.awaitLeader();
             long term = cluster.node(leader).status().term();
             RaftTestCluster.get(cluster.node(leader).proposeInTerm(HeapMachine.put("r1", "a", "1"), term));
@@ -188,7 +188,7 @@ class ReplicationTest {
 
     @Test
     void a_state_machine_that_cannot_write_fences_its_node_and_reports_it_once() {
-        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startAll()) {
+        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startSteady()) {
             String follower = cluster.awaitFollower();
             cluster.machine(follower).fail();
             String leader = cluster.awaitLeader();

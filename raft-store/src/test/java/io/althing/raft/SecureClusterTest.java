@@ -55,7 +55,7 @@ class SecureClusterTest {
 
     @Test
     void every_certificate_is_replaced_under_load_without_a_failed_write() throws IOException {
-        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startAll()) {
+        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startSteady()) {
             String through = cluster.awaitFollower();
             AtomicBoolean enough = new AtomicBoolean();
             AtomicInteger written = new AtomicInteger();
