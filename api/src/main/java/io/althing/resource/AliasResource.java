@@ -31,7 +31,8 @@ final class AliasResource implements Resource {
     private Future<Answer> move(Call call) {
         var command = call.command(Command.MoveAlias.class,
                 Map.of("model", call.path("model"), "alias", call.path("alias")), Map.of());
-        return call.propose(command).compose(receipt -> row(call).after(call, receipt, 200));
+        return call.propose(command).compose(receipt -> row(call).after(call, receipt, 200, () -> Future
+                .succeededFuture(new Alias(command.model(), command.alias(), command.version(), receipt.index()))));
     }
 
     private Future<Answer> delete(Call call) {

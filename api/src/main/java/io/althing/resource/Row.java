@@ -8,12 +8,12 @@ import io.althing.http.Problems;
 import io.althing.http.Wire;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
-import io.althing.store.Read;
 import io.althing.store.Receipt;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
@@ -38,7 +38,8 @@ record Row<T>(String noun, Function<RegistryState, Optional<T>> find, BiFunction
 
     /** The row as it is. */
     Future<Answer> get(Call call) {
-        return call.read(find).map(read -> call.fresh(read, shown(call, read)));
+        return call.read(find).map(read -> call.fresh(read,
+                shown(call, read.value().orElseThrow(() -> Problems.missing(noun).asException()))));
     }
 
     /** The row as it is after the change. */
@@ -48,13 +49,22 @@ record Row<T>(String noun, Function<RegistryState, Optional<T>> find, BiFunction
                 throw Problem.of("outcome-unknown", 504, "the change took effect at index " + receipt.index()
                         + "; since then somebody has removed the " + noun).asException();
             }
-            Answer answer = shown(call, read);
-            return Call.written(receipt, new Answer(status, answer.mediaType(), answer.body(), answer.headers()));
+            return written(call, receipt, status, read.value().get());
         });
     }
 
-    private Answer shown(Call call, Read<Optional<T>> read) {
-        T row = read.value().orElseThrow(() -> Problems.missing(noun).asException());
+    /** @param made the row as the change made it, for a request that is repeated after the row's deletion */
+    Future<Answer> after(Call call, Receipt receipt, int status, Supplier<Future<T>> made) {
+        return call.readBack(receipt, find).compose(read -> read.value().map(Future::succeededFuture).orElseGet(made))
+                .map(row -> written(call, receipt, status, row));
+    }
+
+    private Answer written(Call call, Receipt receipt, int status, T row) {
+        Answer answer = shown(call, row);
+        return Call.written(receipt, new Answer(status, answer.mediaType(), answer.body(), answer.headers()));
+    }
+
+    private Answer shown(Call call, T row) {
         Answer answer = Answer.ok(show.apply(call.wire(), row)).revision(revision.applyAsLong(row));
         return alone ? answer : answer.with("Cache-Control", Answer.NOT_KEPT);
     }

@@ -1,6 +1,8 @@
 package io.althing.resource;
 
 import io.althing.audit.json.Json;
+import io.althing.codec.AuditEntryCodec;
+import io.althing.codec.RecordJson;
 import io.althing.http.Answer;
 import io.althing.http.ApiContext;
 import io.althing.http.Call;
@@ -11,10 +13,12 @@ import io.althing.http.Wire;
 import io.althing.registry.AccessToken;
 import io.althing.registry.Actor;
 import io.althing.registry.Command;
+import io.althing.registry.Event;
 import io.althing.registry.Region;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
 import io.althing.security.Pseudonym;
+import io.althing.store.Receipt;
 import io.vertx.core.Future;
 import java.time.Instant;
 import java.util.List;
@@ -76,7 +80,13 @@ final class TokenResource implements Resource {
         var row = new Row<>("token", state -> state.get(Table.TOKENS, digest.value()), this::json,
                 AccessToken::revision);
         return requireRegions(call, wanted.regions()).compose(known -> call.propose(command))
-                .compose(receipt -> row.after(call, receipt, 201));
+                .compose(receipt -> row.after(call, receipt, 201, () -> call.aside(() -> issued(receipt))));
+    }
+
+    private AccessToken issued(Receipt receipt) {
+        byte[] entry = api.store().audit().entries(receipt.auditIndex().orElseThrow(), 1).getFirst();
+        return new AuditEntryCodec(new RecordJson()).events(entry).stream().filter(Event.TokenIssued.class::isInstance)
+                .map(event -> ((Event.TokenIssued) event).token()).findFirst().orElseThrow();
     }
 
     private static long millis(Instant expires) {
