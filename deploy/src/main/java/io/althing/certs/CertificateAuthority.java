@@ -68,7 +68,7 @@ public final class CertificateAuthority {
     }
 
     /**
-     * Makes a new authority.
+     * Makes a new authority, or completes one of this cluster that lacks only {@code authority.pem}.
      *
      * @throws IOException if there is one already, files of another PKI are in the way, or the files cannot be written
      */
@@ -78,13 +78,22 @@ public final class CertificateAuthority {
             throw new IOException(directory
                     + " holds an authority already; `althing certs rotate --authority begin` replaces it while nodes run");
         }
-        Optional<Path> foreign = foreign(directory);
-        if (foreign.isPresent()) {
-            throw new IOException(foreign.get() + " is there already; nothing was written: choose a new directory");
+        if (restIsThere(directory) && Files.readString(directory.resolve("cluster-id")).strip().equals(clusterId)) {
+            return open(directory, sources);
+        }
+        Optional<Path> inTheWay = foreign(directory)
+                .or(() -> Optional.of(directory.resolve("authority.key")).filter(Files::exists));
+        if (inTheWay.isPresent()) {
+            throw new IOException(inTheWay.get() + " is there already; nothing was written: choose a new directory");
         }
         var made = new CertificateAuthority(directory, clusterId, draw(clusterId, life, sources), sources);
         made.save();
         return made;
+    }
+
+    private static boolean restIsThere(Path directory) {
+        return Stream.of("cluster-id", "authorities.pem", "authority.key").map(directory::resolve)
+                .allMatch(Files::exists);
     }
 
     /** A run that was cut short has written {@code cluster-id} before these files. */
@@ -117,9 +126,7 @@ public final class CertificateAuthority {
      * @throws IOException naming the file that is missing or unfit
      */
     public static CertificateAuthority open(Path directory, Sources sources) throws IOException {
-        boolean restIsThere = Stream.of("cluster-id", "authorities.pem", "authority.key").map(directory::resolve)
-                .allMatch(Files::exists);
-        if (!exists(directory) && !restIsThere) {
+        if (!exists(directory) && !restIsThere(directory)) {
             throw new IOException("there is no authority in " + directory + foreign(directory)
                     .map(file -> ", only " + file.getFileName() + "; certificates of your own PKI are renewed there")
                     .orElse("; `althing certs init " + directory + "` makes one"));

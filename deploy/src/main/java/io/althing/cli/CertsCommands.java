@@ -37,10 +37,16 @@ final class CertsCommands {
             @Option(names = "--cluster-id", required = true, paramLabel = "NAME", description = "as in genesis.json") String clusterId,
             @Option(names = "--days", defaultValue = "3650", description = "how long it is good for (default: ${DEFAULT-VALUE})") int days) {
         ClusterInitCommand.requireId(clusterId);
+        boolean kept = Files.exists(directory.resolve("authority.key"));
         try {
             CertificateAuthority.create(directory, clusterId, life(days), CertificateAuthority.Sources.system());
         } catch (IOException e) {
             throw refused(e);
+        }
+        if (kept) {
+            say("wrote %1$s/authority.pem again, and kept %1$s/authority.key; a new authority needs a new directory"
+                    .formatted(directory));
+            return ExitCode.OK;
         }
         say("""
                 wrote %1$s/authority.pem, authorities.pem   for every node

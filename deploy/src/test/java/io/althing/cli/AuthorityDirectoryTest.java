@@ -245,6 +245,19 @@ class AuthorityDirectoryTest {
     }
 
     @Test
+    void init_keeps_the_key_of_an_authority_whose_certificate_was_moved_away() throws IOException {
+        Files.delete(dir.resolve("ca/authority.pem"));
+        refused("init /ca --cluster-id city", "authority.key is there already");
+        done("init /ca --cluster-id town");
+        assertThat(PemFiles.certificates(dir.resolve("ca/authority.pem"))).containsExactly(first);
+        assertThat(said.toString()).contains("kept");
+
+        Files.delete(dir.resolve("ca/authority.pem"));
+        Files.delete(dir.resolve("ca/authorities.pem"));
+        refused("init /ca --cluster-id town", "authority.key is there already");
+    }
+
+    @Test
     void a_change_that_never_began_is_not_reported_as_finished() {
         done("rotate --ca /ca --authority finish /n1");
         assertThat(said.toString()).contains("no change of the authority is under way")
