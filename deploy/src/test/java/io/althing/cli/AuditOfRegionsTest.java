@@ -105,6 +105,20 @@ class AuditOfRegionsTest {
     }
 
     @Test
+    void a_blob_that_cannot_be_read_now_is_not_taken_for_missing() throws IOException {
+        AuditLog log = entries(2, "digits");
+        log.append(Json.object(Map.of("blobs", Json.array(List.of(Json.string(Sha256.of(BLOB).value()))))));
+        answer(region("us-east", log), "/v1/blobs/", 429, new byte[]{'{', '}'});
+        answer(region("eu-west", log), "/v1/blobs/", 401, new byte[]{'{', '}'});
+
+        assertThat(audit("export", "--format", "bundle", "--via", "us-east", "--out", at("busy")))
+                .isEqualTo(ExitCode.UNREACHABLE);
+        assertThat(said.toString()).contains("429");
+        assertThat(audit("export", "--format", "bundle", "--via", "eu-west", "--out", at("stranger"))).isZero();
+        assertThat(said.toString()).contains("warning: 1 of the blobs");
+    }
+
+    @Test
     void a_region_is_asked_although_the_working_directory_has_a_directory_of_its_name() throws IOException {
         assertThat(Path.of("src")).isDirectory();
         answer(region("src", entries(3, "digits")), "/v1/audit/archive", 200, new byte[]{'{', '}'});

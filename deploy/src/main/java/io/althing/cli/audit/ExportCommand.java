@@ -35,6 +35,9 @@ import picocli.CommandLine.Option;
         "Write entries as files, after verifying the log they come from.",
         "jsonl: one entry a line with index, leaf hash, exact bytes (base64) and value. csv: a lossy summary, marked as such. bundle: a directory with checkpoint, tiles, a receipt for each entry, policy, keys, blobs and a page that says how to verify it without us."})
 final class ExportCommand implements Callable<Integer> {
+    /** The blob is missing, or is not shown to this caller: asking again does not help. */
+    private static final Set<Integer> NOT_GIVEN = Set.of(401, 403, 404);
+
     /** What to write. */
     enum Form {
         jsonl, csv, bundle
@@ -167,6 +170,9 @@ final class ExportCommand implements Callable<Integer> {
         ApiClient client = cluster.reader().first(log.name());
         return digest -> {
             ApiResponse answer = client.send(ApiRequest.get("/v1/blobs/" + digest + "?consistency=local"));
+            if (!answer.ok() && !NOT_GIVEN.contains(answer.status())) {
+                throw new IOException("blob " + digest + ": " + answer.region() + " answered " + answer.status());
+            }
             return answer.ok() ? Optional.of(answer.body()) : Optional.empty();
         };
     }
