@@ -69,6 +69,10 @@ final class RecoverCommand implements Callable<Integer> {
         });
     }
 
+    private static boolean hearsLeader(JsonNode status) {
+        return status.hasNonNull("leader") && status.path("leaderSilenceMillis").asLong() < QUORUM.toMillis();
+    }
+
     private Optional<Survivor> survivor(ApiClient node) {
         String region = node.places().getFirst().region();
         try {
@@ -78,7 +82,7 @@ final class RecoverCommand implements Callable<Integer> {
             if (withQuorum.status() == TOO_MANY) {
                 withQuorum.orThrow();
             }
-            if (withQuorum.ok()) {
+            if (withQuorum.ok() || (withQuorum.errorOfProxy() && hearsLeader(status))) {
                 throw new UserError(ExitCode.REFUSED, region + " has a quorum, so there is nothing to recover."
                         + " For a lost machine: althing cluster replace NODE");
             }

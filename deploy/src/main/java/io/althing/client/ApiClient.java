@@ -249,13 +249,15 @@ public final class ApiClient {
         long end = System.nanoTime() + call.deadline().toNanos();
         Optional<UserError> unknown = Optional.empty();
         while (true) {
+            boolean unheard = false;
             try {
-                return send(call).orThrow();
+                ApiResponse answer = send(call);
+                unheard = UNHEARD.contains(answer.status()) || answer.errorOfProxy();
+                return answer.orThrow();
             } catch (UserError e) {
                 if (e.exitCode() == ExitCode.OUTCOME_UNKNOWN) {
                     unknown = Optional.of(e instanceof ApiProblemException said ? said.toPerson(call) : e);
-                } else if (e.exitCode() != ExitCode.UNREACHABLE && !(unknown.isPresent()
-                        && e instanceof ApiProblemException said && UNHEARD.contains(said.problem().status()))) {
+                } else if (e.exitCode() != ExitCode.UNREACHABLE && !(unknown.isPresent() && unheard)) {
                     throw e;
                 }
                 if (unknown.isEmpty() || call.key().isEmpty() || !pause(end)) {

@@ -60,22 +60,34 @@ public record ApiResponse(String region, int status, HttpHeaders headers, byte[]
     }
 
     /** Whether it is an error that a proxy gave in place of the node. */
-    boolean errorOfProxy() {
+    public boolean errorOfProxy() {
         return !ok() && headers.firstValue("Althing-Region").isEmpty()
                 && NoApiException.isForeign(headers.firstValue("Content-Type").orElse(""), body);
     }
 
     /** The problem in an error answer. */
     public ApiProblem problem() {
-        boolean json = headers.firstValue("Content-Type").filter(t -> t.contains("json")).isPresent();
-        ApiProblem problem = ApiProblem.of(status, json ? Optional.of(json()) : Optional.empty());
+        Optional<JsonNode> document = document();
+        ApiProblem problem = ApiProblem.of(status, document);
         if (errorOfProxy() && problem.detail().isEmpty()) {
             problem = problem.saying("a proxy before " + region + (status == TOO_LONG
                     ? " takes no request of this size; raise its limit (in nginx, client_max_body_size)"
                     : " answers in place of the node"));
         }
         // a proxy such as Envoy says 503 also if it lost its node after it had passed the request on
-        return toChange && !json && problem.unavailable() ? problem.withUnknownOutcome() : problem;
+        return toChange && problem.unavailable() && (document.isEmpty() || errorOfProxy())
+                ? problem.withUnknownOutcome()
+                : problem;
+    }
+
+    /** A proxy may give its default type to any text. */
+    private Optional<JsonNode> document() {
+        try {
+            return headers.firstValue("Content-Type").filter(type -> type.contains("json")).map(type -> json())
+                    .filter(JsonNode::isObject);
+        } catch (UserError notJson) {
+            return Optional.empty();
+        }
     }
 
     /** This answer if it is no error. */

@@ -6,14 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.althing.audit.Tile;
 import io.althing.audit.TileSource;
 import io.althing.client.ApiClient;
+import io.althing.client.ApiRequest;
 import io.althing.client.ArtifactFile;
 import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
+import io.althing.client.JsonNodes;
+import io.althing.client.UserError;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -78,6 +82,34 @@ class BehindProxiesTest {
 
         assertThat(run("model", "create", "digits", "--via=us-east")).isEqualTo(ExitCode.REFUSED);
         assertThat(said.toString()).contains("HTTP " + status, "a proxy before us-east");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"429", "503"})
+    void its_text_that_is_typed_as_json_does_not_hide_the_next_regions_answer(int status) {
+        us.answer("POST /v1/models", status, "down for maintenance").answer(VERSION, status, "down for maintenance");
+        eu.answer("POST /v1/models", 201, "{}").answer(VERSION, 200, files);
+
+        assertThat(run("model", "create", "digits")).as(said.toString()).isZero();
+        assertThat(run("artifact", "list", "digits", "v1")).as(said.toString()).isZero();
+    }
+
+    @Test
+    void its_503_in_json_leaves_the_outcome_of_a_change_open() {
+        us.answerOnce("POST /v1/models", 503, "{\"message\": \"upstream reset\"}").answer("POST /v1/models", 201, "{}");
+
+        assertThat(run("model", "create", "digits", "--via=us-east")).as(said.toString()).isZero();
+    }
+
+    @Test
+    void its_refusal_of_a_repeated_change_does_not_say_that_the_first_was_refused() {
+        us.answerOnce("POST /v1/models", 504, "<html>").answer("POST /v1/models", 403, FakeRegion.UNTYPED);
+        ApiRequest call = ApiRequest.post("/v1/models", JsonNodes.object()).withKey("once")
+                .within(Duration.ofMillis(700));
+
+        assertThatThrownBy(() -> ApiClient.of(endpoints, Optional.empty()).only("us-east").need(call))
+                .isInstanceOfSatisfying(UserError.class,
+                        failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.OUTCOME_UNKNOWN));
     }
 
     @Test
@@ -152,5 +184,17 @@ class BehindProxiesTest {
         assertThat(run("recover", dir.resolve("backups").toString(), "--into=" + dir.resolve("new"), "--reason=lost",
                 "--new-secrets", "--seed=us-1.us-east@127.0.0.1:7700", "--via=us-east")).isEqualTo(ExitCode.REFUSED);
         assertThat(us.asked).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"503, 40, true", "500, 0, true", "504, 60000, false"})
+    void after_its_error_recover_goes_by_the_nodes_word_on_its_leader(int status, long silence, boolean quorum) {
+        us.answer("GET /v1/cluster", 200, "{\"leader\": \"eu-1\", \"leaderSilenceMillis\": " + silence + "}")
+                .answer("GET /v1/regions", status, "<html>");
+
+        run("recover", dir.resolve("backups").toString(), "--into=" + dir.resolve("new"), "--reason=lost",
+                "--new-secrets", "--seed=us-1.us-east@127.0.0.1:7700", "--via=us-east");
+
+        assertThat(said.toString()).contains(quorum ? "us-east has a quorum" : "no region gives its state");
     }
 }
