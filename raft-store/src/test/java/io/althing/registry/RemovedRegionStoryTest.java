@@ -67,9 +67,8 @@ class RemovedRegionStoryTest {
                 .forEach(r -> town.does(Town.agent(r), Papers.accept(r, now.active() + 1, now.attempts() + 1)));
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"WAVES", "LOCKSTEP"})
-    void no_rollout_starts_in_which_it_would_wait_for_a_region_that_still_requires_it(GlobalPolicy.Barrier barrier) {
+    /** eu-west comes back with this policy and waits for ap-south, which still requires it. */
+    private void addedAgain(GlobalPolicy.Barrier barrier, RegionPolicy policy) {
         town = Town.serving(p -> p.with(new RegionPolicy.Gates(0, 0,
                 p.region().equals(Town.AP) ? List.of(Town.EU) : List.of())),
                 g -> with(GlobalPolicy.Barrier.FREE, g.waves(), g));
@@ -81,14 +80,23 @@ class RemovedRegionStoryTest {
         allAccept();
         town.does(Town.ADMIN, new Command.AddRegion(Town.EU, "key of eu-west", ""));
         town.does(Town.agent(Town.EU), new Command.SendHeartbeat(Town.EU));
-        town.proposes(Papers.regionPolicy(Town.EU));
+        town.proposes(policy);
         allAccept();
         town.does(Town.OPERATOR, new Command.ReleaseRegion(Town.EU, ""));
         town.advance(town.rollout(Town.V1, Town.EU), Town.EU);
         town.confirmAll();
+    }
 
-        var everywhere = new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, Town.V2, List.of(), "");
-        assertThat(town.refused(Town.OPERATOR, everywhere).detail()).contains("ap-south's policy requires eu-west",
+    private Command.RequestRollout everywhere(VersionId version) {
+        return new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, version, List.of(), "");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"WAVES", "LOCKSTEP"})
+    void no_rollout_starts_in_which_it_would_wait_for_a_region_that_still_requires_it(GlobalPolicy.Barrier barrier) {
+        addedAgain(barrier, Papers.regionPolicy(Town.EU));
+        assertThat(town.refused(Town.OPERATOR, everywhere(Town.V2)).detail()).contains(
+                "ap-south's policy requires eu-west",
                 "--regions eu-west");
         town.promote(town.rollout(Town.V2, Town.EU), Town.EU);
         town.confirmAll();
@@ -96,5 +104,42 @@ class RemovedRegionStoryTest {
         town.advance(rest, Town.EU);
         town.confirmAll();
         town.advance(rest, Town.AP);
+    }
+
+    private void addedAgainAndMonitorsV2() {
+        addedAgain(GlobalPolicy.Barrier.WAVES,
+                Papers.regionPolicy(Town.EU).with(new RegionPolicy.Monitoring(200, 86_400_000)));
+        town.promote(town.rollout(Town.V2, Town.EU), Town.EU);
+    }
+
+    @Test
+    void the_region_that_requires_it_may_follow_while_it_monitors_the_version() {
+        addedAgainAndMonitorsV2();
+        RolloutId rest = town.rollout(Town.V2);
+        town.advance(rest, Town.EU);
+        town.confirmAll();
+        town.advance(rest, Town.AP);
+    }
+
+    @Test
+    void the_version_of_its_holdback_does_not_count_as_served_there() {
+        addedAgainAndMonitorsV2();
+        town.promote(town.rollout(Town.V3, Town.EU), Town.EU);
+        assertThat(town.refused(Town.OPERATOR, everywhere(Town.V2)).detail())
+                .contains("ap-south's policy requires eu-west");
+    }
+
+    @Test
+    void the_last_approval_is_refused_if_the_two_have_come_to_wait_for_each_other() {
+        addedAgainAndMonitorsV2();
+        Command.RequestRollout rest = everywhere(Town.V2);
+        town.does(Town.OPERATOR, rest);
+        town.does(Town.agent(Town.EU), new Command.ReportUnservable(Town.DIGITS, Town.EU,
+                town.target(Town.EU).index(), Town.V2, "out of memory", Town.signed(Town.EU)));
+
+        assertThat(town.asks(Town.APPROVER, Optional.of(town.rollout(rest.rollout()).revision()),
+                new Command.ApproveRollout(rest.rollout(), Command.ApprovalMeaning.APPROVE, "")))
+                .isInstanceOfSatisfying(Outcome.Rejected.class, refused -> assertThat(refused.rejection().detail())
+                        .contains("ap-south's policy requires eu-west", "althing rollout abort " + rest.rollout()));
     }
 }

@@ -146,10 +146,18 @@ public final class Approvals {
         }
         Optional<Outcome> full = asked.follows(FeatureLevel.RULES) ? RolloutRequests.tooMany(asked) : Optional.empty();
         return Succession.refusal(asked, rollout).or(() -> full).orElseGet(() -> {
-            Succession.begin(story, asked, rollout.model(), rollout.id());
-            story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.RUNNING, "approved by " + who));
-            return story.accepted();
+            start(story, asked, rollout);
+            return StartGates.mutual(story.state(), rollout)
+                    .map(why -> DecisionContext.notNow("requires",
+                            why + ". End this rollout first: althing rollout abort " + rollout.id()))
+                    .orElseGet(story::accepted);
         });
+    }
+
+    /** What the last approval brings about. */
+    static void start(Unfolding story, DecisionContext asked, Rollout rollout) {
+        Succession.begin(story, asked, rollout.model(), rollout.id());
+        story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.RUNNING, "approved by " + asked.actor().id()));
     }
 
     /**

@@ -13,6 +13,7 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
+import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
@@ -249,8 +250,16 @@ final class RolloutRequests {
                 .filter(r -> gates.stream().anyMatch(g -> g.requires().contains(r) || g.maxVersionSkew().isPresent()))
                 .forEach(r -> story.add(new Event.RegionExcused(command.rollout(), r, true)));
         return story.state().get(Table.ROLLOUTS, command.rollout().value())
-                .filter(rollout -> asked.follows(FeatureLevel.REACH))
-                .flatMap(rollout -> StartGates.mutual(story.state(), rollout))
+                .flatMap(rollout -> StartGates.mutual(started(asked.in(story.state()), rollout), rollout))
                 .map(why -> DecisionContext.invalid("regions", command.regions(), why)).orElseGet(story::accepted);
+    }
+
+    /** The state once the rollout runs: its approval ends a monitoring, and so changes what regions serve. */
+    private static RegistryState started(DecisionContext requested, Rollout rollout) {
+        var story = new Unfolding(requested);
+        if (rollout.state() == Rollout.State.AWAITING_APPROVAL) {
+            Approvals.start(story, requested, rollout);
+        }
+        return story.state();
     }
 }

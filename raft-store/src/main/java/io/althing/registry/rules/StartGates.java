@@ -112,7 +112,10 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
      * removed, while a policy still requires it.
      */
     static Optional<String> mutual(RegistryState state, Rollout rollout) {
-        List<RegionRollout> parts = Rollbacks.parts(state, rollout);
+        if (FeatureLevel.agreed(state) < FeatureLevel.REACH) {
+            return Optional.empty();
+        }
+        List<RegionRollout> parts = Rollbacks.parts(state, rollout).stream().filter(RegionRollout::open).toList();
         return parts.stream().filter(part -> hold(state, rollout, part)).flatMap(part -> parts.stream()
                 .filter(other -> ModelPolicies.of(state, rollout, part).gates().requires().contains(other.region())
                         && !later(state, rollout, other, part) && waitsFor(state, rollout, other, part))
