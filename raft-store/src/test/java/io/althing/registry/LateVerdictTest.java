@@ -155,7 +155,8 @@ class LateVerdictTest {
 
         assertThat(plain.asks(Town.APPROVER, Optional.of(plain.rollout(next).revision()), approval(next)))
                 .isInstanceOfSatisfying(Outcome.Rejected.class, refused -> assertThat(refused.rejection().detail())
-                        .contains("nothing can be compared with v3", "althing rollout abort " + next));
+                        .contains("no region of rollout " + next + " serves", "nothing can be compared with v3",
+                                "althing rollout abort " + next));
     }
 
     @Test

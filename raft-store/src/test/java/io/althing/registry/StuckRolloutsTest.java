@@ -214,4 +214,17 @@ class StuckRolloutsTest {
         assertThat(town.target(Town.AP).canary().orElseThrow().weightBasisPoints()).isEqualTo(1_000);
         assertThat(town.target(Town.AP).stable()).contains(Town.V1);
     }
+
+    @Test
+    void a_region_that_does_not_confirm_its_first_version_can_be_taken_out_as_advised() {
+        Town fresh = Town.withModel();
+        RolloutId id = fresh.rollout(Town.V1);
+        Town.REGIONS.forEach(r -> fresh.advance(id, r));
+        fresh.confirm(Town.AP);
+        fresh.confirm(Town.US);
+        assertThat(wait(fresh, id, Town.EU).orElseThrow().detail())
+                .endsWith("serve nothing there: althing model stop digits --regions eu-west --reason TEXT");
+        fresh.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.EU), "away"));
+        assertThat(fresh.part(id, Town.EU).phase()).isEqualTo(Phase.ROLLED_BACK);
+    }
 }

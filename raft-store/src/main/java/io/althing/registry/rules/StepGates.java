@@ -221,9 +221,14 @@ public final class StepGates {
     private static String leave(RegistryState state, RolloutSteps.Place place) {
         boolean needed = FeatureLevel.agreed(state) >= FeatureLevel.LEAVING
                 && StartGates.needed(state, place.rollout(), place.part().region());
-        return (needed ? "end the rollout there and in the regions that wait for it" : "go on without it")
-                + ": althing rollback " + place.rollout().model() + " " + place.rollout().version() + " --regions "
-                + place.part().region() + " --reason TEXT";
+        Rollout rollout = place.rollout();
+        Region region = place.part().region();
+        boolean keeps = FeatureLevel.agreed(state) >= FeatureLevel.REACH
+                && WayBack.keeps(state, rollout.model(), region, rollout.version());
+        return (needed ? "end the rollout there and in the regions that wait for it" : "go on without it") + (keeps
+                ? ", and serve nothing there: " + StopServing.command(rollout.model(), List.of(region))
+                : ": althing rollback " + rollout.model() + " " + rollout.version() + " --regions " + region
+                        + " --reason TEXT");
     }
 
     /** Where others have promoted, an abort would take the version from them, too. */

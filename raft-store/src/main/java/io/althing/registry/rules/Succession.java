@@ -122,7 +122,9 @@ final class Succession {
                         .allMatch(r -> asked.state().get(Table.TARGETS, Table.key(next.model(), r))
                                 .flatMap(target -> target.stable()).isEmpty());
         if (stopped) {
-            return Optional.of(DecisionContext.notNow("not-served", "no region serves " + next.model()
+            return Optional.of(DecisionContext.notNow("not-served", "no region "
+                    + (asked.follows(FeatureLevel.REACH) ? "of rollout " + next.id() + " " : "") + "serves "
+                    + next.model()
                     + " any more, so nothing can be compared with " + next.version()
                     + ". Request it again: althing rollout abort " + next.id()));
         }
