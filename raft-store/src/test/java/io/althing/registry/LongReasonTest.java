@@ -6,6 +6,7 @@ import io.althing.audit.EntryBundle;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.Codecs;
 import io.althing.registry.rules.EntryLinks;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -123,5 +124,41 @@ class LongReasonTest {
         RolloutId id = town.rollout(Town.V1);
         town.does(Town.OPERATOR, new Command.AbortRollout(id, "x".repeat(1000)));
         assertThat(town.part(id, Town.AP).why()).endsWith("x".repeat(1000));
+    }
+
+    @Test
+    void the_deadline_for_confirmations_fits_and_takes_the_late_regions_back() {
+        List<Region> regions = agreed(0);
+        RolloutId id = town.rollout(Town.V2);
+        regions.forEach(region -> town.advance(id, region));
+        for (int step = 0; step < 2; step++) {
+            town.passes(2_000);
+            for (Region region : regions) {
+                town.passed(id, region, true);
+                town.advance(id, region);
+            }
+        }
+        town.confirm(Town.AP);
+        town.passes(GlobalPolicy.REGION_LOST_AFTER);
+        fit(town.last());
+        assertThat(town.last()).filteredOn(Event.TargetChanged.class::isInstance).hasSize(31);
+        assertThat(town.rollout(id).why()).endsWith(Town.US.value());
+    }
+
+    @Test
+    void a_pause_with_ever_more_causes_fits_and_keeps_the_first_and_the_last() {
+        List<Region> regions = agreed(0);
+        RolloutId id = town.rollout(Town.V2);
+        regions.forEach(region -> town.advance(id, region));
+        town.does(Town.OPERATOR, new Command.PauseRollout(id, "the first"));
+        for (Region region : regions.subList(0, 31)) {
+            var back = new ServingTarget.Actual(town.target(region).index(), Optional.of(Town.V1), Optional.empty(), 0,
+                    Town.NOON);
+            fit(town.does(Town.agent(region),
+                    new Command.ReportActual(Town.DIGITS, region, back, REASON, Town.signed(region))));
+            assertThat(town.rollout(id).why()).startsWith(region + " rolled back by itself: " + REASON)
+                    .endsWith("the first (by olga)");
+            assertThat(StandardCharsets.UTF_8.newEncoder().canEncode(town.rollout(id).why())).isTrue();
+        }
     }
 }

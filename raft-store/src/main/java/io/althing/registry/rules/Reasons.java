@@ -17,6 +17,8 @@ final class Reasons {
     /** Bytes of JSON for one event of every region. */
     private static final int ROOM = 8_000;
     private static final int ESCAPED = 6;
+    /** Characters that stay at each end of a reason that keeps growing. */
+    private static final int END = 3_000;
 
     private Reasons() {}
 
@@ -37,6 +39,16 @@ final class Reasons {
             end += Character.charCount(character);
         }
         return reason;
+    }
+
+    /** The newest and the oldest causes of a pause; the audit log has those between. */
+    static String ends(RegistryState state, String causes) {
+        if (causes.length() <= 2 * END || FeatureLevel.agreed(state) < FeatureLevel.REACH) {
+            return causes;
+        }
+        int from = causes.length() - END;
+        return DecisionContext.brief(causes, END)
+                + causes.substring(Character.isLowSurrogate(causes.charAt(from)) ? from + 1 : from);
     }
 
     /** Why a rollout succeeded partly. A region that left it may serve its version, as a way back or from an earlier rollout. */

@@ -237,7 +237,7 @@ public final class RolloutEnd {
         promoted.stream().filter(p -> again.contains(p.region()) && !p.unjudged(rollout.version()))
                 .forEach(p -> story.addAll(
                         WayBack.leave(asked.state(), p, rollout.model(), rollout.version(),
-                                WayBack.Harm.NONE, why)));
+                                WayBack.Harm.NONE, Reasons.repeated(asked.state(), why, FeatureLevel.REACH))));
         boolean served = promoted.stream().anyMatch(p -> !silent.contains(p.region()));
         List<RegionRollout> left = Rollbacks.parts(story.state(), rollout);
         if (back(left).size() < left.size() && !monitored(left)) {

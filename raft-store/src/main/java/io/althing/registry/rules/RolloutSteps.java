@@ -145,7 +145,7 @@ final class RolloutSteps {
     static Event paused(RegistryState state, RolloutId id, String why) {
         return new Event.RolloutMoved(id, Rollout.State.PAUSED, state.get(Table.ROLLOUTS, id.value())
                 .filter(r -> r.state() == Rollout.State.PAUSED && FeatureLevel.agreed(state) >= FeatureLevel.RULES)
-                .map(r -> why + "; paused before: " + r.why()).orElse(why));
+                .map(r -> why + "; paused before: " + Reasons.ends(state, r.why())).orElse(why));
     }
 
     static Outcome resume(DecisionContext asked, Command.ResumeRollout command) {
