@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.Event;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Vote;
+import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,5 +60,20 @@ class VoteWhileMonitoringTest extends UsersStory {
         world.callVote(id);
         world.passes(500);
         assertThat(world.events(Event.VoteCast.class).getFirst().vote().choice()).isEqualTo(expected);
+    }
+
+    @Test
+    void the_leader_does_not_vote_to_keep_a_version_while_it_fails_the_users_of_a_standby() throws IOException {
+        policy(steps("{setWeight: 25}, {pause: {duration: 2s}}"), BRISK, ERRORS, "monitoring: {duration: 1h}");
+        Users ofStandby = standby().users();
+        RolloutId id = world.rollout(V2, AP);
+        world.until("it monitors", () -> world.part(id, AP).full());
+        ofStandby.failing = 1;
+        world.passes(2_000);
+        world.callVote(id);
+        ofStandby.failing = 0;
+        world.passes(2_500);
+        assertThat(world.events(Event.VoteCast.class)).extracting(cast -> cast.vote().choice())
+                .containsExactly(Vote.Choice.ABSTAIN, Vote.Choice.KEEP);
     }
 }

@@ -84,11 +84,9 @@ final class AnalysisPlan {
 
     /** Whether the analysis holds the region's leader up, as it would an agent that acts alone. */
     static boolean doubts(RegionView.Part part, AnalysisState state) {
-        boolean steps = part.part().phase() != RegionRollout.Phase.MONITORING;
         return switch (state.finding()) {
-            case ROLLBACK, INVALID -> true;
-            case PARTIAL -> steps;
-            case DOUBTFUL, INCONCLUSIVE -> steps && state.early() == AnalysisState.Finding.DOUBTFUL && !letGo(part)
+            case ROLLBACK, INVALID, PARTIAL -> true;
+            case DOUBTFUL, INCONCLUSIVE -> state.early() == AnalysisState.Finding.DOUBTFUL && !letGo(part)
                     && !(promotes(part.policy()) && stuck(part, state));
             case NONE, PROMOTE, CONTINUE, NO_DATA -> false;
         };
@@ -177,10 +175,9 @@ final class AnalysisPlan {
 
     /** The version has all traffic and was compared with the one before for as long as the policy wants. */
     private static List<AgentAction> monitored(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
-        long wanted = part.policy().monitoring().map(RegionPolicy.Monitoring::durationMillis).orElse(0L);
-        boolean over = !now.halted(part.rollout()) && served(now, part, wanted)
+        boolean over = !now.halted(part.rollout()) && monitoredLongEnough(now, part)
                 && state.finding() != AnalysisState.Finding.ROLLBACK
-                && (!comparing(part) || watched(now, state) >= wanted);
+                && (!comparing(part) || watched(now, state) >= monitoringMillis(part));
         long check = Math.max(state.evidence().check(), part.part().lastCheck() + 1);
         return over
                 ? report(now, part, part.policy().steps().size(),
@@ -188,6 +185,14 @@ final class AnalysisPlan {
                                 state.evidence().metrics()),
                         true, state.figures())
                 : List.of();
+    }
+
+    static boolean monitoredLongEnough(AgentPlan.Situation now, RegionView.Part part) {
+        return part.part().phase() == RegionRollout.Phase.MONITORING && served(now, part, monitoringMillis(part));
+    }
+
+    private static long monitoringMillis(RegionView.Part part) {
+        return part.policy().monitoring().map(RegionPolicy.Monitoring::durationMillis).orElse(0L);
     }
 
     /** Whether the confirmed target has been served for so long. The wall clock may have been set since, so it counts only for what an earlier or another agent confirmed. */

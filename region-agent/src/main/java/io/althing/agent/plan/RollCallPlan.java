@@ -92,12 +92,26 @@ public final class RollCallPlan {
                         .map(target -> new AgentReport.Target(target.model(), target.index())).limit(AgentReport.MOST)
                         .toList(),
                 now.view().rollouts().stream().filter(RollCallPlan::compares)
-                        .flatMap(part -> Stream.ofNullable(local.analyses().get(part.rollout().id()))
-                                .filter(state -> holdsUp(part, state)))
-                        .map(AnalysisState::rollout).limit(AgentReport.MOST).toList(),
+                        .filter(part -> doubts(now, part)).map(part -> part.rollout().id()).limit(AgentReport.MOST)
+                        .toList(),
                 running.stream().filter(id -> local.wentBack(id) && !local.wentBackForLittle(id))
                         .limit(AgentReport.MOST).toList(),
                 !analyses.isEmpty() && analyses.stream().allMatch(state -> unused(state) || unusedInStep(now, state)));
+    }
+
+    /** During a monitoring, doubts keep the leader from voting for the version, but not from ending the monitoring. */
+    private static boolean doubts(AgentPlan.Situation now, RegionView.Part part) {
+        Optional<AnalysisState> checked = Optional.ofNullable(now.local().analyses().get(part.rollout().id()))
+                .filter(state -> state.finding() != AnalysisState.Finding.NONE);
+        return checked.map(state -> holdsUp(part, state)).orElseGet(() -> stillDoubts(now, part))
+                && (checked.flatMap(SafetyPlan::cause).isPresent() || !AnalysisPlan.monitoredLongEnough(now, part));
+    }
+
+    /** Only a check ends a doubt, also after a restart. An agent that cannot serve the model takes none. */
+    private static boolean stillDoubts(AgentPlan.Situation now, RegionView.Part part) {
+        return now.team().self().filter(member -> member.report().doubts().contains(part.rollout().id())).isPresent()
+                && now.local().unservable().keySet().stream()
+                        .noneMatch(version -> version.model().equals(part.rollout().model()));
     }
 
     /** Whether the leader has to wait for this analysis. It waits for none to which nobody came. */
