@@ -10,9 +10,17 @@ final class Failures {
     private static final double MOST = 0.1;
     private static final int FEW = 10;
 
-    private ArmCounts latest = ArmCounts.NONE;
+    private ArmCounts latest;
     private long users;
     private long failed;
+
+    Failures(ArmCounts latest) {
+        this.latest = latest;
+    }
+
+    ArmCounts latest() {
+        return latest;
+    }
 
     /** Takes in a check; those with few users are joined. */
     void check(ArmWindow version) {

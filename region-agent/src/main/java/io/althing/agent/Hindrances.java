@@ -54,6 +54,14 @@ final class Hindrances {
     /** Present while the version is monitored. */
     private Optional<Failures> failures = Optional.empty();
 
+    /**
+     * What must outlast a restart.
+     *
+     * @param why holds until the next check
+     * @param failures of a monitored version, whose regular users do not count again
+     */
+    record Kept(String why, Optional<ArmCounts> failures) {}
+
     Hindrances(RolloutAnalysis.Matter matter, LabelTrust labels) {
         this.matter = matter;
         this.labels = labels;
@@ -106,7 +114,9 @@ final class Hindrances {
      */
     void newStep(int step, Optional<Check> interrupted, long arrived, Observations.Counting counting) {
         canaryInStep = Visits.Count.NONE;
-        failures = PolicyTraits.monitors(matter.policy(), step) ? Optional.of(new Failures()) : Optional.empty();
+        failures = PolicyTraits.monitors(matter.policy(), step)
+                ? failures.filter(kept -> interrupted.isPresent()).or(() -> Optional.of(new Failures(ArmCounts.NONE)))
+                : Optional.empty();
         boolean compares = !mirrors(step) && failures.isEmpty();
         toReplace = interrupted.filter(check -> compares)
                 .map(check -> Math.max(arrived,
@@ -142,9 +152,17 @@ final class Hindrances {
                         + " of the canary's users, and needs " + toReplace);
     }
 
+    Kept kept(String why) {
+        return new Kept(why, failures.map(Failures::latest));
+    }
+
     /** The analysis goes on after a restart. Most of the users lost then are no evidence in later steps either, unless the step was mirrored. */
-    void resumed(Optional<Integer> step) {
-        lostValues = step.filter(this::mirrors).isEmpty() && Gating.needs(matter.policy(), MetricNames.Source.BUSINESS);
+    void resumed(Optional<RunningStep> running) {
+        lostValues = running.filter(was -> mirrors(was.step())).isEmpty()
+                && Gating.needs(matter.policy(), MetricNames.Source.BUSINESS);
+        Optional<Kept> kept = running.flatMap(RunningStep::hindered);
+        missing = kept.map(Kept::why);
+        failures = kept.flatMap(Kept::failures).map(Failures::new);
     }
 
     /** What the figures lack since a restart, for people. */

@@ -69,7 +69,7 @@ final class RolloutAnalysis {
     private boolean current;
     private RegionEvidence evidence = new RegionEvidence(0, LogWealth.ONE, LogWealth.ONE, List.of());
     private Optional<Long> settleAt = Optional.empty();
-    private Optional<Running> interrupted = Optional.empty();
+    private Optional<RunningStep> interrupted = Optional.empty();
     private int step = -1;
     private int weight;
     private Observations.Counting counting = Observations.Counting.UNITS;
@@ -110,16 +110,13 @@ final class RolloutAnalysis {
      * @param at until when the analysis' time counts; earlier builds do not say
      */
     record Memory(int schema, RolloutId rollout, Blob analysis, List<CheckCounts> checks, long earlierChecks,
-            Optional<Blob> requests, LabelTrust labels, Optional<Blob> counted, Optional<Running> running,
+            Optional<Blob> requests, LabelTrust labels, Optional<Blob> counted, Optional<RunningStep> running,
             Optional<Instant> at) {
         /** Copies the list. */
         Memory {
             checks = List.copyOf(checks);
         }
     }
-
-    /** A step and its weight; unless an earlier build wrote it, how much of its pause is over and who has ceased to report. */
-    record Running(int step, int weightBasisPoints, Optional<Long> watchedMillis, Optional<Absence.Gaps> absent) {}
 
     /**
      * Goes on from a memory.
@@ -137,9 +134,9 @@ final class RolloutAnalysis {
             analysis.note(analysis.analysis.again(memory.checks().getLast(), memory.at().orElse(Instant.EPOCH)));
         }
         analysis.time.resume(memory.at());
-        analysis.hindrances.resumed(memory.running().map(Running::step));
+        analysis.hindrances.resumed(memory.running());
         analysis.interrupted = memory.running();
-        memory.running().flatMap(Running::absent).ifPresent(analysis.absence::resume);
+        memory.running().flatMap(RunningStep::absent).ifPresent(analysis.absence::resume);
         return analysis;
     }
 
@@ -148,8 +145,8 @@ final class RolloutAnalysis {
                 requests, hindrances.labels(), counted,
                 step < 0
                         ? interrupted
-                        : Optional.of(new Running(step, weight, Optional.of(time.keptOfStep().toMillis()),
-                                absence.kept())),
+                        : Optional.of(new RunningStep(step, weight, Optional.of(time.keptOfStep().toMillis()),
+                                absence.kept(), lacking().map(hindrances::kept))),
                 time.keptUntil());
     }
 
@@ -174,7 +171,7 @@ final class RolloutAnalysis {
         boolean goesOn = interruptedIn(newStep, newWeight);
         time.enter(now,
                 goesOn
-                        ? interrupted.flatMap(Running::watchedMillis).map(Duration::ofMillis).orElse(lasted)
+                        ? interrupted.flatMap(RunningStep::watchedMillis).map(Duration::ofMillis).orElse(lasted)
                         : Duration.ZERO);
         interrupted = Optional.empty();
         hindrances.newStep(newStep, last.filter(check -> goesOn), analysis.arrivedAtCanary(), counting);

@@ -1,0 +1,7 @@
+package io.althing.agent;
+
+import java.util.Optional;
+
+/** A step and its weight; unless an earlier build wrote it, how much of its pause is over, who has ceased to report and what holds it up. */
+record RunningStep(int step, int weightBasisPoints, Optional<Long> watchedMillis, Optional<Absence.Gaps> absent,
+        Optional<Hindrances.Kept> hindered) {}

@@ -1,0 +1,60 @@
+package io.althing.agent;
+
+import static io.althing.agent.World.AP;
+import static io.althing.agent.World.V2;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.Event;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Vote;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What held a version up before a restart does so until a check shows that it is over. */
+class RestartedHindranceTest extends UsersStory {
+    private static final String SHORT = steps("{setWeight: 25}, {pause: {duration: 2s}}");
+
+    RestartedHindranceTest(@TempDir Path directory) {
+        super(directory);
+    }
+
+    private void passesOnlyOnceTheOverloadEnds(World.Station agent) {
+        agent.users().turnedAway = 0.5;
+        rollsOutFor(4);
+        agent.restart();
+        world.passes(2_000);
+        assertThat(world.weight(AP)).isEqualTo(2_500);
+
+        agent.users().turnedAway = 0;
+        world.until("promoted", () -> world.serves(AP, V2));
+    }
+
+    @Test
+    void an_overloaded_standby_holds_the_leader_up() throws IOException {
+        policy(SHORT, BRISK, ERRORS);
+        passesOnlyOnceTheOverloadEnds(standby());
+    }
+
+    @Test
+    void an_overloaded_canary_passes_no_step_that_needs_no_users() {
+        policy(SHORT, "interval: 1s, minSampleSize: 0, maxDuration: 20s", ERRORS);
+        passesOnlyOnceTheOverloadEnds(world.station(AP));
+    }
+
+    @Test
+    void a_region_does_not_vote_to_keep_a_version_that_failed_its_last_new_users() {
+        policy(SHORT, BRISK, ERRORS, "monitoring: {duration: 1h}");
+        RolloutId id = world.rollout(V2, AP);
+        world.until("it monitors", () -> world.part(id, AP).full());
+        users.failing = 1;
+        world.passes(2_000);
+        users.perTick = 0;
+        world.station(AP).restart();
+        world.callVote(id);
+        world.passes(1_500);
+        assertThat(world.events(Event.VoteCast.class)).extracting(cast -> cast.vote().choice())
+                .containsExactly(Vote.Choice.ABSTAIN);
+    }
+}
