@@ -10,7 +10,6 @@ import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
 import io.althing.registry.Window;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -198,7 +197,7 @@ class RolloutPageTest {
         var rollout = new RolloutId(town.ulid());
         town.does(Town.OPERATOR, new Command.RequestRollout(rollout, Town.DIGITS, Town.V2, List.of(), "better"));
         assertThat(inAp(town, rollout).phase()).isEqualTo("waiting");
-        town.passes(Duration.ofDays(30).toMillis());
+        town.passes(Papers.regionPolicy(Town.AP).gates().approvalDeadlineMillis() + 1_000);
         assertThat(town.rollout(rollout).state().ended()).isTrue();
         assertThat(inAp(town, rollout).phase()).isEqualTo("not begun");
     }
