@@ -9,7 +9,9 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.function.LongSupplier;
 import java.util.concurrent.TimeUnit;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -38,6 +40,8 @@ final class TelemetryPage {
             "millis", "ageMillis", "prediction", "values");
     /** Sides of versions of rollouts that may be named within an hour; bounds the memory a mistaken sender can take. */
     private static final int MOST_ARMS = 1024;
+    /** So many sides of a model stay however long nobody names them: those of two rollouts, and stable's before each. */
+    private static final int LATEST_ARMS = 6;
     private static final long HOUR = TimeUnit.HOURS.toNanos(1);
     /** Ids, units and predictions are remembered until their labels come. */
     private static final int LONGEST_TEXT = 256;
@@ -87,12 +91,29 @@ final class TelemetryPage {
                     + " sides of versions were named within an hour; name versions and rollouts, not requests");
             return;
         }
+        List<ModelName> changed = named.stream().filter(key -> !arms.containsKey(key)).map(ArmKey::model).distinct()
+                .toList();
         int taken = new Reading(seen -> {
             arms.put(seen.key(), nanoClock.getAsLong());
             observer.arm(seen.key()).answered(seen.request());
             feedback.counted(seen.key().model(), seen.request());
         }).all(body);
+        changed.forEach(this::forgetEarlier);
         Reply.json(request, 202, OipWriter.object(json -> json.writeNumberField("taken", taken)));
+    }
+
+    /** Nothing else tells that a version has left another serving stack. */
+    private void forgetEarlier(ModelName model) {
+        long now = nanoClock.getAsLong();
+        arms.entrySet().stream().filter(side -> side.getKey().model().equals(model))
+                .sorted(Comparator.comparingLong(side -> now - side.getValue())).skip(LATEST_ARMS)
+                .forEach(side -> forgetIfIdle(side.getKey(), side.getValue(), now));
+    }
+
+    private void forgetIfIdle(ArmKey key, long namedAt, long now) {
+        if (now - namedAt > HOUR && arms.remove(key, namedAt)) {
+            observer.forget(key);
+        }
     }
 
     /** Forgets what nobody named for an hour if there would be too much. */
@@ -100,11 +121,7 @@ final class TelemetryPage {
         long more = named.stream().filter(key -> !arms.containsKey(key)).count();
         if (arms.size() + more > MOST_ARMS) {
             long now = nanoClock.getAsLong();
-            arms.forEach((key, at) -> {
-                if (now - at > HOUR && arms.remove(key, at)) {
-                    observer.forget(key);
-                }
-            });
+            arms.forEach((key, at) -> forgetIfIdle(key, at, now));
         }
         return named.size() <= MOST_ARMS && arms.size() + more <= MOST_ARMS;
     }

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -47,6 +48,8 @@ public final class TrafficMeters implements TrafficObserver {
 
     private final MeterRegistry meters;
     private final Map<ArmKey, ArmMeters> arms = new ConcurrentHashMap<>();
+    /** An arm has the same meters in all its rollouts. */
+    private final Set<ArmKey> counted = ConcurrentHashMap.newKeySet();
     private final Map<ModelName, Map<VersionId, Weight>> weights = new ConcurrentHashMap<>();
     /** The version of each model that was unloaded last. */
     private final Map<ModelName, VersionId> unloaded = new ConcurrentHashMap<>();
@@ -87,6 +90,7 @@ public final class TrafficMeters implements TrafficObserver {
 
     @Override
     public ArmObserver arm(ArmKey key) {
+        counted.add(key);
         ArmMeters own = meters(key, key.arm());
         Thinning thinning = thinnings.computeIfAbsent(key.model(), model -> new Thinning());
         QuickFailures quick = failures.computeIfAbsent(key.model(), model -> new QuickFailures());
@@ -130,10 +134,12 @@ public final class TrafficMeters implements TrafficObserver {
         return new ArmMeters(requests, errors, refused, latency, answering);
     }
 
-    /** Takes the arm's meters away, unless this gateway has the version: then its route still counts by them. */
+    /** Takes the arm's meters away, unless another rollout or this gateway's route still counts by them. */
     @Override
     public void forget(ArmKey key) {
-        if (!weights.getOrDefault(key.model(), Map.of()).containsKey(key.version())) {
+        counted.remove(key);
+        if (!weights.getOrDefault(key.model(), Map.of()).containsKey(key.version())
+                && counted.stream().map(TrafficMeters::inAnyRollout).noneMatch(inAnyRollout(key)::equals)) {
             remove(inAnyRollout(key));
         }
     }
@@ -146,6 +152,7 @@ public final class TrafficMeters implements TrafficObserver {
     }
 
     private void remove(ModelName model, VersionId version) {
+        counted.removeIf(key -> key.model().equals(model) && key.version().equals(version));
         arms.keySet().stream().filter(key -> key.model().equals(model) && key.version().equals(version))
                 .forEach(this::remove);
         Optional.ofNullable(weights.get(model)).flatMap(known -> Optional.ofNullable(known.remove(version)))
