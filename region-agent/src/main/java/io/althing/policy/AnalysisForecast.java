@@ -67,7 +67,7 @@ public record AnalysisForecast(Map<Integer, Duration> steps, List<Metric> metric
         }
         var sound = new Run(policy, usersPerSecond, Optional.empty());
         sound.go();
-        List<Metric> metrics = policy.analysis().metrics().stream().filter(AnalysisForecast::asked).map(rule -> {
+        List<Metric> metrics = asked(policy).map(rule -> {
             var harmful = new Run(policy, usersPerSecond, Optional.of(rule));
             harmful.go();
             return new Metric(rule, Optional.ofNullable(sound.passed.get(rule.name())).map(at -> later(at, rule)),
@@ -109,8 +109,8 @@ public record AnalysisForecast(Map<Integer, Duration> steps, List<Metric> metric
         }
         long shortest = steps.keySet().stream().mapToLong(step -> Policies.pauseAfter(policy, step))
                 .filter(pause -> pause > 0).min().orElse(Long.MAX_VALUE);
-        analysis.metrics().stream().filter(rule -> rule.labelWindowMillis().filter(window -> window >= shortest)
-                .isPresent())
+        analysis.metrics().stream().filter(rule -> AnalysisSettings.decides(policy, rule))
+                .filter(rule -> rule.labelWindowMillis().filter(window -> window >= shortest).isPresent())
                 .forEach(rule -> warnings.add(rule.name() + " is known only after "
                         + PolicyRanges.duration(rule.labelWindowMillis().orElse(0L))
                         + " (labelWindow), but a step may end after " + PolicyRanges.duration(shortest)
@@ -131,8 +131,10 @@ public record AnalysisForecast(Map<Integer, Duration> steps, List<Metric> metric
                 .anyMatch(step -> tooLate(Optional.ofNullable(steps.get(step)), policy));
     }
 
-    private static boolean asked(MetricRule rule) {
-        return rule.mode() != MetricRule.Mode.DRY_RUN && rule.promoteWithin().isPresent();
+    /** The metrics whose proof the last step waits for. */
+    private static Stream<MetricRule> asked(RegionPolicy policy) {
+        return policy.analysis().metrics().stream()
+                .filter(rule -> AnalysisSettings.decides(policy, rule) && rule.promoteWithin().isPresent());
     }
 
     /** Labels are seen when they are due. */
@@ -163,6 +165,8 @@ public record AnalysisForecast(Map<Integer, Duration> steps, List<Metric> metric
             this.analysis = new CanaryAnalysis(
                     new CanarySettings(its.alpha(), its.minSampleSize(), LONGEST, its.metrics(), its.tuning()));
             List<MetricRule> rules = policy.analysis().metrics();
+            analysis.waive(rules.stream().filter(rule -> rule.mode() != MetricRule.Mode.DRY_RUN)
+                    .filter(rule -> !AnalysisSettings.decides(policy, rule)).map(MetricRule::name).toList(), false);
             this.ofCanary = rules.stream().map(rule -> new ExpectedUsers(rule, Arm.CANARY,
                     worse.filter(rule::equals).flatMap(MetricRule::promoteWithin))).toList();
             this.ofStable = rules.stream().map(rule -> new ExpectedUsers(rule, Arm.STABLE, Optional.empty())).toList();
@@ -181,9 +185,10 @@ public record AnalysisForecast(Map<Integer, Duration> steps, List<Metric> metric
             Duration since = now;
             Duration pause = Duration.ofMillis(Policies.pauseAfter(policy, step));
             int weight = Policies.weightAt(policy, step);
+            boolean copies = policy.steps().get(step) instanceof RegionPolicy.Step.Mirror;
             analysis.beginStep(new StepStart(step, weight, Instant.EPOCH.plus(now)));
             while (now.compareTo(LONGEST) < 0 && failed.isEmpty()) {
-                Check check = check(weight / (double) StepStart.FULL, since.plus(pause));
+                Check check = check(weight / (double) StepStart.FULL, copies, since.plus(pause));
                 boolean enough = Math.min(check.totals().stepCanary(), check.totals().stepStable()) >= policy.analysis()
                         .minSampleSize();
                 if (now.minus(since).compareTo(pause) >= 0 && enough && mayLeave(step)) {
@@ -197,18 +202,18 @@ public record AnalysisForecast(Map<Integer, Duration> steps, List<Metric> metric
         private boolean mayLeave(int step) {
             OptionalInt next = Policies.nextWeightStep(policy, step);
             boolean last = next.isPresent() && Policies.weightAt(policy, next.getAsInt()) == StepStart.FULL;
-            boolean judged = policy.analysis().metrics().stream().anyMatch(AnalysisForecast::asked);
+            boolean judged = asked(policy).findAny().isPresent();
             return !last || !judged || promotable.filter(at -> at.compareTo(now) <= 0).isPresent();
         }
 
         /** @param pauseEnds when a check is taken in any case */
-        private Check check(double share, Duration pauseEnds) {
+        private Check check(double share, boolean copies, Duration pauseEnds) {
             Duration later = now.plusMillis(Math.max(policy.analysis().intervalMillis(), now.toMillis() / CHECKS));
             Duration next = now.compareTo(pauseEnds) < 0 && later.compareTo(pauseEnds) > 0 ? pauseEnds : later;
             long canary = arrivals(share, next) - arrivals(share, now);
             long stable = arrivals(1 - share, next) - arrivals(1 - share, now);
-            ofCanary.forEach(shown -> shown.arrive(analysis, canary));
-            ofStable.forEach(shown -> shown.arrive(analysis, stable));
+            ofCanary.forEach(shown -> shown.arrive(analysis, canary, copies));
+            ofStable.forEach(shown -> shown.arrive(analysis, stable, copies));
             now = next;
             Check check = analysis.closeCheck(Instant.EPOCH.plus(now));
             note(check);
@@ -221,11 +226,10 @@ public record AnalysisForecast(Map<Integer, Duration> steps, List<Metric> metric
 
         private void note(Check check) {
             LogWealth bound = LogWealth.of(-StrictMath.log(policy.analysis().alphaPromote().doubleValue()));
-            policy.analysis().metrics().stream().filter(AnalysisForecast::asked).filter(
-                    rule -> check.evidence().of(rule.name()).peak().promote().atLeast(bound))
+            asked(policy).filter(rule -> check.evidence().of(rule.name()).peak().promote().atLeast(bound))
                     .forEach(rule -> passed.putIfAbsent(rule.name(), now));
             if (check.verdict() instanceof Verdict.Promote && promotable.isEmpty()) {
-                promotable = Optional.of(now.plusMillis(policy.analysis().metrics().stream()
+                promotable = Optional.of(now.plusMillis(asked(policy)
                         .flatMap(rule -> rule.labelWindowMillis().stream()).max(Long::compare).orElse(0L)));
             }
             if (check.verdict() instanceof Verdict.Rollback && !sound) {

@@ -7,15 +7,18 @@ import io.althing.canary.Limits;
 import io.althing.canary.MetricKind;
 import io.althing.canary.MetricSettings;
 import io.althing.canary.Standing;
+import io.althing.canary.StepStart;
 import io.althing.canary.Threshold;
 import io.althing.canary.Tuning;
 import io.althing.registry.Boundary;
 import io.althing.registry.MetricNames;
 import io.althing.registry.MetricRule;
 import io.althing.registry.RegionPolicy;
+import io.althing.registry.rules.Policies;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** What a policy's analysis means to the canary engine. */
 public final class AnalysisSettings {
@@ -27,6 +30,16 @@ public final class AnalysisSettings {
     /** Whether the policy judges at all; without metrics there is nothing to judge by. */
     public static boolean judges(RegionPolicy policy) {
         return !policy.analysis().metrics().isEmpty();
+    }
+
+    /** Whether the metric has a say in any step. A business metric has none where a person gives everybody the version after copies of requests. */
+    static boolean decides(RegionPolicy policy, MetricRule rule) {
+        boolean shadow = IntStream.range(0, policy.steps().size())
+                .anyMatch(step -> policy.steps().get(step) instanceof RegionPolicy.Step.Mirror
+                        && Policies.waitsForPerson(policy, step) && Policies.nextWeightStep(policy, step).stream()
+                                .allMatch(next -> Policies.weightAt(policy, next) == StepStart.FULL));
+        return rule.mode() != MetricRule.Mode.DRY_RUN
+                && !(shadow && MetricNames.source(rule) == MetricNames.Source.BUSINESS);
     }
 
     /**

@@ -69,8 +69,16 @@ final class ExpectedUsers {
         };
     }
 
-    /** Shows the analysis what so many more users would. */
-    void arrive(CanaryAnalysis analysis, long users) {
+    /**
+     * Shows the analysis what so many more users would.
+     *
+     * @param copies whether the step is mirrored: its users act on stable's answers
+     */
+    void arrive(CanaryAnalysis analysis, long users, boolean copies) {
+        if (copies && MetricNames.source(rule) == MetricNames.Source.BUSINESS) {
+            analysis.returned(arm, rule.name(), users);
+            return;
+        }
         if (rule.kind() == MetricRule.Kind.RATE) {
             double share = Math.clamp(rule.bad() == MetricRule.Bad.INCREASE ? value : 1 - value, 0, 1);
             analysis.record(arm, rule.name(), Math.round(share * (seen + users)) - Math.round(share * seen), users);

@@ -35,7 +35,7 @@ public final class PolicyDoubts {
         Stream<String> metrics = policies.stream()
                 .flatMap(policy -> policy.analysis().metrics().stream().flatMap(rule -> Stream
                         .of(percent(rule), availability(rule), latency(rule), percentile(rule), noMargin(rule),
-                                beyondCap(rule), withinCap(rule), mistakes(rule), tooLate(policy.analysis(), rule))
+                                beyondCap(rule), withinCap(rule), mistakes(rule), tooLate(policy, rule))
                         .flatMap(Function.identity())));
         Stream<String> overrides = policies.stream().flatMap(policy -> policy.testers().stream())
                 .flatMap(PolicyDoubts::unsendable);
@@ -149,8 +149,9 @@ public final class PolicyDoubts {
                 : Stream.empty();
     }
 
-    private static Stream<String> tooLate(RegionPolicy.Analysis analysis, MetricRule rule) {
-        boolean awaited = rule.mode() != MetricRule.Mode.DRY_RUN && rule.promoteWithin().isPresent()
+    private static Stream<String> tooLate(RegionPolicy policy, MetricRule rule) {
+        RegionPolicy.Analysis analysis = policy.analysis();
+        boolean awaited = AnalysisSettings.decides(policy, rule) && rule.promoteWithin().isPresent()
                 && analysis.onInconclusive() != RegionPolicy.OnInconclusive.EXTEND;
         return rule.labelWindowMillis().stream().filter(window -> awaited && window >= analysis.maxDurationMillis())
                 .map(window -> rule.name() + " is known only after " + PolicyRanges.duration(window)

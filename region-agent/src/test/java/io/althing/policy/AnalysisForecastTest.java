@@ -136,4 +136,44 @@ class AnalysisForecastTest {
                 .warnings(policy)).singleElement().asString().contains("before a good version can pass"));
         assertThat(AnalysisForecast.of(policy, 100).warnings(policy)).isEmpty();
     }
+
+    private static final String ERRORS = "{name: error_rate, kind: rate, bad: increase, promoteWithin: {absolute: 0.01}}";
+    private static final String REVENUE = "{name: revenue, kind: mean, cap: 500, bad: decrease, labelWindow: 24h";
+
+    @Test
+    void no_step_waits_for_the_labels_of_a_dry_run_or_of_a_metric_without_a_margin() {
+        RegionPolicy dry = policy("eu-west", "{analysis: {metrics: [" + ERRORS + ", " + REVENUE + ", dryRun: true}]}}");
+        RegionPolicy unasked = policy("eu-west", "{analysis: {metrics: [" + ERRORS + ", " + REVENUE + "}]}}");
+        Duration pause = Duration.ofMinutes(20);
+
+        assertThat(List.of(dry, unasked)).allSatisfy(policy -> assertThat(AnalysisForecast.of(policy, 100).steps())
+                .isEqualTo(Map.of(0, pause, 2, pause, 4, pause)));
+        assertThat(AnalysisForecast.of(dry, 100).warnings(dry)).isEmpty();
+        assertThat(AnalysisForecast.of(unasked, 100).warnings(unasked)).singleElement().asString()
+                .contains("revenue is known only after 24h");
+    }
+
+    @Test
+    void a_shadow_leaves_business_metrics_to_the_person() {
+        RegionPolicy policy = policy("eu-west", "{strategy: {shadow: {duration: 30m}}, analysis: {metrics: [" + ERRORS
+                + ", " + REVENUE + ", promoteWithin: {relative: 0.02}}]}}");
+        AnalysisForecast forecast = AnalysisForecast.of(policy, 10);
+
+        assertThat(forecast.steps()).isEqualTo(Map.of(0, Duration.ofMinutes(30)));
+        assertThat(forecast.metrics()).extracting(metric -> metric.rule().name()).containsExactly("error_rate");
+        assertThat(forecast.warnings(policy)).isEmpty();
+        assertThat(PolicyDoubts.of(policy)).isEmpty();
+    }
+
+    @Test
+    void copies_of_requests_prove_nothing_of_a_business_metric() {
+        RegionPolicy policy = policy("eu-west", """
+                {strategy: {canary: {steps: [{mirror: 50}, {pause: {duration: 1h}}, {setWeight: 1}, {setWeight: 100}]}},
+                 analysis: {metrics: [{name: bought, kind: rate, bad: decrease, promoteWithin: {absolute: 0.02}}]}}""");
+        AnalysisForecast forecast = AnalysisForecast.of(policy, 10);
+
+        assertThat(forecast.steps().get(0)).isEqualTo(Duration.ofHours(1));
+        assertThat(forecast.steps().get(2)).isGreaterThan(Duration.ofHours(5));
+        assertThat(forecast.warnings(policy)).singleElement().asString().contains("before a good version can pass");
+    }
 }
