@@ -191,6 +191,19 @@ class LateVerdictTest {
     }
 
     @Test
+    void nor_does_it_begin_if_the_quarantine_was_lifted_before_the_resume() {
+        Town wary = Town.serving(LateVerdictTest::europeRequiresAsia, LateVerdictTest::untrusting);
+        RolloutId first = wary.rollout(Town.V2, Town.AP);
+        wary.promote(first, Town.AP);
+        RolloutId next = wary.rollout(Town.V2, Town.EU);
+        wary.does(Town.agent(Town.AP), Papers.failedAnalysis(wary, new RollbackVoteId(wary.ulid()), first, Town.AP));
+        wary.confirmAll();
+        wary.does(Town.ADMIN, new Command.LiftQuarantine(Town.DIGITS, Town.V2, "only ap-south has such users"));
+        wary.doesAt(Town.OPERATOR, wary.rollout(next).revision(), new Command.ResumeRollout(next, ""));
+        assertThat(wary.part(next, Town.EU).why()).contains("requires that ap-south serves v2");
+    }
+
+    @Test
     void a_cluster_at_an_earlier_level_lets_that_region_begin() {
         Town old = belowReach(Town.old(LateVerdictTest::europeRequiresAsia, LateVerdictTest::untrusting));
         assertThat(old.part(resumedAfterHarm(old), Town.EU).phase()).isEqualTo(RegionRollout.Phase.WAITING);

@@ -106,6 +106,14 @@ class RemovedRegionStoryTest {
         town.advance(rest, Town.AP);
     }
 
+    @Test
+    void lockstep_does_not_hold_it_up_if_it_goes_all_at_once() {
+        addedAgain(GlobalPolicy.Barrier.LOCKSTEP, Papers.regionPolicy(Town.EU, RegionPolicy.Strategy.ALL_AT_ONCE));
+        RolloutId id = town.rollout(Town.V2);
+        town.promote(id, Town.EU);
+        town.advance(id, Town.AP);
+    }
+
     private void addedAgainAndMonitorsV2() {
         addedAgain(GlobalPolicy.Barrier.WAVES,
                 Papers.regionPolicy(Town.EU).with(new RegionPolicy.Monitoring(200, 86_400_000)));

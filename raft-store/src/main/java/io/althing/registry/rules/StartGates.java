@@ -3,9 +3,11 @@ package io.althing.registry.rules;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.Region;
+import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
+import io.althing.registry.Served;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.StepGates.Wait;
@@ -130,8 +132,15 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
         GlobalPolicy global = Policies.global(state, rollout.policySet());
         boolean inLockstep = global.barrier() == GlobalPolicy.Barrier.LOCKSTEP
                 && PolicyRules.wave(global, waiting.region()) == PolicyRules.wave(global, awaited.region())
-                && !waiting.unjudged(rollout.version()) && !awaited.unjudged(rollout.version());
+                && !waiting.unjudged(rollout.version()) && !awaited.unjudged(rollout.version())
+                && ModelPolicies.of(state, rollout, waiting).steps().stream().anyMatch(StartGates::splits);
         return inLockstep || (hold(state, rollout, waiting) && before(state, rollout, waiting).contains(awaited));
+    }
+
+    /** Lockstep holds up only a region in which some users get the version's answers and others do not. */
+    private static boolean splits(RegionPolicy.Step step) {
+        return !(step instanceof RegionPolicy.Step.Mirror) && step.basisPoints() > 0
+                && step.basisPoints() < PolicyRules.FULL;
     }
 
     /** Why the region's wave never starts: every region of one before it rolled the version back. */
@@ -179,10 +188,18 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
                         && !Departure.waived(state, rollout.id(), r))
                 .filter(r -> state.get(Table.TARGETS, Table.key(rollout.model(), r))
                         .filter(t -> t.names(rollout.version()) || (!failed && WayBack.served(state, t).stream()
-                                .anyMatch(s -> s.version().equals(rollout.version()))))
+                                .anyMatch(s -> s.version().equals(rollout.version()) && !failedSince(state, s))))
                         .isEmpty())
                 .findFirst().map(r -> part.region() + "'s policy requires that " + r + " serves " + rollout.version()
                         + " first, and it does not now");
+    }
+
+    /** Whether the region's analysis found harm after it last confirmed the version. Lifting the quarantine does not bring that back there. */
+    private static boolean failedSince(RegistryState state, Served served) {
+        return FeatureLevel.agreed(state) >= FeatureLevel.REACH && state.all(Table.ROLLOUTS, "").stream()
+                .filter(r -> r.model().equals(served.model()) && r.version().equals(served.version()))
+                .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), served.region())).stream())
+                .anyMatch(part -> part.revision() > served.lastIndex() && LateVerdict.heard(state, part));
     }
 
     /** Why the region may not take the version: regions outside the rollout serve too many others. */
