@@ -67,16 +67,25 @@ final class Evaluator {
 
         Evaluation judged() {
             return attempt(() -> registry.apply(batch, proposal, at))
-                    .map(found -> fits(found) ? found : refused(tooLong(found.entry().orElseThrow().length)))
+                    .map(found -> fitted(found).orElseGet(() -> refused(tooLong(found.entry().orElseThrow().length))))
                     .orElseGet(() -> refused(IMPOSSIBLE));
         }
 
         /** Time always goes on: if what is due cannot be settled together, the first alone; if not even that, it is given up. */
         Evaluation tick() {
             return attempt(() -> registry.apply(batch, proposal, at)).filter(Evaluator::fits)
-                    .or(() -> attempt(() -> registry.tick(batch, proposal, at, 1)).filter(Evaluator::fits))
+                    .or(() -> attempt(() -> registry.tick(batch, proposal, at, 1)).flatMap(this::fitted))
                     .or(() -> attempt(() -> registry.tick(batch, proposal, at, 0)))
                     .orElseGet(() -> refused(IMPOSSIBLE));
+        }
+
+        /** Nobody can shorten what the registry puts together from many reasons, so it does that itself before it refuses. */
+        private Optional<Evaluation> fitted(Evaluation whole) {
+            return fits(whole)
+                    ? Optional.of(whole)
+                    : Registry.shorter(batch, whole.outcome()).stream()
+                            .flatMap(cut -> attempt(() -> registry.evolved(batch, proposal, at, cut)).stream())
+                            .filter(Evaluator::fits).findFirst();
         }
 
         private Optional<Evaluation> attempt(Supplier<Registry.Verdict> verdict) {

@@ -23,6 +23,9 @@ final class Departure {
     private static final int MOST_READY = 100;
     /** A region leaves so many rollouts in one audit entry. */
     private static final int MOST_ROLLOUTS = 25;
+    /** The same counted in events: one for each region of a rollout, since all may leave with it, and {@value #OWN_EVENTS} more. */
+    private static final int MOST_EVENTS = 125;
+    private static final int OWN_EVENTS = 2;
 
     private Departure() {}
 
@@ -30,8 +33,9 @@ final class Departure {
     static void fromRollouts(Unfolding story, Region region, boolean absent, String why) {
         RegistryState state = story.state();
         List<Rollout> rollouts = concerned(state, region);
-        if (FeatureLevel.agreed(state) >= FeatureLevel.LATE_HARM && rollouts.size() > MOST_ROLLOUTS) {
-            rollouts = rollouts.stream().filter(r -> !left(state, r, region, absent)).limit(MOST_ROLLOUTS).toList();
+        int most = atOnce(state, rollouts);
+        if (FeatureLevel.agreed(state) >= FeatureLevel.LATE_HARM && rollouts.size() > most) {
+            rollouts = rollouts.stream().filter(r -> !left(state, r, region, absent)).limit(most).toList();
         }
         for (Rollout rollout : rollouts) {
             state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), region)).ifPresent(part -> {
@@ -41,6 +45,13 @@ final class Departure {
                 leave(story, rollout, part, why);
             });
         }
+    }
+
+    private static int atOnce(RegistryState state, List<Rollout> rollouts) {
+        int widest = rollouts.stream().mapToInt(r -> r.scope().size()).max().orElse(0);
+        return FeatureLevel.agreed(state) < FeatureLevel.REACH
+                ? MOST_ROLLOUTS
+                : Math.min(MOST_ROLLOUTS, MOST_EVENTS / (widest + OWN_EVENTS));
     }
 
     /**

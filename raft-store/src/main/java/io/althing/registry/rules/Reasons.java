@@ -1,5 +1,6 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
@@ -19,6 +20,8 @@ final class Reasons {
     private static final int ESCAPED = 6;
     /** Characters that stay at each end of a reason that keeps growing. */
     private static final int END = 3_000;
+    /** A rollout's reason occurs once, so it keeps so many times as much as a region's. */
+    private static final int OF_ROLLOUT = 8;
 
     private Reasons() {}
 
@@ -29,11 +32,37 @@ final class Reasons {
 
     /** The same for a reason that stays whole below the {@link FeatureLevel}. */
     static String repeated(RegistryState state, String reason, int level) {
-        int room = ROOM / Math.max(1, Regions.all(state).size());
+        return FeatureLevel.agreed(state) < level
+                ? reason
+                : beginning(reason, ROOM / Math.max(1, Regions.all(state).size()));
+    }
+
+    /**
+     * The event with only the beginning of its reason. What rules read of a region's reason stays: its first words, and that it serves nothing.
+     *
+     * @param most bytes of a region's reason
+     */
+    static Event cut(Event event, int most) {
+        return switch (event) {
+            case Event.RegionRolledBack e -> {
+                int end = WayBack.beforeNothing(e.why(), e.region());
+                yield new Event.RegionRolledBack(e.rollout(), e.region(), e.watching(), e.gradual(), e.check(),
+                        beginning(e.why().substring(0, end), most) + e.why().substring(end));
+            }
+            case Event.TargetChanged e ->
+                new Event.TargetChanged(e.model(), e.region(), e.stable(), e.canary(), beginning(e.why(), most));
+            case Event.RolloutMoved e ->
+                new Event.RolloutMoved(e.rollout(), e.state(), beginning(e.why(), OF_ROLLOUT * most));
+            default -> event;
+        };
+    }
+
+    private static String beginning(String reason, int most) {
+        int room = most;
         int end = 0;
         for (int character : reason.codePoints().toArray()) {
             room -= bytes(character);
-            if (room < 0 && FeatureLevel.agreed(state) >= level) {
+            if (room < 0) {
                 return reason.substring(0, end) + "...";
             }
             end += Character.charCount(character);

@@ -25,6 +25,9 @@ import java.util.Optional;
  * neither throws for anything a caller can ask.
  */
 public final class Registry {
+    /** Bytes of a region's reason; the least still holds the words by which {@link LateVerdict} knows a verdict. */
+    private static final List<Integer> EVER_SHORTER = List.of(2_048, 1_024, 512, 256, 128);
+
     private final SignatureCheck signatures;
     private final int level;
 
@@ -56,7 +59,18 @@ public final class Registry {
         return evolved(state, proposal, at, decide(state, proposal, at));
     }
 
-    private Verdict evolved(RegistryState state, Proposal proposal, Applied at, Outcome outcome) {
+    /** The outcome with ever shorter reasons, for one whose audit entry is too long; none if it has no long reason. */
+    public static List<Outcome> shorter(RegistryState state, Outcome outcome) {
+        if (FeatureLevel.agreed(state) < FeatureLevel.REACH || !(outcome instanceof Outcome.Accepted accepted)) {
+            return List.of();
+        }
+        return EVER_SHORTER.stream()
+                .map(most -> DecisionContext.accept(accepted.events().stream().map(e -> Reasons.cut(e, most)).toList()))
+                .filter(cut -> !cut.equals(outcome)).toList();
+    }
+
+    /** Works out what an outcome of the proposal changes. */
+    public Verdict evolved(RegistryState state, Proposal proposal, Applied at, Outcome outcome) {
         return switch (outcome) {
             case Outcome.Accepted accepted -> new Verdict(outcome,
                     evolve(state, accepted.events(), proposal.command().blobs(), at));

@@ -19,6 +19,9 @@ import java.util.Optional;
 
 /** Where a region goes when a version is taken back there. Every rollback, whoever decides it, asks here. */
 final class WayBack {
+    private static final String NOTHING = " serves nothing of ";
+    private static final String NO_OTHER = " now, because it has served no other version that never failed";
+
     private WayBack() {}
 
     /** What a version did to users. */
@@ -79,8 +82,13 @@ final class WayBack {
 
     /** What a reason ends with if the region has no way back. */
     static String nothing(ModelName model, Region region) {
-        return "; " + region + " serves nothing of " + model
-                + " now, because it has served no other version that never failed";
+        return "; " + region + NOTHING + model + NO_OTHER;
+    }
+
+    /** The length of the reason without that ending. */
+    static int beforeNothing(String why, Region region) {
+        int at = why.lastIndexOf("; " + region + NOTHING);
+        return at >= 0 && why.endsWith(NO_OTHER) ? at : why.length();
     }
 
     /** Whether the region served the model before the rollout, and left that without a way back. */
