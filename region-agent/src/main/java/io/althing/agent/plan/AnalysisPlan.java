@@ -84,10 +84,11 @@ final class AnalysisPlan {
 
     /** Whether the analysis holds the region's leader up, as it would an agent that acts alone. */
     static boolean doubts(RegionView.Part part, AnalysisState state) {
+        boolean waived = part.part().phase() == RegionRollout.Phase.CANARY
+                && (letGo(part) || (promotes(part.policy()) && stuck(part, state)));
         return switch (state.finding()) {
             case ROLLBACK, INVALID, PARTIAL -> true;
-            case DOUBTFUL, INCONCLUSIVE -> state.early() == AnalysisState.Finding.DOUBTFUL && !letGo(part)
-                    && !(promotes(part.policy()) && stuck(part, state));
+            case DOUBTFUL, INCONCLUSIVE -> state.early() == AnalysisState.Finding.DOUBTFUL && !waived;
             case NONE, PROMOTE, CONTINUE, NO_DATA -> false;
         };
     }
@@ -175,8 +176,7 @@ final class AnalysisPlan {
 
     /** The version has all traffic and was compared with the one before for as long as the policy wants. */
     private static List<AgentAction> monitored(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
-        boolean over = !now.halted(part.rollout()) && monitoredLongEnough(now, part)
-                && state.finding() != AnalysisState.Finding.ROLLBACK
+        boolean over = monitoringMayEnd(now, part) && state.finding() != AnalysisState.Finding.ROLLBACK
                 && (!comparing(part) || watched(now, state) >= monitoringMillis(part));
         long check = Math.max(state.evidence().check(), part.part().lastCheck() + 1);
         return over
@@ -187,8 +187,9 @@ final class AnalysisPlan {
                 : List.of();
     }
 
-    static boolean monitoredLongEnough(AgentPlan.Situation now, RegionView.Part part) {
-        return part.part().phase() == RegionRollout.Phase.MONITORING && served(now, part, monitoringMillis(part));
+    static boolean monitoringMayEnd(AgentPlan.Situation now, RegionView.Part part) {
+        return part.part().phase() == RegionRollout.Phase.MONITORING && !now.halted(part.rollout())
+                && served(now, part, monitoringMillis(part));
     }
 
     private static long monitoringMillis(RegionView.Part part) {

@@ -91,7 +91,7 @@ public final class RollCallPlan {
                                 && TargetPlan.serves(now, target))
                         .map(target -> new AgentReport.Target(target.model(), target.index())).limit(AgentReport.MOST)
                         .toList(),
-                now.view().rollouts().stream().filter(RollCallPlan::compares)
+                now.view().rollouts().stream().filter(part -> part.rollout().state().analysed())
                         .filter(part -> doubts(now, part)).map(part -> part.rollout().id()).limit(AgentReport.MOST)
                         .toList(),
                 running.stream().filter(id -> local.wentBack(id) && !local.wentBackForLittle(id))
@@ -99,12 +99,12 @@ public final class RollCallPlan {
                 !analyses.isEmpty() && analyses.stream().allMatch(state -> unused(state) || unusedInStep(now, state)));
     }
 
-    /** During a monitoring, doubts keep the leader from voting for the version, but not from ending the monitoring. */
+    /** After the steps, doubts keep the leader from voting for the version, but not from ending a monitoring. */
     private static boolean doubts(AgentPlan.Situation now, RegionView.Part part) {
         Optional<AnalysisState> checked = Optional.ofNullable(now.local().analyses().get(part.rollout().id()))
                 .filter(state -> state.finding() != AnalysisState.Finding.NONE);
         return checked.map(state -> holdsUp(part, state)).orElseGet(() -> stillDoubts(now, part))
-                && (checked.flatMap(SafetyPlan::cause).isPresent() || !AnalysisPlan.monitoredLongEnough(now, part));
+                && (checked.flatMap(SafetyPlan::cause).isPresent() || !AnalysisPlan.monitoringMayEnd(now, part));
     }
 
     /** Only a check ends a doubt, also after a restart. An agent that cannot serve the model takes none. */
