@@ -1,6 +1,7 @@
 package io.althing.agent;
 
 import io.althing.agent.plan.AgentTime;
+import io.althing.canary.StepStart;
 import io.althing.registry.Blob;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
@@ -46,6 +47,8 @@ public final class PrometheusObservations implements Observations {
     private final Set<RolloutId> begun = new HashSet<>();
     private final Set<RolloutId> partial = new HashSet<>();
     private final Map<RolloutId, Scrapes> scrapes = new HashMap<>();
+    /** Models whose canary has all users. The first check after a restart repeats earlier visits of their stable version, which no scrape will show. */
+    private final Set<ModelName> canaryAlone = new HashSet<>();
     private boolean troubled;
 
     /**
@@ -83,6 +86,9 @@ public final class PrometheusObservations implements Observations {
     public void serves(ActualWeights actual) {
         parts.own().serves(actual);
         actual.canary().ifPresent(share -> parts.source().candidate(actual.model(), share.version()));
+        canaryAlone.remove(actual.model());
+        actual.canary().filter(share -> share.live() == StepStart.FULL)
+                .ifPresent(share -> canaryAlone.add(actual.model()));
     }
 
     @Override
@@ -186,7 +192,8 @@ public final class PrometheusObservations implements Observations {
     @Override
     public Optional<Visits> visits(ModelName model, RolloutId rollout) {
         Optional<Visits> own = parts.own().visits(model, rollout);
-        own.ifPresent(visits -> scrapes(rollout).came(visits, parts.clock().now()));
+        own.map(visits -> canaryAlone.contains(model) ? new Visits(Visits.Count.NONE, visits.canary()) : visits)
+                .ifPresent(visits -> scrapes(rollout).came(visits, parts.clock().now()));
         return own;
     }
 

@@ -16,7 +16,6 @@ final class Scrapes {
     private final Lag stable = new Lag();
     private boolean hadRequests;
     private boolean hadSeries;
-    private boolean awaited;
     private boolean gone;
     private boolean mixed;
     private long stepBegan;
@@ -25,9 +24,16 @@ final class Scrapes {
     /** Whether the server counts the answers that the agent sees of one version. */
     private final class Lag {
         private boolean grew;
+        /** Whether the server has counted none since the agent restarted. */
+        private boolean awaited;
         /** The first check with answers since the server last counted any. */
         private Optional<AgentTime> answeredAt = Optional.empty();
         private boolean overdue;
+
+        void counted(long requests) {
+            grew = requests > 0;
+            awaited &= !grew;
+        }
 
         void came(Visits.Count users, AgentTime now) {
             if (grew) {
@@ -46,7 +52,8 @@ final class Scrapes {
 
     /** The canary had requests before the agent started. */
     void resumed() {
-        awaited = true;
+        canary.awaited = true;
+        stable.awaited = true;
     }
 
     void newStep(AgentTime now) {
@@ -62,10 +69,9 @@ final class Scrapes {
      * @param series whether the answer had any series of the canary's requests
      */
     ArmWindows counted(ArmWindows answer, boolean series, AgentTime askedAt) {
-        canary.grew = answer.canary().requests() > 0;
-        stable.grew = answer.stable().requests() > 0;
+        canary.counted(answer.canary().requests());
+        stable.counted(answer.stable().requests());
         hadRequests |= canary.grew;
-        awaited &= !canary.grew;
         gone = hadRequests && !series;
         boolean scraped = series && (!hadSeries || canary.grew || stable.grew);
         hadSeries |= series;
@@ -94,8 +100,9 @@ final class Scrapes {
                     + (gone || canary.overdue ? " the canary's" : " the stable version's")
                     + " latest requests; check that it still gets their samples");
         }
-        return awaited
-                ? Optional.of("Prometheus has counted no request of the canary since the agent started")
+        return canary.awaited || (stable.awaited && stable.answeredAt.isPresent())
+                ? Optional.of("Prometheus has counted no request of the "
+                        + (canary.awaited ? "canary" : "stable version") + " since the agent started")
                 : Optional.empty();
     }
 }

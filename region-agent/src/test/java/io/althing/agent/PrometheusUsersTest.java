@@ -4,6 +4,7 @@ import static io.althing.agent.World.AP;
 import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.agent.plan.AnalysisState;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import java.io.IOException;
@@ -105,5 +106,32 @@ class PrometheusUsersTest extends UsersStory {
         policy(SHORT, BRISK, ERRORS + ", {name: latency_p95, kind: quantile, quantile: 0.95, bad: increase}");
 
         assertThat(world.part(rollsOutFor(6), AP).passed()).isNegative();
+    }
+
+    @Test
+    void a_restart_lets_no_step_pass_while_the_stable_version_is_not_counted() {
+        policy(steps("{setWeight: 25}, {pause: {duration: 6s}}"), BRISK, ERRORS);
+        RolloutId id = rollsOutFor(4);
+        prometheus.countsStable = false;
+        world.station(AP).restart();
+        world.passes(5_000);
+        assertThat(world.part(id, AP).passed()).isNegative();
+
+        prometheus.countsStable = true;
+        world.until("promoted", () -> world.serves(AP, World.V2));
+    }
+
+    @Test
+    void a_monitoring_without_holdback_awaits_no_request_of_the_stable_version_after_a_restart() {
+        policy(SHORT, BRISK, ERRORS, "monitoring: {duration: 1h}");
+        RolloutId id = world.rollout(World.V2, AP);
+        world.until("it monitors", () -> world.part(id, AP).full());
+        world.passes(1_500);
+        world.station(AP).restart();
+        world.passes(2_000);
+        world.sleeps(Scrapes.LATEST);
+        world.passes(2_000);
+        assertThat(world.station(AP).status().analyses().getFirst().state().finding())
+                .isEqualTo(AnalysisState.Finding.PROMOTE);
     }
 }
