@@ -2,6 +2,7 @@ package io.althing.agent;
 
 import io.althing.agent.plan.AnalysisState;
 import io.althing.agent.plan.Gating;
+import io.althing.agent.plan.Texts;
 import io.althing.canary.Arm;
 import io.althing.canary.ArmCounts;
 import io.althing.canary.Check;
@@ -247,7 +248,7 @@ final class Hindrances {
 
     /** Notes a label that was not its prediction, for people. */
     void unequal(Optional<String> example) {
-        unequal = example;
+        unequal = example.map(Texts::whole);
     }
 
     /** Notes the latency above which requests cannot be told apart. */

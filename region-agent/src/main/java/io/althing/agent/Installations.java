@@ -4,6 +4,7 @@ import io.althing.agent.link.RegistryAnswer;
 import io.althing.agent.plan.AgentAction;
 import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.LocalState;
+import io.althing.agent.plan.Texts;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.VersionId;
 import io.althing.serving.ActualWeights;
@@ -269,8 +270,7 @@ final class Installations {
     Map<LocalState.Hosted, String> unservable() {
         AgentTime now = parts.clock().now();
         return present().filter(e -> e.getValue().certain() || e.getValue().attempts().lasting(now))
-                .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().why()
-                        .substring(0, Math.min(MOST_WORDS, e.getValue().why().length()))));
+                .collect(Collectors.toMap(Map.Entry::getKey, e -> Texts.beginning(e.getValue().why(), MOST_WORDS)));
     }
 
     /** Versions that are wanted and failed for a reason that may pass. */

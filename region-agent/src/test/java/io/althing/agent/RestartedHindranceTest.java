@@ -5,6 +5,7 @@ import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Event;
+import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Vote;
 import java.io.IOException;
@@ -56,5 +57,19 @@ class RestartedHindranceTest extends UsersStory {
         world.passes(1_500);
         assertThat(world.events(Event.VoteCast.class)).extracting(cast -> cast.vote().choice())
                 .containsExactly(Vote.Choice.ABSTAIN);
+    }
+
+    @Test
+    void labels_whose_example_is_cut_within_a_character_hold_a_step_up_and_call_a_person() {
+        policy(SHORT, BRISK.replace("20s", "8s"), ERRORS + "," + ACCURACY);
+        users.labelsOfAnotherKind = true;
+        users.otherLabel = "a" + "🐈".repeat(100);
+        RolloutId id = rollsOutFor(6);
+        world.station(AP).restart();
+        world.passes(500);
+        assertThat(world.station(AP).status().analyses().getFirst().state().words()).contains("another kind");
+
+        world.passes(6_500);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);
     }
 }

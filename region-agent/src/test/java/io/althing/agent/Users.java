@@ -32,6 +32,7 @@ final class Users {
     double turnedAway;
     double unlabelled;
     boolean labelsOfAnotherKind;
+    String otherLabel = "cat";
     /** The share who buy, by the version whose answer they got. */
     Map<VersionId, Double> buying = Map.of();
     /** Whether somebody else splits the traffic, and tells the telemetry nothing of it. */
@@ -97,7 +98,7 @@ final class Users {
 
     private Optional<String> label(VersionId version) {
         String digit = random.nextDouble() < accuracy.getOrDefault(version, 1.0) ? "1" : "2";
-        return hits(version, unlabelled) ? Optional.empty() : Optional.of(labelsOfAnotherKind ? "cat" : digit);
+        return hits(version, unlabelled) ? Optional.empty() : Optional.of(labelsOfAnotherKind ? otherLabel : digit);
     }
 
     private boolean hits(VersionId version, double share) {

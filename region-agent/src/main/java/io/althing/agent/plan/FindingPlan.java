@@ -71,7 +71,7 @@ final class FindingPlan {
                 || (part.rollout().state() == Rollout.State.PAUSED && asksPerson(part.policy(), finding))) {
             return List.of();
         }
-        String words = basis.substring(0, Math.min(MOST_WORDS, basis.length()));
+        String words = Texts.beginning(basis, MOST_WORDS);
         return now.tell(
                 Ids.request("finding", part.rollout().id(), now.view().region(), finding.name(), part.revision(),
                         Ids.digest(words)),

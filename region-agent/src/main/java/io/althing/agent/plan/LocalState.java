@@ -155,7 +155,7 @@ public record LocalState(Region region, Optional<PolicyFile.Result.ForRegion> po
     String concern(RolloutId rollout) {
         return outbox.all().stream().map(Outbox.Letter::act)
                 .filter(act -> act.rollout().equals(rollout) && act.cause() == JournalAct.Cause.BROKEN_COMPARISON)
-                .map(act -> act.why().substring(0, Math.min(act.why().length(), MOST_WORDS))).findFirst().orElse("");
+                .map(act -> Texts.beginning(act.why(), MOST_WORDS)).findFirst().orElse("");
     }
 
     /** Whether the registry still has to be told that the region's analysis of the model failed. */
