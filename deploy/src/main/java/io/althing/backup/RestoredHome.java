@@ -49,7 +49,7 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
             drawSecrets();
         }
         List<String> notes = fitCosigners();
-        boolean issues = CertificateAuthority.exists(path.resolve("ca"));
+        boolean issues = CertificateAuthority.canBeOpened(path.resolve("ca"));
         if (issues) {
             var authority = CertificateAuthority.open(path.resolve("ca"), CertificateAuthority.Sources.system());
             if (plan.secrets().isPresent()) {

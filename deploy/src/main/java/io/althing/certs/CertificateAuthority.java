@@ -67,6 +67,11 @@ public final class CertificateAuthority {
         return Files.exists(directory.resolve("authority.pem"));
     }
 
+    /** Whether there is an authority, be it one that lacks only {@code authority.pem}. */
+    public static boolean canBeOpened(Path directory) {
+        return exists(directory) || restIsThere(directory);
+    }
+
     /**
      * Makes a new authority, or completes one of this cluster that lacks only {@code authority.pem}.
      *
@@ -126,7 +131,7 @@ public final class CertificateAuthority {
      * @throws IOException naming the file that is missing or unfit
      */
     public static CertificateAuthority open(Path directory, Sources sources) throws IOException {
-        if (!exists(directory) && !restIsThere(directory)) {
+        if (!canBeOpened(directory)) {
             throw new IOException("there is no authority in " + directory + foreign(directory)
                     .map(file -> ", only " + file.getFileName() + "; certificates of your own PKI are renewed there")
                     .orElse("; `althing certs init " + directory + "` makes one"));

@@ -93,7 +93,7 @@ public final class NewMachine {
         }
         node.remove("transport");
         Path authority = home.path().resolve("ca");
-        if (CertificateAuthority.exists(authority)) {
+        if (CertificateAuthority.canBeOpened(authority)) {
             current(authority).issue(member.node(), member.region(), CertificateAuthority.NODE_LIFE,
                     new NodeDirectory(draft.resolve("tls")));
         } else {

@@ -84,6 +84,14 @@ class NewMachineTest {
     }
 
     @Test
+    void an_authority_whose_certificate_was_moved_away_still_issues() throws Exception {
+        Files.delete(home.path().resolve("ca/authority.pem"));
+
+        assertThat(machine().write()).isEmpty();
+        assertThat(new NodeDirectory(fresh.resolve("tls")).identity().toString()).contains("eu-2");
+    }
+
+    @Test
     void the_endpoints_follow_a_replacement() throws Exception {
         home.move(home.owner(old), FRESH, EnumSet.allOf(MachinePort.class));
         assertThat(Endpoints.read(home.endpoints()).regions()).extracting(region -> region.gateway().getAuthority())
