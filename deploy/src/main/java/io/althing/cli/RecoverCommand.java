@@ -26,6 +26,7 @@ final class RecoverCommand implements Callable<Integer> {
     private static final Duration QUORUM = Duration.ofSeconds(5);
     /** The answer of a rate limit, which says nothing of a quorum. */
     private static final int TOO_MANY = 429;
+    private static final int SERVER_ERRORS = 500;
 
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
@@ -76,7 +77,11 @@ final class RecoverCommand implements Callable<Integer> {
     private Optional<Survivor> survivor(ApiClient node) {
         String region = node.places().getFirst().region();
         try {
-            JsonNode status = node.need(ApiRequest.get("/v1/cluster")).json();
+            ApiResponse answer = node.send(ApiRequest.get("/v1/cluster"));
+            if (answer.errorOfProxy() && answer.status() >= SERVER_ERRORS) {
+                return silent(region);
+            }
+            JsonNode status = answer.orThrow().json();
             Instant heard = Instant.now().minusMillis(status.path("leaderSilenceMillis").asLong());
             ApiResponse withQuorum = node.send(ApiRequest.get("/v1/regions").within(QUORUM));
             if (withQuorum.status() == TOO_MANY) {
@@ -93,8 +98,12 @@ final class RecoverCommand implements Callable<Integer> {
             if (e.exitCode() != ExitCode.UNREACHABLE) {
                 throw e;
             }
-            cluster.progress(region + " does not answer");
-            return Optional.empty();
+            return silent(region);
         }
+    }
+
+    private Optional<Survivor> silent(String region) {
+        cluster.progress(region + " does not answer");
+        return Optional.empty();
     }
 }

@@ -17,6 +17,7 @@ import java.util.Optional;
 public record ApiResponse(String region, int status, HttpHeaders headers, byte[] body, boolean toChange) {
     private static final int FIRST_ERROR = 400;
     private static final int TOO_LONG = 413;
+    private static final int FAILED = 500;
     private static final Duration FRESH = Duration.ofSeconds(1);
 
     /** Whether the region did what was asked. */
@@ -74,10 +75,11 @@ public record ApiResponse(String region, int status, HttpHeaders headers, byte[]
                     ? " takes no request of this size; raise its limit (in nginx, client_max_body_size)"
                     : " answers in place of the node"));
         }
-        // a proxy such as Envoy says 503 also if it lost its node after it had passed the request on
-        return toChange && problem.unavailable() && (document.isEmpty() || errorOfProxy())
-                ? problem.withUnknownOutcome()
-                : problem;
+        // a proxy such as Envoy says 503, and Tyk 500, also if it lost its node after it had passed the request on
+        boolean lostNode = errorOfProxy()
+                ? problem.unavailable() || status == FAILED
+                : problem.unavailable() && document.isEmpty();
+        return toChange && lostNode ? problem.withUnknownOutcome() : problem;
     }
 
     /** A proxy may give its default type to any text. */

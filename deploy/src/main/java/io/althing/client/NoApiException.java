@@ -12,6 +12,7 @@ final class NoApiException extends IOException {
     private static final int FIRST_ERROR = 400;
     private static final int NOT_FOUND = 404;
     private static final Set<Integer> SIGN_IN = Set.of(401, 403);
+    private static final Set<String> OF_GATEWAYS = Set.of("message", "error", "errors", "fault");
 
     private NoApiException(String what) {
         super(what + "; write the API's own address into endpoints.json, or let the proxy pass requests on");
@@ -40,11 +41,11 @@ final class NoApiException extends IOException {
         }
     }
 
-    /** API gateways answer with a {@code message} in JSON; the API's problems have none. */
+    /** API gateways answer in JSON with fields that the API's problems do not have. */
     static boolean isForeign(String type, byte[] body) {
         if (type.startsWith("application/json")) {
             try {
-                return JsonNodes.mapper().readTree(body).has("message");
+                return OF_GATEWAYS.stream().anyMatch(JsonNodes.mapper().readTree(body)::has);
             } catch (IOException notJson) {
                 return true;
             }

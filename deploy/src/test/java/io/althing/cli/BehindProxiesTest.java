@@ -70,18 +70,37 @@ class BehindProxiesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"500, <html>", "429, <html>", "401, " + FakeRegion.UNTYPED, "403, {\"message\": \"Forbidden\"}"})
+    @CsvSource({"500, <html>", "429, <html>", "401, " + FakeRegion.UNTYPED, "403, {\"message\": \"Forbidden\"}",
+            "500, {\"error\": \"There was a problem proxying the request\"}", "429, {\"fault\": {}}"})
     void its_own_error_keeps_no_command_from_the_next_region(int status, String body) {
         String rollback = "POST /v1/models/digits/rollback";
-        us.answer(QUORUM, status, body).answer(rollback, status, body).answer("POST /v1/models", status, body);
+        us.answer(QUORUM, status, body).answer(rollback, status, body).answer("POST /v1/models", status, body)
+                .answer(VERSION, status, body);
         eu.answer(QUORUM, 200, "{}").answer(rollback, 200, "{}").answer("POST /v1/models", 201, "{}");
 
         assertThat(run("rollback", "digits", "--reason=wrong answers")).as(said.toString()).isZero();
         assertThat(us.asked).noneMatch(asked -> asked.line().equals(rollback));
         assertThat(run("model", "create", "digits")).isZero();
 
-        assertThat(run("model", "create", "digits", "--via=us-east")).isEqualTo(ExitCode.REFUSED);
+        assertThat(run("artifact", "list", "digits", "v1", "--via=us-east")).isEqualTo(ExitCode.REFUSED);
         assertThat(said.toString()).contains("HTTP " + status, "a proxy before us-east");
+    }
+
+    @Test
+    void its_refusal_of_a_change_is_told_at_once() {
+        us.answer("POST /v1/models", 429, "<html>");
+
+        assertThat(run("model", "create", "digits", "--via=us-east")).isEqualTo(ExitCode.REFUSED);
+        assertThat(us.asked).hasSize(1);
+    }
+
+    @Test
+    void its_500_leaves_the_outcome_of_a_change_open() {
+        us.answerOnce("POST /v1/models", 500, "<html>").answer("POST /v1/models", 201, "{}");
+        eu.answer("POST /v1/models", 503, "{\"title\": \"No quorum\"}");
+
+        assertThat(run("model", "create", "digits")).as(said.toString()).isZero();
+        assertThat(us.asked.stream().map(FakeRegion.Asked::key).distinct()).hasSize(1);
     }
 
     @ParameterizedTest
@@ -184,6 +203,18 @@ class BehindProxiesTest {
         assertThat(run("recover", dir.resolve("backups").toString(), "--into=" + dir.resolve("new"), "--reason=lost",
                 "--new-secrets", "--seed=us-1.us-east@127.0.0.1:7700", "--via=us-east")).isEqualTo(ExitCode.REFUSED);
         assertThat(us.asked).hasSize(2);
+    }
+
+    @Test
+    void its_500_for_a_lost_node_does_not_keep_recover_from_the_survivor() {
+        us.answer("GET /v1/cluster", 500, "<html>");
+        eu.answer("GET /v1/cluster", 200, "{}").answer("GET /v1/regions", 503, "{\"title\": \"No quorum\"}");
+
+        run("recover", dir.resolve("backups").toString(), "--into=" + dir.resolve("new"), "--reason=lost",
+                "--new-secrets", "--seed=us-1.us-east@127.0.0.1:7700");
+
+        assertThat(said.toString()).contains("us-east does not answer");
+        assertThat(eu.asked).anyMatch(asked -> asked.line().equals("GET /v1/cluster/state?consistency=local"));
     }
 
     @ParameterizedTest
