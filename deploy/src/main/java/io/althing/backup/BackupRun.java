@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiClient;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
+import io.althing.client.RateLimit;
 import io.althing.client.UserError;
 import io.althing.codec.RecordJson;
 import io.althing.registry.Sha256;
@@ -84,7 +85,8 @@ public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock)
         var tried = new StringBuilder();
         for (ApiClient.Place place : survivor.map(cluster::only).orElse(cluster).places()) {
             Optional<String> failure = fetch(place,
-                    StateResource.PATH + (survivor.isPresent() ? "?consistency=local" : ""), into);
+                    StateResource.PATH + (survivor.isPresent() ? "?consistency=local" : ""), into)
+                    .map(error -> why(place, error));
             if (failure.isEmpty()) {
                 return place.region();
             }
@@ -117,12 +119,13 @@ public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock)
                 .sorted(Comparator.comparing(NamedFile::kept).reversed()).toList();
         long kept = lacking.stream().filter(NamedFile::kept).count();
         List<ApiClient.Place> sources = new ArrayList<>(cluster.places());
+        var limit = new RateLimit();
         long copied = 0;
         for (int i = 0; i < lacking.size(); i++) {
             NamedFile file = lacking.get(i);
             Consumer<String> progress = file.kept() ? backups.progress() : line -> {};
             progress.accept("copying " + (i + 1) + " of " + kept + ": " + file.use());
-            if (fetchArtifact(sources, file, part, progress)) {
+            if (fetchArtifact(sources, file, part, progress, limit)) {
                 stored.put(file.digest().value(), Files.size(part));
                 backups.storage().move(part, file.name());
                 copied++;
@@ -132,29 +135,41 @@ public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock)
     }
 
     /** A source that fails goes to the end of the list. */
-    private boolean fetchArtifact(List<ApiClient.Place> sources, NamedFile file, Path into, Consumer<String> progress)
-            throws IOException {
-        for (int tries = 0; tries < sources.size(); tries++) {
-            Optional<String> failure = fetch(sources.getFirst(), "/v1/artifacts/" + file.digest(), into);
-            if (failure.isEmpty() && digest(into).equals(file.digest())) {
-                return true;
+    private boolean fetchArtifact(List<ApiClient.Place> sources, NamedFile file, Path into, Consumer<String> progress,
+            RateLimit limit) throws IOException {
+        for (int repeats = 0;; repeats++) {
+            Optional<UserError> limited = Optional.empty();
+            for (int tries = 0; tries < sources.size(); tries++) {
+                ApiClient.Place source = sources.getFirst();
+                Optional<UserError> failure = fetch(source, "/v1/artifacts/" + file.digest(), into);
+                if (failure.isEmpty() && digest(into).equals(file.digest())) {
+                    return true;
+                }
+                limited = limited.or(() -> failure.filter(RateLimit.Reached.class::isInstance));
+                progress.accept("  "
+                        + failure.map(error -> why(source, error)).orElse(source.region() + " has a damaged copy"));
+                Collections.rotate(sources, -1);
             }
-            progress.accept("  " + failure.orElse(sources.getFirst().region() + " has a damaged copy"));
-            Collections.rotate(sources, -1);
+            if (!file.kept() || limited.isEmpty() || !limit.waits(repeats, limited.get())) {
+                return false;
+            }
         }
-        return false;
     }
 
     /** Why it failed, if it did. */
-    private Optional<String> fetch(ApiClient.Place place, String path, Path into) throws IOException {
+    private Optional<UserError> fetch(ApiClient.Place place, String path, Path into) throws IOException {
         Files.deleteIfExists(into);
         try {
             cluster.asking(List.of(place)).fetch(path, into, PAUSE_BYTES);
             return Optional.empty();
         } catch (UserError e) {
-            return Optional.of(e.text().lines().toList().getLast().strip()
-                    .replace(ConnectException.class.getName(), "nobody listens at " + place.api()));
+            return Optional.of(e);
         }
+    }
+
+    private static String why(ApiClient.Place place, UserError failure) {
+        return failure.text().lines().toList().getLast().strip().replace(ConnectException.class.getName(),
+                "nobody listens at " + place.api());
     }
 
     private static Sha256 digest(Path file) throws IOException {

@@ -7,6 +7,7 @@ import io.althing.client.ApiRequest;
 import io.althing.client.ArtifactFile;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
+import io.althing.client.RateLimit;
 import io.althing.client.TextTable;
 import io.althing.client.Trouble;
 import io.althing.client.UserError;
@@ -69,13 +70,27 @@ final class ArtifactCommands {
             for (JsonNode file : files) {
                 Arriving next = prepare(place(Views.text(file, "name"), directory));
                 all.add(next);
-                String digest = Views.text(file, "digest");
-                client.fetch("/v1/artifacts/" + digest, next.part(), file.path("size").asLong(),
-                        arrived -> ArtifactFile.of(arrived).digest().equals(digest));
+                download(client, file, next.part());
             }
             all.forEach(ArtifactCommands::move);
         } finally {
             all.forEach(left -> left.part().toFile().delete());
+        }
+    }
+
+    private static void download(ApiClient client, JsonNode file, Path into) {
+        String digest = Views.text(file, "digest");
+        var limit = new RateLimit();
+        for (int repeats = 0;; repeats++) {
+            try {
+                client.fetch("/v1/artifacts/" + digest, into, file.path("size").asLong(),
+                        arrived -> ArtifactFile.of(arrived).digest().equals(digest));
+                return;
+            } catch (UserError e) {
+                if (!limit.waits(repeats, e)) {
+                    throw e;
+                }
+            }
         }
     }
 

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -334,6 +335,7 @@ public final class ApiClient {
     public void fetch(String path, Path into, long size, Predicate<Path> whole) {
         StringBuilder tried = new StringBuilder();
         boolean refused = false;
+        List<Duration> pauses = new ArrayList<>();
         Duration patience = ApiRequest.patience(size);
         for (Place place : order) {
             HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(place.api() + path))
@@ -348,6 +350,7 @@ public final class ApiClient {
                 if (given && whole.test(into)) {
                     return;
                 }
+                RateLimit.pause(answer.statusCode(), answer.headers()).ifPresent(pauses::add);
                 refused |= given || (type.contains("json") && !UNAVAILABLE.contains(answer.statusCode()));
                 tried.append("\n  ").append(place.region())
                         .append(given ? ": it arrived damaged" : " answers " + answer.statusCode())
@@ -360,7 +363,9 @@ public final class ApiClient {
                 tried.append("\n  interrupted");
             }
         }
-        throw new UserError(refused ? ExitCode.REFUSED : ExitCode.UNREACHABLE, "no region gives this file:" + tried);
+        int exit = refused ? ExitCode.REFUSED : ExitCode.UNREACHABLE;
+        String why = "no region gives this file:" + tried;
+        throw pauses.isEmpty() ? new UserError(exit, why) : new RateLimit.Reached(exit, why, Collections.min(pauses));
     }
 
     /** A place's audit log. */

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class AuditOfRegionsTest {
@@ -66,9 +69,27 @@ class AuditOfRegionsTest {
     private static void answer(Site site, String path, int status, byte[] body) {
         site.server().createContext(path, exchange -> {
             exchange.getResponseHeaders().set("Content-Type", "application/json");
+            exchange.getResponseHeaders().set("Retry-After", "0");
             exchange.sendResponseHeaders(status, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
+        });
+    }
+
+    /** Lets the first request pass, then each third. */
+    private static void limit(Site site, String path, int status, Function<String, Path> files) {
+        var requests = new AtomicInteger();
+        site.server().createContext(path, exchange -> {
+            try (exchange) {
+                if (requests.getAndIncrement() % 3 == 0) {
+                    byte[] body = Files.readAllBytes(files.apply(exchange.getRequestURI().getPath()));
+                    exchange.sendResponseHeaders(200, body.length);
+                    exchange.getResponseBody().write(body);
+                } else {
+                    exchange.getResponseHeaders().set("Retry-After", "0");
+                    exchange.sendResponseHeaders(status, -1);
+                }
+            }
         });
     }
 
@@ -102,6 +123,21 @@ class AuditOfRegionsTest {
         Files.writeString(home.resolve("whole/blobs/" + Sha256.of(BLOB)), "damaged");
         assertThat(audit("export", "--format", "bundle", "--dir", at("whole"), "--out", at("again"))).isZero();
         assertThat(said.toString()).contains("warning: 1 of the blobs");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {429, 503})
+    void an_export_waits_for_a_rate_limit(int status) throws IOException {
+        AuditLog log = entries(2, "digits");
+        log.append(Json.object(Map.of("blobs", Json.array(List.of(Json.string(Sha256.of(BLOB).value()))))));
+        Path blob = Files.write(home.resolve("blob"), BLOB);
+        Site site = region("us-east", log);
+        site.server().removeContext("/audit/");
+        limit(site, "/", status,
+                path -> path.startsWith("/v1/") ? blob : home.resolve(path.replace("/audit/", "us-east/")));
+
+        assertThat(audit("export", "--format", "bundle", "--out", at("whole"))).as(said.toString()).isZero();
+        assertThat(home.resolve("whole/blobs/" + Sha256.of(BLOB))).hasBinaryContent(BLOB);
     }
 
     @Test

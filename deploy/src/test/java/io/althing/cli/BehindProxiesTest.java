@@ -196,6 +196,26 @@ class BehindProxiesTest {
         assertThat(us.asked).hasSize(1);
     }
 
+    @ParameterizedTest
+    @CsvSource({"429", "503"})
+    void a_download_waits_for_its_rate_limit(int status) {
+        us.answer(VERSION, 200, files).answerOnce("GET " + artifact, status, "<html>").answer("GET " + artifact, 200,
+                "weights");
+
+        assertThat(run("artifact", "get", "digits", "v1", dir.toString())).as(said.toString()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 6", "3600, 1"})
+    void a_download_gives_up_at_a_rate_limit_that_lasts(long retryAfter, int requests) {
+        us.retryAfterSeconds = retryAfter;
+        us.answer(VERSION, 200, files).answer("GET " + artifact, 429, "<html>");
+
+        assertThat(run("artifact", "get", "digits", "v1", dir.toString(), "--via=us-east"))
+                .isEqualTo(ExitCode.UNREACHABLE);
+        assertThat(us.asked).filteredOn(asked -> asked.line().endsWith(artifact)).hasSize(requests);
+    }
+
     @Test
     void its_rate_limit_is_not_taken_for_a_lost_quorum() {
         us.answer("GET /v1/cluster", 200, "{}").answer("GET /v1/regions", 429, "<html>");

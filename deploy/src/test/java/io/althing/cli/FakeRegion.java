@@ -31,6 +31,7 @@ final class FakeRegion implements AutoCloseable {
     final String name;
     /** How old it says its answers are. */
     volatile long stalenessMillis;
+    volatile long retryAfterSeconds;
 
     /** One request as it came. */
     record Asked(String line, String key, String ifMatch, String authorization, String body) {}
@@ -83,6 +84,7 @@ final class FakeRegion implements AutoCloseable {
                         reply.json().startsWith("<html>") ? "text/html" : "application/json");
             }
             exchange.getResponseHeaders().set("Althing-Staleness-Ms", Long.toString(stalenessMillis));
+            exchange.getResponseHeaders().set("Retry-After", Long.toString(retryAfterSeconds));
             exchange.sendResponseHeaders(reply.status(), bytes.length);
             exchange.getResponseBody().write(bytes);
         }

@@ -13,6 +13,7 @@ import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
+import io.althing.client.RateLimit;
 import io.althing.client.UserError;
 import io.althing.registry.Sha256;
 import java.io.IOException;
@@ -168,8 +169,10 @@ final class ExportCommand implements Callable<Integer> {
             return BlobSource.NONE;
         }
         ApiClient client = cluster.reader().first(log.name());
+        var limit = new RateLimit();
         return digest -> {
-            ApiResponse answer = client.send(ApiRequest.get("/v1/blobs/" + digest + "?consistency=local"));
+            ApiResponse answer = limit
+                    .answer(() -> client.send(ApiRequest.get("/v1/blobs/" + digest + "?consistency=local")));
             if (!answer.ok() && !NOT_GIVEN.contains(answer.status())) {
                 throw new IOException("blob " + digest + ": " + answer.region() + " answered " + answer.status());
             }

@@ -1,0 +1,80 @@
+package io.althing.client;
+
+import java.io.IOException;
+import java.net.http.HttpHeaders;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Lets a reader of many files wait for a rate limit. Once waiting has not helped it waits no more: a proxy without its node may answer 503, too.
+ * Thread-safe.
+ */
+public final class RateLimit {
+    private static final int REPEATS = 5;
+    private static final Duration USUAL = Duration.ofSeconds(1);
+    private static final Duration LONGEST = Duration.ofMinutes(1);
+    private static final int TOO_MANY = 429;
+    /** What nginx answers at its limit, unless told otherwise. */
+    private static final int UNAVAILABLE = 503;
+
+    private volatile boolean hopeless;
+
+    /** No region gave a file, and one may give it after a pause. */
+    public static final class Reached extends UserError {
+        private static final long serialVersionUID = 1L;
+
+        private final Duration pause;
+
+        Reached(int exitCode, String message, Duration pause) {
+            super(exitCode, message);
+            this.pause = pause;
+        }
+    }
+
+    /** A request that may be repeated. */
+    @FunctionalInterface
+    public interface Read {
+        ApiResponse send() throws IOException;
+    }
+
+    /** How long to wait after an answer; empty if it is not that of a rate limit. */
+    static Optional<Duration> pause(int status, HttpHeaders headers) {
+        if (status != TOO_MANY && (status != UNAVAILABLE || headers.firstValue("Althing-Region").isPresent())) {
+            return Optional.empty();
+        }
+        return Optional.of(headers.firstValue("Retry-After").filter(seconds -> seconds.matches("[0-9]{1,18}"))
+                .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds))).orElse(USUAL));
+    }
+
+    /** The first answer that is not the limit's, or else the last. */
+    public ApiResponse answer(Read read) throws IOException {
+        for (int repeats = 0;; repeats++) {
+            ApiResponse answer = read.send();
+            Optional<Duration> pause = pause(answer.status(), answer.headers());
+            if (pause.isEmpty() || !waits(repeats, pause.get())) {
+                return answer;
+            }
+        }
+    }
+
+    /** Waits if the download is worth another try, and says whether it is. */
+    public boolean waits(int repeats, UserError failure) {
+        return failure instanceof Reached limit && waits(repeats, limit.pause);
+    }
+
+    private boolean waits(int repeats, Duration pause) {
+        if (repeats >= REPEATS) {
+            hopeless = true;
+        }
+        if (hopeless || pause.compareTo(LONGEST) > 0) {
+            return false;
+        }
+        try {
+            Thread.sleep(pause);
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+}
