@@ -1,5 +1,6 @@
 package io.althing.codec;
 
+import io.althing.registry.Texts;
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
 
@@ -22,7 +23,7 @@ final class Decimals {
     /** @throws IllegalArgumentException if the text is not digits, optionally with a sign and a decimal point, at most 100 in all */
     static BigDecimal read(String text) {
         if (text.length() > MAX_DIGITS + 3 || !SHAPE.matcher(text).matches()) {
-            throw new IllegalArgumentException("'" + (text.length() > 40 ? text.substring(0, 40) + "…" : text)
+            throw new IllegalArgumentException("'" + (text.length() > 40 ? Texts.beginning(text, 40) + "…" : text)
                     + "' is not a decimal number such as 0.05, without exponent and at most " + MAX_DIGITS + " digits");
         }
         return new BigDecimal(text);

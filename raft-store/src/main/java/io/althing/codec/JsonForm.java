@@ -9,6 +9,7 @@ import io.althing.audit.json.Json.JString;
 import io.althing.audit.json.JsonOutput;
 import io.althing.codec.RecordJson.Problem;
 import io.althing.codec.RecordJson.Reading;
+import io.althing.registry.Texts;
 import java.util.function.Function;
 
 /** How values of one type check in JSON. */
@@ -146,6 +147,6 @@ interface JsonForm {
     }
 
     static String shortened(String text) {
-        return text.length() <= 60 ? text : text.substring(0, 60) + "…";
+        return text.length() <= 60 ? text : Texts.beginning(text, 60) + "…";
     }
 }

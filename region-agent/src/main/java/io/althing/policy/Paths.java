@@ -2,6 +2,7 @@ package io.althing.policy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.althing.registry.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -57,6 +58,6 @@ final class Paths {
             return "";
         }
         String text = node.isTextual() ? node.textValue() : node.toString();
-        return text.length() <= SHOWN ? text : text.substring(0, SHOWN - 1) + "…";
+        return text.length() <= SHOWN ? text : Texts.beginning(text, SHOWN - 1) + "…";
     }
 }

@@ -1,5 +1,6 @@
 package io.althing.serving;
 
+import io.althing.registry.Texts;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -54,7 +55,7 @@ public enum LabelMatch {
             return plain;
         }
         try {
-            return plain.substring(0, BEGINNING) + "#" + HexFormat.of()
+            return Texts.beginning(plain, BEGINNING) + "#" + HexFormat.of()
                     .formatHex(MessageDigest.getInstance("SHA-256").digest(plain.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java has SHA-256", e);
@@ -67,7 +68,7 @@ public enum LabelMatch {
     }
 
     private static String shown(String text) {
-        return text.length() <= BEGINNING ? text : text.substring(0, BEGINNING) + "…";
+        return text.length() <= BEGINNING ? text : Texts.beginning(text, BEGINNING) + "…";
     }
 
     /** Compares the two. */

@@ -2,6 +2,7 @@ package io.althing.serving;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.althing.registry.Texts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
@@ -14,7 +15,7 @@ final class UpstreamErrors {
 
     static String in(byte[] body) {
         String text = sentence(body).strip();
-        return text.isEmpty() ? "no reason given" : text.substring(0, Math.min(LONGEST, text.length()));
+        return text.isEmpty() ? "no reason given" : Texts.beginning(text, LONGEST);
     }
 
     private static String sentence(byte[] body) {

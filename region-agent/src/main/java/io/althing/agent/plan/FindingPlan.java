@@ -6,6 +6,7 @@ import io.althing.registry.Finding;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
+import io.althing.registry.Texts;
 import io.althing.registry.rules.RegionView;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.althing.agent.plan;
 
+import io.althing.registry.Texts;
 import io.althing.serving.FenceStore;
 import java.util.List;
 import io.althing.registry.RegionPolicy;

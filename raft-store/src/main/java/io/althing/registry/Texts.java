@@ -1,4 +1,4 @@
-package io.althing.agent.plan;
+package io.althing.registry;
 
 import java.util.stream.Collectors;
 
