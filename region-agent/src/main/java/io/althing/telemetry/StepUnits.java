@@ -217,6 +217,11 @@ final class StepUnits {
         countsFrom = OptionalLong.of(now);
     }
 
+    /** Whether a step has begun or was resumed. Else the units are of late reports, and no analysis will have them forgotten. */
+    synchronized boolean analysed() {
+        return countsFrom.isPresent();
+    }
+
     synchronized void checked(long now) {
         if (countsFrom.isPresent() && now - countsFrom.getAsLong() < 0) {
             countsFrom = OptionalLong.of(now);

@@ -104,8 +104,9 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
     public void serves(ActualWeights actual) {
         ActualWeights before = served.put(actual.model(), actual);
         actual.canary().ifPresent(share -> {
-            units.keySet().removeIf(
-                    trial -> trial.model().equals(actual.model()) && !trial.rollout().equals(share.rollout()));
+            // a router that has restarted may show an earlier canary in the middle of a step
+            units.entrySet().removeIf(own -> own.getKey().model().equals(actual.model())
+                    && !own.getKey().rollout().equals(share.rollout()) && !own.getValue().analysed());
             units(actual.model(), share.rollout()).visits.crossings.split(share, now());
         });
         if (before != null && before.stable().isPresent() && !before.stable().equals(actual.stable())) {

@@ -12,6 +12,7 @@ import io.althing.serving.ArmKey;
 import io.althing.serving.CanaryShare;
 import io.althing.serving.TrafficSplit.Cause;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -37,5 +38,21 @@ class LateReportsTest {
                 Optional.of(new CanaryShare(NEXT, new VersionId("v3"), 500, "salt")), Optional.empty()));
 
         assertThat(telemetry.units(DIGITS, ENDED)).isNotSameAs(late);
+    }
+
+    @Test
+    void a_user_counts_once_in_a_step_in_which_the_router_restarts_with_an_earlier_canary() {
+        var telemetry = new Telemetry(new FeedbackJoin.Settings(Duration.ofSeconds(1), 100), () -> 0);
+        telemetry.newStep(DIGITS, NEXT);
+
+        for (RolloutId shown : List.of(NEXT, ENDED, NEXT)) {
+            telemetry.serves(new ActualWeights(DIGITS, 1, Optional.of(V1),
+                    Optional.of(new CanaryShare(shown, new VersionId("v3"), 500, "salt")), Optional.empty()));
+            telemetry.arm(new ArmKey(DIGITS, V1, Optional.of(shown), Optional.of(Arm.STABLE))).answered(
+                    new Answered("r-1", "ann", Cause.BUCKET, false, 1, Optional.of(V1), Optional.empty(),
+                            Optional.empty()));
+        }
+
+        assertThat(telemetry.drain(DIGITS, NEXT).stable().requests()).isOne();
     }
 }
