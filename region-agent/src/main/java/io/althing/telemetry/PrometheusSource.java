@@ -375,8 +375,10 @@ public final class PrometheusSource implements MetricSource {
             }
             return answer;
         } catch (JsonProcessingException e) {
-            throw failure(query, "it answered " + response.statusCode()
-                    + " without JSON; check that the address is a Prometheus server's");
+            throw failure(query, "it answered " + response.statusCode() + " without JSON; "
+                    + (response.statusCode() == 429 || response.statusCode() >= 500
+                            ? "the server may be starting, down or over a limit"
+                            : "check that the address is a Prometheus server's"));
         }
     }
 

@@ -193,6 +193,23 @@ class PrometheusSourceTest {
     }
 
     @Test
+    void a_server_that_starts_is_not_taken_for_a_wrong_address() throws Exception {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(503, 0);
+            exchange.getResponseBody().write("Service Unavailable".getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        server.start();
+        try {
+            PrometheusSource source = source(URI.create("http://127.0.0.1:" + server.getAddress().getPort()));
+            assertThatThrownBy(() -> source.drain(MODEL, ROLLOUT)).hasMessageContaining("may be starting");
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
     void a_process_that_freezes_within_its_answer_holds_up_no_check() throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
