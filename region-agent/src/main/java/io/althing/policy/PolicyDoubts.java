@@ -1,5 +1,6 @@
 package io.althing.policy;
 
+import io.althing.canary.StepStart;
 import io.althing.registry.Boundary;
 import io.althing.registry.MetricNames;
 import io.althing.registry.MetricRule;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 public final class PolicyDoubts {
     private static final BigDecimal HALF = new BigDecimal("0.5");
     private static final BigDecimal TENTH = new BigDecimal("0.1");
+    private static final BigDecimal QUARTER = new BigDecimal("0.25");
     private static final Duration YEAR = Duration.ofDays(365);
     private static final int MOST_WINDOWS = 2_000;
     private static final Pattern PERCENTILE = Pattern.compile("latency_p([1-9][0-9]|99[0-9]{1,2})");
@@ -35,7 +37,8 @@ public final class PolicyDoubts {
         Stream<String> metrics = policies.stream()
                 .flatMap(policy -> policy.analysis().metrics().stream().flatMap(rule -> Stream
                         .of(percent(rule), availability(rule), latency(rule), percentile(rule), noMargin(rule),
-                                beyondCap(rule), withinCap(rule), mistakes(rule), tooLate(policy, rule))
+                                beyondCap(rule), withinCap(rule), mistakes(rule), tooLate(policy, rule),
+                                lossAsRatio(rule), onlyCopies(policy, rule))
                         .flatMap(Function.identity())));
         Stream<String> overrides = policies.stream().flatMap(policy -> policy.testers().stream())
                 .flatMap(PolicyDoubts::unsendable);
@@ -124,6 +127,26 @@ public final class PolicyDoubts {
                 }).map(bound -> "the promoteWithin of " + rule.name() + " lets no version pass that is only as good as"
                         + " stable; to allow a fifth "
                         + (more ? "more write {ratio: 1.2}" : "less write {ratio: 0.8}"));
+    }
+
+    private static Stream<String> lossAsRatio(MetricRule rule) {
+        return Stream.of(rule.rollbackBeyond(), rule.promoteWithin()).flatMap(Optional::stream)
+                .filter(bound -> rule.bad() == MetricRule.Bad.DECREASE && bound instanceof Boundary.Ratio
+                        && bound.value().compareTo(QUARTER) <= 0)
+                .map(bound -> rule.name() + " may fall to " + bound.value().toPlainString()
+                        + " times stable's value; to let it fall by that share write {ratio: "
+                        + BigDecimal.ONE.subtract(bound.value()).toPlainString() + "}");
+    }
+
+    private static Stream<String> onlyCopies(RegionPolicy policy, MetricRule rule) {
+        List<RegionPolicy.Step> compared = policy.steps().stream()
+                .filter(step -> step.basisPoints() > 0 && step.basisPoints() < StepStart.FULL).toList();
+        return !compared.isEmpty() && compared.stream().allMatch(RegionPolicy.Step.Mirror.class::isInstance)
+                && MetricNames.source(rule) == MetricNames.Source.BUSINESS && rule.promoteWithin().isPresent()
+                && AnalysisSettings.decides(policy, rule)
+                        ? Stream.of("copies of requests cannot prove the promoteWithin of " + rule.name()
+                                + "; add a setWeight below 100, or leave it to a person by {pause: {}}")
+                        : Stream.empty();
     }
 
     private static Stream<String> percent(MetricRule rule) {

@@ -32,6 +32,8 @@ class PolicyDoubtsTest {
             {name: revenue, kind: mean, cap: 5, bad: decrease, promoteWithin: {absolute: 10}} | write a smaller promoteWithin
             {name: bought, kind: rate, bad: decrease, promoteWithin: {relative: 0}} | write {ratio: 0.8}
             {name: bought, kind: rate, bad: decrease, promoteWithin: {relative: 0.02}, labelWindow: 24h} | make maxDuration longer
+            {name: bought, kind: rate, bad: decrease, promoteWithin: {ratio: 0.02}} | write {ratio: 0.98}
+            {name: bought, kind: rate, bad: decrease, rollbackBeyond: {ratio: 0.2}} | write {ratio: 0.8}
             """)
     void a_metric_that_cannot_do_what_is_meant_gets_a_warning(String metric, String advice) {
         assertThat(doubts("{analysis: {metrics: [" + metric + "]}}")).singleElement().asString().endsWith(advice);
@@ -45,6 +47,18 @@ class PolicyDoubtsTest {
     void a_requirement_that_points_the_wrong_way_gets_a_warning(String require, String advice) {
         assertThat(doubts("{validation: {dataset: " + "a".repeat(64) + ", require: " + require + "}}")).singleElement()
                 .asString().endsWith(advice);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {mirror: 50}, {pause: {duration: 1h}}, {setWeight: 100} | 1
+            {mirror: 50}, {pause: {}}, {setWeight: 100} | 0
+            {mirror: 50}, {setWeight: 5}, {setWeight: 100} | 0
+            {setWeight: 100} | 0
+            """)
+    void a_business_metric_that_only_copies_could_prove_gets_a_warning(String steps, int warnings) {
+        assertThat(doubts("{strategy: {canary: {steps: [" + steps + "]}}, analysis: {metrics: ["
+                + "{name: bought, kind: rate, bad: decrease, promoteWithin: {absolute: 0.02}}]}}")).hasSize(warnings);
     }
 
     @Test
