@@ -14,11 +14,13 @@ import io.althing.registry.rules.PolicyRanges;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.DoubleToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -107,15 +109,22 @@ public record AnalysisForecast(Map<Integer, Duration> steps, List<Metric> metric
                     + (goesOn ? ", and the rollout then goes on without a result" : "")
                     + "; make maxDuration longer or the first weights larger");
         }
-        long shortest = steps.keySet().stream().mapToLong(step -> Policies.pauseAfter(policy, step))
-                .filter(pause -> pause > 0).min().orElse(Long.MAX_VALUE);
         analysis.metrics().stream().filter(rule -> AnalysisSettings.decides(policy, rule))
-                .filter(rule -> rule.labelWindowMillis().filter(window -> window >= shortest).isPresent())
-                .forEach(rule -> warnings.add(rule.name() + " is known only after "
-                        + PolicyRanges.duration(rule.labelWindowMillis().orElse(0L))
-                        + " (labelWindow), but a step may end after " + PolicyRanges.duration(shortest)
-                        + "; make its pause longer than labelWindow"));
+                .flatMap(rule -> outrun(policy, rule)).forEach(warnings::add);
         return warnings;
+    }
+
+    /** A warning if a step that judges the metric may end before its first label is due. */
+    private Stream<String> outrun(RegionPolicy policy, MetricRule rule) {
+        long shortest = steps.keySet().stream().filter(step -> Policies.weightAt(policy, step) < StepStart.FULL)
+                .filter(step -> ExpectedUsers.delay(rule, policy.steps().get(step) instanceof RegionPolicy.Step.Mirror)
+                        .isPresent())
+                .filter(step -> Policies.pauseAfter(policy, step) > 0 || !Policies.waitsForPerson(policy, step))
+                .mapToLong(step -> Policies.pauseAfter(policy, step)).min().orElse(Long.MAX_VALUE);
+        return rule.labelWindowMillis().stream().filter(window -> window >= shortest)
+                .map(window -> rule.name() + " is known only after " + PolicyRanges.duration(window)
+                        + " (labelWindow), but a step may end after " + PolicyRanges.duration(shortest)
+                        + "; make its pause longer than labelWindow");
     }
 
     private static boolean tooLate(Optional<Duration> time, RegionPolicy policy) {
@@ -155,6 +164,8 @@ public record AnalysisForecast(Map<Integer, Duration> steps, List<Metric> metric
         private Optional<Duration> promotable = Optional.empty();
         private Optional<Duration> failed = Optional.empty();
         private Duration now = Duration.ZERO;
+        /** A step has waited for its labels; later ones also count those of the step before. */
+        private boolean labelled;
 
         /** @param worse the metric in which the canary does harm; empty if it is as good as stable */
         Run(RegionPolicy policy, double usersPerSecond, Optional<MetricRule> worse) {
@@ -183,20 +194,32 @@ public record AnalysisForecast(Map<Integer, Duration> steps, List<Metric> metric
         /** Whether the canary gets on from the step. */
         private boolean stay(int step) {
             Duration since = now;
-            Duration pause = Duration.ofMillis(Policies.pauseAfter(policy, step));
+            Duration ends = since.plusMillis(Policies.pauseAfter(policy, step));
             int weight = Policies.weightAt(policy, step);
             boolean copies = policy.steps().get(step) instanceof RegionPolicy.Step.Mirror;
+            Optional<Duration> delay = delay(copies);
             analysis.beginStep(new StepStart(step, weight, Instant.EPOCH.plus(now)));
             while (now.compareTo(LONGEST) < 0 && failed.isEmpty()) {
-                Check check = check(weight / (double) StepStart.FULL, copies, since.plus(pause));
+                Check check = check(weight / (double) StepStart.FULL, copies, ends);
                 boolean enough = Math.min(check.totals().stepCanary(), check.totals().stepStable()) >= policy.analysis()
                         .minSampleSize();
-                if (now.minus(since).compareTo(pause) >= 0 && enough && mayLeave(step)) {
+                if (enough && !labelled && delay.isPresent()) {
+                    labelled = true;
+                    ends = Collections.max(List.of(ends, now.plus(delay.get())));
+                }
+                if (now.compareTo(ends) >= 0 && enough && mayLeave(step)) {
                     steps.put(step, now.minus(since));
                     return true;
                 }
             }
             return false;
+        }
+
+        /** How long after their requests users count for the size of a step; empty if a metric counts them at once. */
+        private Optional<Duration> delay(boolean copies) {
+            return policy.analysis().metrics().stream().filter(rule -> rule.mode() != MetricRule.Mode.DRY_RUN)
+                    .map(rule -> ExpectedUsers.delay(rule, copies).orElse(Duration.ZERO)).min(Duration::compareTo)
+                    .filter(Duration::isPositive);
         }
 
         private boolean mayLeave(int step) {
@@ -210,14 +233,16 @@ public record AnalysisForecast(Map<Integer, Duration> steps, List<Metric> metric
         private Check check(double share, boolean copies, Duration pauseEnds) {
             Duration later = now.plusMillis(Math.max(policy.analysis().intervalMillis(), now.toMillis() / CHECKS));
             Duration next = now.compareTo(pauseEnds) < 0 && later.compareTo(pauseEnds) > 0 ? pauseEnds : later;
-            long canary = arrivals(share, next) - arrivals(share, now);
-            long stable = arrivals(1 - share, next) - arrivals(1 - share, now);
-            ofCanary.forEach(shown -> shown.arrive(analysis, canary, copies));
-            ofStable.forEach(shown -> shown.arrive(analysis, stable, copies));
+            ofCanary.forEach(shown -> shown.arrive(analysis, usersPerSecond, until(next, share), copies));
+            ofStable.forEach(shown -> shown.arrive(analysis, usersPerSecond, until(next, 1 - share), copies));
             now = next;
             Check check = analysis.closeCheck(Instant.EPOCH.plus(now));
             note(check);
             return check;
+        }
+
+        private DoubleToLongFunction until(Duration next, double share) {
+            return counted -> arrivals(share * counted, next) - arrivals(share * counted, now);
         }
 
         private long arrivals(double share, Duration until) {

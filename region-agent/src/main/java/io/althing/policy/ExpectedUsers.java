@@ -5,18 +5,22 @@ import io.althing.canary.CanaryAnalysis;
 import io.althing.registry.Boundary;
 import io.althing.registry.MetricNames;
 import io.althing.registry.MetricRule;
+import io.althing.telemetry.FeedbackJoin;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.function.DoubleToLongFunction;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.distribution.NormalDistribution;
 
 /**
  * What the users of one version show for one metric on average. Stable fails one user in a hundred and errs for one in ten, or half of what a
- * {@code slo} allows; other
+ * {@code slo} allows. A business rate without one is a tenth; other
  * quantities are lognormal with sigma 1/2, about 50 ms for latencies and a tenth of the cap for means.
  */
 final class ExpectedUsers {
     private static final double ERRORS = 0.01;
     private static final double WRONG = 0.1;
+    private static final double BUSINESS_RATE = 0.1;
     private static final double SIGMA = 0.5;
     private static final double MILLIS = 50;
     private static final double OF_CAP = 0.1;
@@ -46,6 +50,9 @@ final class ExpectedUsers {
     /** The metric's value on stable: a share of users, or the middle of the quantity. */
     private static double usual(MetricRule rule) {
         if (rule.kind() == MetricRule.Kind.RATE) {
+            if (MetricNames.source(rule) == MetricNames.Source.BUSINESS && rule.slo().isEmpty()) {
+                return BUSINESS_RATE;
+            }
             boolean rises = rule.bad() == MetricRule.Bad.INCREASE;
             double allowed = rule.slo().map(slo -> rises ? slo.doubleValue() : 1 - slo.doubleValue()).orElse(1.0);
             double harmful = Math.min(allowed / 2,
@@ -69,12 +76,31 @@ final class ExpectedUsers {
         };
     }
 
+    /** How long after its request a user counts for the size of a step; empty if at once. */
+    static Optional<Duration> delay(MetricRule rule, boolean copies) {
+        return rule.labelWindowMillis().map(Duration::ofMillis)
+                .filter(window -> !copies || MetricNames.source(rule) != MetricNames.Source.BUSINESS);
+    }
+
+    /** Of so many users a second, the share that an agent can remember for the window. */
+    private static double remembered(double usersPerSecond, Duration window) {
+        double share = 1;
+        while (share * usersPerSecond * window.toMillis() / 1000 > FeedbackJoin.Settings.USUAL_CAPACITY) {
+            share /= 2;
+        }
+        return share;
+    }
+
     /**
-     * Shows the analysis what so many more users would.
+     * Shows the analysis what the next users would.
      *
+     * @param usersPerSecond of both versions
+     * @param arrivals how many came to this version since the last call, of a share of all users
      * @param copies whether the step is mirrored: its users act on stable's answers
      */
-    void arrive(CanaryAnalysis analysis, long users, boolean copies) {
+    void arrive(CanaryAnalysis analysis, double usersPerSecond, DoubleToLongFunction arrivals, boolean copies) {
+        long users = arrivals
+                .applyAsLong(delay(rule, copies).map(window -> remembered(usersPerSecond, window)).orElse(1.0));
         if (copies && MetricNames.source(rule) == MetricNames.Source.BUSINESS) {
             analysis.returned(arm, rule.name(), users);
             return;

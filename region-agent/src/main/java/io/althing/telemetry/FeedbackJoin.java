@@ -42,6 +42,9 @@ public final class FeedbackJoin {
      * @param capacity the most requests remembered
      */
     public record Settings(Duration window, int capacity) {
+        /** That of an agent. */
+        public static final int USUAL_CAPACITY = 100_000;
+
         /** @throws IllegalArgumentException if either is not above 0 */
         public Settings {
             if (capacity < 1 || window.isNegative() || window.isZero()) {

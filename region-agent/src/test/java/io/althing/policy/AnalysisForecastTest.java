@@ -176,4 +176,52 @@ class AnalysisForecastTest {
         assertThat(forecast.steps().get(2)).isGreaterThan(Duration.ofHours(5));
         assertThat(forecast.warnings(policy)).singleElement().asString().contains("before a good version can pass");
     }
+
+    private static RegionPolicy oneStep(String pause, String metrics) {
+        return policy("eu-west", "{strategy: {canary: {steps: [{setWeight: 5}, " + pause + "{setWeight: 100}]}},"
+                + " analysis: {metrics: [" + metrics + "]}}");
+    }
+
+    @Test
+    void more_users_than_an_agent_remembers_within_a_label_window_prove_nothing_sooner() {
+        RegionPolicy policy = oneStep("", ERRORS + ", " + REVENUE + ", promoteWithin: {relative: 0.02}}");
+
+        assertThat(List.of(40, 1_000)).allSatisfy(users -> assertThat(
+                AnalysisForecast.of(policy, users).metrics().getLast().passes().orElseThrow())
+                .isBetween(Duration.ofHours(40), Duration.ofHours(100)));
+    }
+
+    @Test
+    void without_errors_or_latencies_the_first_step_gets_its_size_from_labels() {
+        RegionPolicy policy = policy("eu-west",
+                "{analysis: {metrics: [{name: accuracy, kind: rate, bad: decrease, labelWindow: 3h}]}}");
+        AnalysisForecast forecast = AnalysisForecast.of(policy, 100);
+
+        assertThat(forecast.steps().get(0)).isBetween(Duration.ofHours(4), Duration.ofHours(6));
+        assertThat(forecast.steps().get(4)).isEqualTo(Duration.ofMinutes(20));
+        assertThat(forecast.warnings(policy)).first().asString().contains("before a good version can pass");
+    }
+
+    @Test
+    void few_users_buy_so_a_relative_margin_takes_hours() {
+        RegionPolicy policy = oneStep("", "{name: bought, kind: rate, bad: decrease, promoteWithin: {relative: 0.1}}");
+
+        assertThat(AnalysisForecast.of(policy, 10).metrics().getFirst().passes().orElseThrow())
+                .isBetween(Duration.ofHours(2), Duration.ofHours(24));
+    }
+
+    @Test
+    void a_step_without_a_pause_may_end_before_its_labels_unless_a_person_ends_it_or_it_judges_none() {
+        String metrics = ERRORS + ", {name: bought, kind: rate, bad: decrease, labelWindow: 10m}";
+        RegionPolicy hasty = oneStep("", metrics);
+        RegionPolicy attended = oneStep("{pause: {}}, ", metrics);
+        RegionPolicy mirrored = policy("eu-west", "{strategy: {canary: {steps: [{mirror: 50}, {pause: {duration: 1m}},"
+                + " {setWeight: 5}, {pause: {duration: 1h}}, {setWeight: 100}]}}, analysis: {metrics: [" + metrics
+                + "]}}");
+
+        assertThat(AnalysisForecast.ofPauses(hasty).warnings(hasty)).singleElement().asString()
+                .contains("bought is known only after 10m");
+        assertThat(List.of(attended, mirrored))
+                .allSatisfy(policy -> assertThat(AnalysisForecast.ofPauses(policy).warnings(policy)).isEmpty());
+    }
 }
