@@ -303,7 +303,7 @@ public final class RolloutEnd {
         String left = FeatureLevel.agreed(state) >= FeatureLevel.LEAVING
                 ? "left the rollout"
                 : "rolled the version back";
-        for (RegionRollout part : parts) {
+        for (RegionRollout part : parts.stream().filter(p -> p.phase() == RegionRollout.Phase.WAITING).toList()) {
             RegionPolicy.Gates gates = ModelPolicies.of(state, rollout, part).gates();
             boolean alone = refused || gates.requires().stream()
                     .anyMatch(r -> back.contains(r) && !Departure.waived(state, rollout.id(), r));
@@ -313,7 +313,7 @@ public final class RolloutEnd {
                             .or(() -> StartGates.unproven(state, rollout, part).filter(wave -> today(state)))
                             .filter(cause -> StartGates.hold(state, rollout, part))
                             .or(() -> StartGates.withdrawn(state, rollout, part, gates.requires()));
-            if (part.phase() == RegionRollout.Phase.WAITING && why.isPresent()) {
+            if (why.isPresent()) {
                 return List.of(new Event.RegionRolledBack(rollout.id(), part.region(), false, false, part.lastCheck(),
                         why.get()));
             }
