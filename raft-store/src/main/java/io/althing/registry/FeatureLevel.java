@@ -91,6 +91,7 @@ public final class FeatureLevel {
      * A step that is held up asks a person, even if an earlier one did. No rollout starts in which two regions would wait for each other.
      * The reasons of a pause and of late confirmations are shortened to fit an audit entry. The advice to take out a region without a way back stops the model there.
      * Any entry that is too long gets shorter reasons, and a region leaves fewer rollouts in one entry the more regions they have.
+     * A return names fewer conflicts if they do not fit. A held region that is removed is required in none of the rollouts that it left.
      */
     public static final int REACH = 14;
 

@@ -38,7 +38,7 @@ class FullEntryTest {
         RolloutId first = town.rollout(Town.V1);
         regions.forEach(region -> town.promote(first, region));
         town.does(Town.ADMIN, new Command.ProposeGlobalPolicy(new GlobalPolicy(List.of(regions),
-                GlobalPolicy.Barrier.FREE, 0, 10, GlobalPolicy.QuorumRule.ALL, Papers.global().policy().rollbackVote()),
+                GlobalPolicy.Barrier.FREE, 0, 50, GlobalPolicy.QuorumRule.ALL, Papers.global().policy().rollbackVote()),
                 Blob.of(new byte[1])));
         regions.forEach(r -> town.does(Town.agent(r), Papers.policy(Papers.regionPolicy(r)
                 .with(new RegionPolicy.Gates(0, 0, others.contains(r) ? List.of(required) : List.of())))));
@@ -116,12 +116,42 @@ class FullEntryTest {
         assertThat(parts).hasSize(320).allMatch(part -> part.phase() == RegionRollout.Phase.ROLLED_BACK);
     }
 
+    @Test
+    void a_region_returns_that_missed_more_versions_than_an_entry_can_name() {
+        Region gone = regions.getLast();
+        agreed();
+        town.absent(gone);
+        for (int i = 0; i < 45; i++) {
+            RolloutId id = waitingForIt(new ModelName("m" + i));
+            regions.subList(0, 31).forEach(region -> town.advance(id, region));
+        }
+        town.does(Town.ADMIN, new Command.ReturnRegion(gone, ""));
+        RegionRecord back = stored(state -> state.get(Table.REGIONS, gone.value()).orElseThrow());
+        assertThat(back.absent()).isFalse();
+    }
+
+    @Test
+    void no_rollout_requires_a_region_that_was_drained_and_removed_during_many() {
+        agreed(Town.AP);
+        List<RolloutId> rollouts = IntStream.range(0, 4).mapToObj(i -> waitingForIt(new ModelName("m" + i))).toList();
+        rollouts.forEach(id -> town.does(Town.OPERATOR, new Command.PauseRollout(id, "")));
+        town.does(Town.OPERATOR, new Command.HoldRegion(Town.AP, "closing"));
+        town.does(Town.CONTROLLER, new Command.GiveUpRegion(Town.AP));
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "closing"));
+        town.does(Town.ADMIN, new Command.RecordMembership(new NodeId("node-ap-south"), Town.AP, "127.0.0.1:10",
+                Command.MembershipChange.REMOVED, ""));
+        town.does(Town.ADMIN, new Command.RemoveRegion(Town.AP, ""));
+        rollouts.forEach(
+                id -> town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.ResumeRollout(id, "")));
+        assertThat(rollouts).extracting(id -> town.part(id, Town.EU).phase()).containsOnly(RegionRollout.Phase.WAITING);
+    }
+
     private RolloutId waitingForIt(ModelName model) {
         town.does(Town.OPERATOR, new Command.CreateModel(model, "", "olga"));
         Command.RegisterVersion like = Town.version(Town.V1);
         town.does(Town.OPERATOR, new Command.RegisterVersion(model, Town.V1, "", like.artifacts(), like.ioSchema(),
                 like.lineage(), like.metrics()));
-        regions.forEach(r -> town.does(Town.node(r), new Command.ConfirmArtifacts(model, Town.V1, r)));
+        regions.subList(0, 17).forEach(r -> town.does(Town.node(r), new Command.ConfirmArtifacts(model, Town.V1, r)));
         var id = new RolloutId(town.ulid());
         town.does(Town.OPERATOR, new Command.RequestRollout(id, model, Town.V1, List.of(), ""));
         return id;

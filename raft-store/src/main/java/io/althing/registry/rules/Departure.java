@@ -1,7 +1,6 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.Event;
-import io.althing.registry.Excuse;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.PolicyState;
 import io.althing.registry.Region;
@@ -197,8 +196,11 @@ final class Departure {
         return state.get(Table.EXCUSES, Table.key(part.rollout(), part.region())).isPresent();
     }
 
-    /** Whether regions that require this one go on without it. */
+    /** Whether regions that require this one go on without it. The removal of a held region may concern more rollouts than its entry names. */
     static boolean waived(RegistryState state, RolloutId rollout, Region region) {
-        return state.get(Table.EXCUSES, Table.key(rollout, region)).filter(Excuse::absent).isPresent();
+        return state.get(Table.EXCUSES, Table.key(rollout, region)).filter(excuse -> excuse.absent()
+                || (FeatureLevel.agreed(state) >= FeatureLevel.REACH
+                        && state.get(Table.REGIONS, region.value()).isEmpty()))
+                .isPresent();
     }
 }

@@ -22,6 +22,8 @@ final class Reasons {
     private static final int END = 3_000;
     /** A rollout's reason occurs once, so it keeps so many times as much as a region's. */
     private static final int OF_ROLLOUT = 8;
+    /** A region that returns keeps one conflict for so many bytes of a reason. */
+    private static final int PER_CONFLICT = 32;
 
     private Reasons() {}
 
@@ -38,7 +40,7 @@ final class Reasons {
     }
 
     /**
-     * The event with only the beginning of its reason. What rules read of a region's reason stays: its first words, and that it serves nothing.
+     * The event with only the beginning of its reason or of its conflicts. What rules read of a region's reason stays: its first words, and that it serves nothing.
      *
      * @param most bytes of a region's reason
      */
@@ -53,6 +55,8 @@ final class Reasons {
                 new Event.TargetChanged(e.model(), e.region(), e.stable(), e.canary(), beginning(e.why(), most));
             case Event.RolloutMoved e ->
                 new Event.RolloutMoved(e.rollout(), e.state(), beginning(e.why(), OF_ROLLOUT * most));
+            case Event.RegionReturned e -> new Event.RegionReturned(e.region(),
+                    e.conflicts().stream().limit(most / PER_CONFLICT).toList(), e.why());
             default -> event;
         };
     }

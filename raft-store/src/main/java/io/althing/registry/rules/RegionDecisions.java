@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Regions join, are put on hold, become absent, return and leave. */
 final class RegionDecisions {
     private static final int MOST_REGIONS = 32;
-    /** So many fit into an audit entry. */
+    /** An audit entry names so many at most. */
     private static final int MOST_CONFLICTS = 100;
     static final Duration SECOND_PERSON = Duration.ofHours(1);
 
