@@ -192,8 +192,7 @@ public final class PrometheusObservations implements Observations {
     @Override
     public Optional<Visits> visits(ModelName model, RolloutId rollout) {
         Optional<Visits> own = parts.own().visits(model, rollout);
-        own.map(visits -> canaryAlone.contains(model) ? new Visits(Visits.Count.NONE, visits.canary()) : visits)
-                .ifPresent(visits -> scrapes(rollout).came(visits, parts.clock().now()));
+        own.ifPresent(visits -> scrapes(rollout).came(visits, canaryAlone.contains(model), parts.clock().now()));
         return own;
     }
 

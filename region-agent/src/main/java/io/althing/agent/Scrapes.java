@@ -87,10 +87,17 @@ final class Scrapes {
         return ArmWindows.EMPTY;
     }
 
-    /** Takes in who came in a check, by the agent's own count; after {@link #counted}. */
-    void came(Visits visits, AgentTime now) {
+    /**
+     * Takes in who came in a check, by the agent's own count; after {@link #counted}.
+     *
+     * @param canaryAlone whether the canary has all users, so that no request of the stable version can end a wait
+     */
+    void came(Visits visits, boolean canaryAlone, AgentTime now) {
         canary.came(visits.canary(), now);
-        stable.came(visits.stable(), now);
+        if (canaryAlone) {
+            stable.answeredAt = Optional.empty();
+        }
+        stable.came(canaryAlone ? Visits.Count.NONE : visits.stable(), now);
     }
 
     /** Why a version may have had requests that were not counted; empty if nothing says so. */

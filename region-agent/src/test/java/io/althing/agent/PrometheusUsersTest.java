@@ -134,4 +134,19 @@ class PrometheusUsersTest extends UsersStory {
         assertThat(world.station(AP).status().analyses().getFirst().state().finding())
                 .isEqualTo(AnalysisState.Finding.PROMOTE);
     }
+
+    @Test
+    void a_monitoring_without_holdback_awaits_none_after_a_restart_in_the_last_step_either() {
+        policy(steps("{setWeight: 25}, {pause: {}}"), BRISK, ERRORS, "monitoring: {duration: 1h}");
+        RolloutId id = rollsOutFor(4);
+        users.perTick = 0;
+        world.station(AP).restart();
+        world.passes(1_500);
+        world.promote(id);
+        world.until("it monitors", () -> world.weight(AP) == 10_000);
+        users.perTick = 100;
+        world.passes(3_000);
+        assertThat(world.station(AP).status().analyses().getFirst().state().finding())
+                .isEqualTo(AnalysisState.Finding.PROMOTE);
+    }
 }
