@@ -77,4 +77,18 @@ class DoubtingStandbyVoteTest extends UsersStory {
         world.passes(200);
         assertThat(votes(id, 300)).isNotEmpty().doesNotContain(Vote.Choice.KEEP);
     }
+
+    @Test
+    void the_standby_has_enough_evidence_against_an_slo_to_vote_for_rollback() throws IOException {
+        policy(SHORT, BRISK + ", alpha: {rollback: 0.000001}",
+                "{name: error_rate, kind: rate, bad: increase, slo: 0.01, promoteWithin: {absolute: 0.05}}",
+                "monitoring: {duration: 1h}");
+        World.Station standby = standby();
+        RolloutId id = monitored();
+        standby.users().failing = 0.03;
+        world.until("it has evidence",
+                () -> standby.status().analyses().getFirst().state().evidence().rollback().toDouble() > Math.log(10));
+        world.passes(200);
+        assertThat(votes(id, 300)).contains(Vote.Choice.ROLLBACK).doesNotContain(Vote.Choice.KEEP);
+    }
 }

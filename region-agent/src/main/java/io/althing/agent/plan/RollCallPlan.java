@@ -103,7 +103,9 @@ public final class RollCallPlan {
     private static boolean doubts(AgentPlan.Situation now, RegionView.Part part) {
         Optional<AnalysisState> checked = Optional.ofNullable(now.local().analyses().get(part.rollout().id()))
                 .filter(state -> state.finding() != AnalysisState.Finding.NONE);
-        return checked.map(state -> holdsUp(part, state)).orElseGet(() -> stillDoubts(now, part))
+        boolean inStep = part.part().phase() == RegionRollout.Phase.CANARY;
+        return checked.map(state -> holdsUp(part, state) || (!inStep && RollbackVotePlan.objects(now, state)))
+                .orElseGet(() -> stillDoubts(now, part))
                 && (checked.flatMap(SafetyPlan::cause).isPresent() || !AnalysisPlan.monitoringMayEnd(now, part));
     }
 

@@ -44,10 +44,18 @@ final class RollbackVotePlan {
         if (own.isEmpty() && former.isEmpty()) {
             actions.addAll(missing(now, rollbackVote));
         }
-        own.or(() -> former.isPresent() ? Optional.empty() : OpenersCounts.vote(now, rollbackVote, rules))
+        own.or(() -> former.isPresent() || leftToLeader(now, rollbackVote)
+                ? Optional.empty()
+                : OpenersCounts.vote(now, rollbackVote, rules))
                 .flatMap(vote -> forRegion(now, vote, former)).filter(vote -> replaces(vote, former))
                 .ifPresent(vote -> actions.addAll(cast(now, vote)));
         return actions;
+    }
+
+    /** Whether the region has taken checks that its leader may still have. */
+    private static boolean leftToLeader(AgentPlan.Situation now, RollbackVote rollbackVote) {
+        return !now.team().leads() && now.view().rollouts().stream()
+                .anyMatch(part -> part.rollout().id().equals(rollbackVote.rollout()) && part.part().lastCheck() > 0);
     }
 
     /** Of several agents any may vote for rollback, and none takes that vote back; the other votes are the leader's. */
@@ -58,10 +66,12 @@ final class RollbackVotePlan {
         boolean may = former.filter(v -> v.choice() == Vote.Choice.ROLLBACK)
                 .map(v -> harm && vote.evidence().rollback().atLeast(v.evidence().rollback()))
                 .orElse(harm || team.leads());
+        long last = former.map(v -> v.evidence().check()).orElse(-1L);
+        // an agent that has lost its checks numbers the new ones below its own vote, even if it acts alone
+        RegionEvidence evidence = harm && may ? Team.above(last, vote.evidence()) : team.after(last, vote.evidence());
         return team.alone() || may
-                ? Optional.of(new Command.CastVote(vote.rollbackVote(), vote.region(), vote.choice(),
-                        team.after(former.map(v -> v.evidence().check()).orElse(-1L), vote.evidence()), vote.basis(),
-                        vote.signature()))
+                ? Optional.of(new Command.CastVote(vote.rollbackVote(), vote.region(), vote.choice(), evidence,
+                        vote.basis(), vote.signature()))
                 : Optional.empty();
     }
 
@@ -99,6 +109,14 @@ final class RollbackVotePlan {
         return failed.or(() -> Optional.ofNullable(now.local().analyses().get(rollbackVote.rollout()))
                 .filter(state -> !state.evidence().metrics().isEmpty())
                 .map(state -> byChecks(now, rollbackVote, state, alpha)));
+    }
+
+    /** Whether the analysis would vote for rollback. Only an open vote tells the rules with which the rollout began. */
+    static boolean objects(AgentPlan.Situation now, AnalysisState state) {
+        GlobalPolicy.RollbackVoteRules rules = now.view().rollbackVotes().stream()
+                .filter(view -> view.rollbackVote().rollout().equals(state.rollout()))
+                .flatMap(view -> view.rules().stream()).findFirst().orElse(now.view().global().rollbackVote());
+        return state.evidence().rollback().atLeast(VoteCounting.bound(rules.alphaVote()));
     }
 
     private static Command.CastVote byChecks(AgentPlan.Situation now, RollbackVote rollbackVote, AnalysisState state,

@@ -86,7 +86,11 @@ public record Team(Optional<String> name, String journal, RegionAgents agents) {
 
     /** The region's checks ascend, whichever agent took them. */
     RegionEvidence after(long lastCheck, RegionEvidence own) {
-        return alone() || own.check() > lastCheck
+        return alone() ? own : above(lastCheck, own);
+    }
+
+    static RegionEvidence above(long lastCheck, RegionEvidence own) {
+        return own.check() > lastCheck
                 ? own
                 : new RegionEvidence(lastCheck + 1, own.rollback(), own.promote(), own.metrics());
     }
