@@ -67,7 +67,7 @@ record AgentKeys(Members members, Region region, List<Genesis.Member> nodes, Con
         try {
             JsonNode listed = members.client().only(region.value()).need(ApiRequest.get("/v1/agents")).json();
             return Stream.concat(listed.path("items").valueStream(),
-                    nodes.stream().flatMap(node -> members.agents(node).stream())).toList();
+                    nodes.stream().flatMap(node -> members.agentsOrWarning(node).stream())).toList();
         } catch (UserError e) {
             throw new UserError(ExitCode.REFUSED, "only the node of " + region + " knows with which key its agent"
                     + " signs, and it cannot be asked: start it, leave --via out, or add --force\n  " + e.text(), e);

@@ -14,17 +14,21 @@ import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import java.nio.file.Files;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 /** The cluster's nodes, each asked at its own API: only the leader changes members, and {@code endpoints.json} names one node of a region. */
 final class Members {
     private static final int SERVER_ERRORS = 500;
+    private static final String SILENT = "it does not answer";
 
     private final ClusterOptions cluster;
     private final String scheme;
+    private final Set<NodeId> unchecked = new HashSet<>();
     private ApiClient client;
 
     Members(ClusterOptions cluster, String principal) {
@@ -85,11 +89,16 @@ final class Members {
         }
         List<Genesis.Member> answering = all.stream().filter(this::runs).toList();
         all.stream().filter(member -> !answering.contains(member))
-                .forEach(member -> cluster.progress("warning: agents at " + member.node() + " are not checked: "
-                        + (portsInARow()
-                                ? "it does not answer"
-                                : "only with the directory of `althing cluster init` can every node be asked")));
+                .forEach(member -> warnOnce(member, portsInARow()
+                        ? SILENT
+                        : "only with the directory of `althing cluster init` can every node be asked"));
         return answering;
+    }
+
+    private void warnOnce(Genesis.Member member, String why) {
+        if (unchecked.add(member.node())) {
+            cluster.progress("warning: agents at " + member.node() + " are not checked: " + why);
+        }
     }
 
     List<Genesis.Member> in(Region region) {
@@ -135,8 +144,21 @@ final class Members {
 
     /** What agents told this node of late. */
     List<JsonNode> agents(Genesis.Member member) {
-        return ask(member, "/v1/agents").filter(ApiResponse::ok).stream()
-                .flatMap(answer -> answer.json().path("items").valueStream()).toList();
+        return reports(ask(member, "/v1/agents"));
+    }
+
+    /** The same for a check that goes on without this node: one that is cut off or catches up may tell its name, but nothing else. */
+    List<JsonNode> agentsOrWarning(Genesis.Member member) {
+        Optional<ApiResponse> answer = ask(member, "/v1/agents");
+        if (answer.filter(ApiResponse::ok).isEmpty()) {
+            warnOnce(member, answer.map(refusal -> refusal.problem().title()).orElse(SILENT));
+        }
+        return reports(answer);
+    }
+
+    private static List<JsonNode> reports(Optional<ApiResponse> answer) {
+        return answer.filter(ApiResponse::ok).stream().flatMap(told -> told.json().path("items").valueStream())
+                .toList();
     }
 
     static double requestsPerSecond(List<JsonNode> agents) {

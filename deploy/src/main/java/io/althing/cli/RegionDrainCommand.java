@@ -6,6 +6,7 @@ import io.althing.client.ApiRequest;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
+import io.althing.registry.Genesis;
 import io.althing.registry.Region;
 import java.util.List;
 import java.util.Optional;
@@ -90,6 +91,9 @@ final class RegionDrainCommand extends GuidedCommand {
     }
 
     private List<JsonNode> agents(Members members) {
-        return members.in(region).stream().flatMap(member -> members.agents(member).stream()).distinct().toList();
+        List<Genesis.Member> nodes = members.in(region);
+        return nodes.size() == 1
+                ? members.agents(nodes.getFirst())
+                : nodes.stream().flatMap(node -> members.agentsOrWarning(node).stream()).distinct().toList();
     }
 }

@@ -158,6 +158,17 @@ class RegionKeyTest {
     }
 
     @Test
+    void a_second_node_that_tells_its_name_but_not_its_agents_is_named() throws IOException {
+        try (var second = new FakeRegion("eu-west")) {
+            hasSecondNode(second);
+            second.answerOnce("GET /v1/agents", 503, "{\"type\":\"no-quorum\",\"title\":\"No quorum\"}");
+            Files.createDirectory(dir.resolve("machines"));
+            assertThat(key("--finish")).isEqualTo(ExitCode.OK);
+            assertThat(said.toString()).contains("agents at eu-2 are not checked: No quorum");
+        }
+    }
+
+    @Test
     void a_node_that_has_just_started_gets_the_time_for_a_report() {
         agentSignsWith("new", "new");
         eu.answerOnce("GET /v1/agents", 200, "{\"items\":[]}");
