@@ -22,8 +22,7 @@ enum Holdup {
     private static final Pattern OF_REGIONS = Pattern.compile("regions|spec\\.(waves|rollbackVote\\..+)");
     private static final Set<String> SHARED_RULES = Set.of("rollout-in-flight", "too-many-rollouts", "no-policy",
             "open-rollback-vote");
-    private static final Set<Integer> SHARED_STATUSES = Set.of(401, 408, 429);
-    private static final int SERVER_ERRORS = 500;
+    private static final int BAD_TOKEN = 401;
 
     /** A rollout waits for another file of the directory. */
     static final class NotYet extends UserError {
@@ -43,8 +42,7 @@ enum Holdup {
     }
 
     private static Holdup of(ApiProblem problem) {
-        if (SHARED_RULES.contains(problem.rule()) || SHARED_STATUSES.contains(problem.status())
-                || problem.status() >= SERVER_ERRORS) {
+        if (SHARED_RULES.contains(problem.rule()) || problem.status() == BAD_TOKEN || problem.temporary()) {
             return SHARED;
         }
         return OWN_RULES.contains(problem.rule()) || OWN_STATUSES.contains(problem.status())

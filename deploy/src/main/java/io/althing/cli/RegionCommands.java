@@ -129,7 +129,12 @@ final class RegionCommands {
         ApiClient client = cluster.client("operator");
         client.need(ApiRequest.post("/v1/regions/" + region + "/forget-agent", JsonNodes.object().put("name", name))
                 .withKey(UUID.randomUUID().toString()));
-        return cluster.print(client.need(ApiRequest.get("/v1/regions/" + region)), AgentViews::agents);
+        try {
+            return cluster.print(client.need(ApiRequest.get("/v1/regions/" + region)), AgentViews::agents);
+        } catch (UserError e) {
+            throw new UserError(ExitCode.OUTCOME_UNKNOWN, name + " is forgotten, but the remaining agents could not be"
+                    + " read; to see them: althing region agents " + region, e);
+        }
     }
 
     private static int change(ClusterOptions cluster, String principal, String path, String reason) {

@@ -101,7 +101,7 @@ final class RolloutCommands {
     /** The usual exit codes would say that nothing was changed, or that the rollout has failed. */
     private int watchStarted(ClusterOptions cluster, RolloutId rollout) {
         try {
-            return watch(cluster, rollout);
+            return new RolloutWatch(cluster, rollout.value()).run();
         } catch (UserError e) {
             boolean unreachable = e.exitCode() == ExitCode.UNREACHABLE;
             if (!unreachable && !(e instanceof ApiProblemException)) {
@@ -152,7 +152,12 @@ final class RolloutCommands {
 
     @Command(description = "Show a rollout's progress as it happens, until it ends. Exit code 0 only if every region of the rollout serves the version now.")
     int watch(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout) {
-        return new RolloutWatch(cluster, rollout.value()).run();
+        try {
+            return new RolloutWatch(cluster, rollout.value()).run();
+        } catch (ApiProblemException e) {
+            // here the code of a refusal reads as a failed rollout
+            throw e.problem().temporary() ? new ApiProblemException(e.problem(), ExitCode.UNREACHABLE) : e;
+        }
     }
 
     @Command(description = "Show what a rollout did: how it ended and who decided that, what users got, on what evidence, and what the policies could do better. Prints Markdown.")

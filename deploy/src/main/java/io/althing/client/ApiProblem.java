@@ -42,6 +42,11 @@ public record ApiProblem(int status, String type, String title, String detail, S
         return status == 503;
     }
 
+    /** Whether a node or proxy is busy or out of order, which says nothing about what was asked. */
+    public boolean temporary() {
+        return status == 408 || status == 429 || status >= 500;
+    }
+
     /** One or two lines for a person. */
     public String text() {
         var text = new StringBuilder(title);

@@ -216,6 +216,27 @@ class BehindProxiesTest {
         assertThat(us.asked).filteredOn(asked -> asked.line().endsWith(artifact)).hasSize(requests);
     }
 
+    @ParameterizedTest
+    @CsvSource({"429", "500"})
+    void its_error_is_not_taken_for_the_failure_of_a_watched_rollout(int status) {
+        String rollout = "01K0000000000000000000000A";
+        us.answer("GET /v1/rollouts/" + rollout, status, "<html>");
+
+        assertThat(run("rollout", "watch", rollout, "--via=us-east")).isEqualTo(ExitCode.UNREACHABLE);
+        assertThat(said.toString()).contains("HTTP " + status);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"429", "503"})
+    void its_error_after_an_agent_was_forgotten_does_not_deny_that(int status) {
+        us.answer("POST /v1/regions/us-east/forget-agent", 200, "{}").answer("GET /v1/regions/us-east", status,
+                "<html>");
+
+        assertThat(run("region", "forget-agent", "us-east", "us-2", "--via=us-east"))
+                .isEqualTo(ExitCode.OUTCOME_UNKNOWN);
+        assertThat(said.toString()).contains("us-2 is forgotten", "althing region agents us-east");
+    }
+
     @Test
     void its_rate_limit_is_not_taken_for_a_lost_quorum() {
         us.answer("GET /v1/cluster", 200, "{}").answer("GET /v1/regions", 429, "<html>");
