@@ -138,19 +138,19 @@ public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock)
     private boolean fetchArtifact(List<ApiClient.Place> sources, NamedFile file, Path into, Consumer<String> progress,
             RateLimit limit) throws IOException {
         for (int repeats = 0;; repeats++) {
-            Optional<UserError> limited = Optional.empty();
+            List<UserError> failures = new ArrayList<>();
             for (int tries = 0; tries < sources.size(); tries++) {
                 ApiClient.Place source = sources.getFirst();
                 Optional<UserError> failure = fetch(source, "/v1/artifacts/" + file.digest(), into);
                 if (failure.isEmpty() && digest(into).equals(file.digest())) {
                     return true;
                 }
-                limited = limited.or(() -> failure.filter(RateLimit.Reached.class::isInstance));
+                failure.ifPresent(failures::add);
                 progress.accept("  "
                         + failure.map(error -> why(source, error)).orElse(source.region() + " has a damaged copy"));
                 Collections.rotate(sources, -1);
             }
-            if (!file.kept() || limited.isEmpty() || !limit.waits(repeats, limited.get())) {
+            if (!file.kept() || !limit.waits(repeats, failures)) {
                 return false;
             }
         }

@@ -87,7 +87,7 @@ final class ArtifactCommands {
                         arrived -> ArtifactFile.of(arrived).digest().equals(digest));
                 return;
             } catch (UserError e) {
-                if (!limit.waits(repeats, e)) {
+                if (!limit.waits(repeats, List.of(e))) {
                     throw e;
                 }
             }

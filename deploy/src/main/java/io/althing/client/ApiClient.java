@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -365,14 +364,13 @@ public final class ApiClient {
         }
         int exit = refused ? ExitCode.REFUSED : ExitCode.UNREACHABLE;
         String why = "no region gives this file:" + tried;
-        throw pauses.isEmpty() ? new UserError(exit, why) : new RateLimit.Reached(exit, why, Collections.min(pauses));
+        throw pauses.isEmpty() ? new UserError(exit, why) : new RateLimit.Reached(exit, why, pauses);
     }
 
     /** A place's audit log. */
     public TileSource log(Place place) {
-        return new RegionTiles(
-                new HttpTiles(http, URI.create(place.api() + "/audit/"), () -> token.map(SharedSecret::shown)), this,
-                place);
+        var files = new HttpTiles(http, URI.create(place.api() + "/audit/"), () -> token.map(SharedSecret::shown));
+        return new RegionTiles(new PatientTiles(files), this, place);
     }
 
     /** The event stream of the first place that gives one, without changes of tags; the caller closes it. */

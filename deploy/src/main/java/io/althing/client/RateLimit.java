@@ -3,7 +3,10 @@ package io.althing.client;
 import java.io.IOException;
 import java.net.http.HttpHeaders;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Lets a reader of many files wait for a rate limit. Once waiting has not helped it waits no more: a proxy without its node may answer 503, too.
@@ -23,11 +26,11 @@ public final class RateLimit {
     public static final class Reached extends UserError {
         private static final long serialVersionUID = 1L;
 
-        private final Duration pause;
+        private final transient List<Duration> pauses;
 
-        Reached(int exitCode, String message, Duration pause) {
+        Reached(int exitCode, String message, List<Duration> pauses) {
             super(exitCode, message);
-            this.pause = pause;
+            this.pauses = List.copyOf(pauses);
         }
     }
 
@@ -50,27 +53,43 @@ public final class RateLimit {
     public ApiResponse answer(Read read) throws IOException {
         for (int repeats = 0;; repeats++) {
             ApiResponse answer = read.send();
-            Optional<Duration> pause = pause(answer.status(), answer.headers());
-            if (pause.isEmpty() || !waits(repeats, pause.get())) {
+            if (!waits(repeats, answer.status(), answer.headers())) {
                 return answer;
             }
         }
     }
 
-    /** Waits if the download is worth another try, and says whether it is. */
-    public boolean waits(int repeats, UserError failure) {
-        return failure instanceof Reached limit && waits(repeats, limit.pause);
+    /**
+     * Waits if the download is worth another try, and says whether it is.
+     *
+     * @param failures those of the last try, at one region or several
+     */
+    public boolean waits(int repeats, List<UserError> failures) {
+        return sleeps(repeats, failures.stream()
+                .flatMap(failure -> failure instanceof Reached limit ? limit.pauses.stream() : Stream.empty())
+                .toList());
     }
 
-    private boolean waits(int repeats, Duration pause) {
-        if (repeats >= REPEATS) {
+    boolean waits(int repeats, int status, HttpHeaders headers) {
+        return sleeps(repeats, pause(status, headers).stream().toList());
+    }
+
+    /** First the shortest, then the longest: any of them may be that of a region that is down. */
+    static Optional<Duration> chosen(int repeats, List<Duration> pauses) {
+        return pauses.stream().filter(pause -> pause.compareTo(LONGEST) <= 0)
+                .min(repeats == 0 ? Comparator.<Duration>naturalOrder() : Comparator.<Duration>reverseOrder());
+    }
+
+    private boolean sleeps(int repeats, List<Duration> pauses) {
+        Optional<Duration> pause = chosen(repeats, pauses);
+        if (pause.isPresent() && repeats >= REPEATS) {
             hopeless = true;
         }
-        if (hopeless || pause.compareTo(LONGEST) > 0) {
+        if (hopeless || pause.isEmpty()) {
             return false;
         }
         try {
-            Thread.sleep(pause);
+            Thread.sleep(pause.get());
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -140,6 +140,32 @@ class AuditOfRegionsTest {
         assertThat(home.resolve("whole/blobs/" + Sha256.of(BLOB))).hasBinaryContent(BLOB);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {404, 502})
+    void an_export_waits_for_a_rate_limit_although_the_next_region_is_behind_or_down(int status) throws IOException {
+        AuditLog log = entries(2, "digits");
+        log.append(Json.object(Map.of("blobs", Json.array(List.of(Json.string(Sha256.of(BLOB).value()))))));
+        Path blob = Files.write(home.resolve("blob"), BLOB);
+        Site site = region("us-east", log);
+        site.server().removeContext("/audit/");
+        limit(site, "/", 429,
+                path -> path.startsWith("/v1/") ? blob : home.resolve(path.replace("/audit/", "us-east/")));
+        answer(region("eu-west", entries(2, "digits")), "/v1/blobs/", status, new byte[]{'{', '}'});
+
+        assertThat(audit("export", "--format", "bundle", "--out", at("whole"))).as(said.toString()).isZero();
+        assertThat(home.resolve("whole/blobs/" + Sha256.of(BLOB))).hasBinaryContent(BLOB);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {429, 503})
+    void a_log_that_is_named_by_its_address_is_read_through_a_rate_limit(int status) throws IOException {
+        Site site = region("us-east", entries(3, "digits"));
+        site.server().removeContext("/audit/");
+        limit(site, "/", status, path -> home.resolve(path.replace("/audit/", "us-east/")));
+
+        assertThat(audit("verify", "--url", site.address() + "/audit")).as(said.toString()).isZero();
+    }
+
     @Test
     void a_blob_that_cannot_be_read_now_is_not_taken_for_missing() throws IOException {
         AuditLog log = entries(2, "digits");

@@ -169,6 +169,23 @@ class BehindProxiesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"0, 6", "3600, 1"})
+    void a_rate_limit_that_lasts_delays_only_one_file_of_the_audit_log(long retryAfter, int requests)
+            throws IOException {
+        us.retryAfterSeconds = retryAfter;
+        us.answerOnce("GET /audit/checkpoint", 200, "signed").answer("GET /audit/checkpoint", 429, "<html>");
+        ApiClient client = ApiClient.of(endpoints, Optional.empty());
+        TileSource log = client.log(client.places().getFirst());
+        assertThat(log.checkpoint()).isPresent();
+        us.asked.clear();
+
+        assertThatThrownBy(log::checkpoint).hasMessageEndingWith("answered 429");
+        assertThat(us.asked).hasSize(requests);
+        assertThatThrownBy(log::checkpoint).hasMessageEndingWith("answered 429");
+        assertThat(us.asked).hasSize(requests + 1);
+    }
+
+    @ParameterizedTest
     @CsvSource({"200", "302", "403", "404"})
     void its_page_in_place_of_a_file_is_no_refusal_of_the_cluster(int status) {
         us.answer(VERSION, 200, files).answer("GET " + artifact, status, "<html>");

@@ -6,6 +6,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -58,6 +59,30 @@ public final class HttpTiles implements TileSource {
         }
     }
 
+    /** The server answered with another status than 200, 401 or 404. */
+    public static final class ErrorAnswer extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private final int status;
+        private final transient HttpHeaders headers;
+
+        private ErrorAnswer(URI address, HttpResponse<?> answer) {
+            super(address + " answered " + answer.statusCode());
+            this.status = answer.statusCode();
+            this.headers = answer.headers();
+        }
+
+        /** The answer's HTTP status. */
+        public int status() {
+            return status;
+        }
+
+        /** The answer's headers, such as {@code Retry-After}. */
+        public HttpHeaders headers() {
+            return headers;
+        }
+    }
+
     @Override
     public Optional<byte[]> checkpoint() throws IOException {
         try {
@@ -100,7 +125,7 @@ public final class HttpTiles implements TileSource {
                 case 200 -> Optional.of(response.body());
                 case 404 -> Optional.empty();
                 case 401 -> throw new Unauthorized(address + " answered 401");
-                default -> throw new IOException(address + " answered " + response.statusCode());
+                default -> throw new ErrorAnswer(address, response);
             };
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException cause ? cause : new IOException(address + " cannot be read", e);

@@ -171,8 +171,11 @@ final class ExportCommand implements Callable<Integer> {
         ApiClient client = cluster.reader().first(log.name());
         var limit = new RateLimit();
         return digest -> {
-            ApiResponse answer = limit
-                    .answer(() -> client.send(ApiRequest.get("/v1/blobs/" + digest + "?consistency=local")));
+            ApiRequest read = ApiRequest.get("/v1/blobs/" + digest + "?consistency=local");
+            ApiResponse answer = limit.answer(() -> {
+                ApiResponse any = client.send(read);
+                return any.ok() || any.region().equals(log.name()) ? any : client.only(log.name()).send(read);
+            });
             if (!answer.ok() && !NOT_GIVEN.contains(answer.status())) {
                 throw new IOException("blob " + digest + ": " + answer.region() + " answered " + answer.status());
             }

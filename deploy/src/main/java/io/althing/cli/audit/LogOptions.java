@@ -7,6 +7,7 @@ import io.althing.audit.verify.BundleCheck;
 import io.althing.audit.verify.DirectoryTiles;
 import io.althing.cli.ClusterOptions;
 import io.althing.client.ApiClient;
+import io.althing.client.PatientTiles;
 import io.althing.client.UserError;
 import io.althing.web.Http;
 import java.net.URI;
@@ -170,7 +171,7 @@ final class LogOptions {
 
     private static Log remote(String name, URI prefix, Optional<TrustPolicy> trusted) {
         HttpClient client = Http.client();
-        return new Log(name, new BalancedTiles(new HttpTiles(client, prefix)), false, trusted);
+        return new Log(name, new BalancedTiles(new PatientTiles(new HttpTiles(client, prefix))), false, trusted);
     }
 
     private Optional<TrustPolicy> active(ClusterOptions cluster) {
