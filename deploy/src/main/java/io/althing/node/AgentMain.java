@@ -67,7 +67,8 @@ import org.slf4j.LoggerFactory;
 public final class AgentMain implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AgentMain.class);
     private static final Duration PATIENCE = Duration.ofSeconds(3);
-    private static final FeedbackJoin.Settings LABELS = new FeedbackJoin.Settings(Duration.ofMinutes(1), 100_000);
+    private static final FeedbackJoin.Settings LABELS = new FeedbackJoin.Settings(Duration.ofMinutes(1),
+            FeedbackJoin.Settings.USUAL_CAPACITY);
 
     private static final int SHORTEST_TOKEN = 16;
     /** Many model servers close idle connections after 5 s, and a request that is on its way then is lost. */
