@@ -22,6 +22,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -112,20 +113,20 @@ public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock)
     }
 
     /** @param stored kept up to date */
-    private long copy(List<NamedFile> named, Map<String, Long> stored, Path part) throws IOException {
+    long copy(List<NamedFile> named, Map<String, Long> stored, Path part) throws IOException {
         named.forEach(file -> stored.computeIfPresent(file.digest().value(),
                 (digest, size) -> file.size().orElse(size).equals(size) ? size : null));
         List<NamedFile> lacking = named.stream().filter(file -> !stored.containsKey(file.digest().value()))
                 .sorted(Comparator.comparing(NamedFile::kept).reversed()).toList();
         long kept = lacking.stream().filter(NamedFile::kept).count();
         List<ApiClient.Place> sources = new ArrayList<>(cluster.places());
-        var limit = new RateLimit();
+        Set<ApiClient.Place> hopeless = new HashSet<>();
         long copied = 0;
         for (int i = 0; i < lacking.size(); i++) {
             NamedFile file = lacking.get(i);
             Consumer<String> progress = file.kept() ? backups.progress() : line -> {};
             progress.accept("copying " + (i + 1) + " of " + kept + ": " + file.use());
-            if (fetchArtifact(sources, file, part, progress, limit)) {
+            if (fetchArtifact(sources, file, part, progress, hopeless)) {
                 stored.put(file.digest().value(), Files.size(part));
                 backups.storage().move(part, file.name());
                 copied++;
@@ -134,23 +135,36 @@ public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock)
         return copied;
     }
 
-    /** A source that fails goes to the end of the list. */
+    /**
+     * A source that fails goes to the end of the list.
+     *
+     * @param hopeless sources that were waited for in vain, and have given nothing since; kept up to date
+     */
     private boolean fetchArtifact(List<ApiClient.Place> sources, NamedFile file, Path into, Consumer<String> progress,
-            RateLimit limit) throws IOException {
+            Set<ApiClient.Place> hopeless) throws IOException {
+        var limit = new RateLimit();
+        Set<ApiClient.Place> alwaysLimited = new HashSet<>(sources);
         for (int repeats = 0;; repeats++) {
             List<UserError> failures = new ArrayList<>();
             for (int tries = 0; tries < sources.size(); tries++) {
                 ApiClient.Place source = sources.getFirst();
                 Optional<UserError> failure = fetch(source, "/v1/artifacts/" + file.digest(), into);
                 if (failure.isEmpty() && digest(into).equals(file.digest())) {
+                    hopeless.remove(source);
                     return true;
                 }
-                failure.ifPresent(failures::add);
+                if (failure.filter(RateLimit.Reached.class::isInstance).isEmpty()) {
+                    alwaysLimited.remove(source);
+                }
+                failure.filter(error -> !hopeless.contains(source)).ifPresent(failures::add);
                 progress.accept("  "
                         + failure.map(error -> why(source, error)).orElse(source.region() + " has a damaged copy"));
                 Collections.rotate(sources, -1);
             }
             if (!file.kept() || !limit.waits(repeats, failures)) {
+                if (repeats > 0) {
+                    hopeless.addAll(alwaysLimited);
+                }
                 return false;
             }
         }
