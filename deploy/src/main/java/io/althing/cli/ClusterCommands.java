@@ -76,8 +76,10 @@ final class ClusterCommands {
             throw new UserError(ExitCode.REFUSED, "first " + step);
         });
         boolean hadAgents = members.portsInARow()
-                && gone.filter(old -> members.runs(old) && !members.agents(old).isEmpty()).isPresent();
-        ApiResponse answer = members.remove(node, acceptLoss);
+                && gone.filter(old -> members.runs(old) && !members.agentsOrWarning(old).isEmpty()).isPresent();
+        Optional<ApiResponse> answer = gone.isPresent()
+                ? members.remove(gone.get(), acceptLoss)
+                : Optional.of(members.remove(node, acceptLoss));
         if (gone.isPresent()) {
             Region region = gone.get().region();
             List<Genesis.Member> left = before.stream()
@@ -92,7 +94,7 @@ final class ClusterCommands {
             }
             moveAddresses(cluster, gone.get(), left);
         }
-        return done(cluster, answer);
+        return done(cluster, answer.orElseGet(() -> members.client().need(ApiRequest.get("/v1/cluster"))));
     }
 
     /** The node is removed by now, so a file that cannot be written fails nothing. */

@@ -173,11 +173,17 @@ final class ClusterReplaceCommand extends JoiningCommand {
         until("another node than " + old.node() + " to lead",
                 () -> !members.all().contains(old) || members.relieve(old));
         await(() -> members.runs(old)
-                ? Optional.of(String.format(Locale.ROOT,
-                        "you to stop the agent and the node of %s; it had %.1f requests/s in the last minute",
-                        old.node(), Members.requestsPerSecond(members.agents(old))))
+                ? Optional
+                        .of("you to stop the agent and the node of " + old.node() + "; " + traffic(members.agents(old)))
                 : Optional.empty());
         await(() -> lacking(members, fresh));
         remove(members, old, acceptLoss);
+    }
+
+    private static String traffic(List<JsonNode> agents) {
+        return agents.isEmpty()
+                ? "the node tells of no agent, so its traffic is not known"
+                : String.format(Locale.ROOT, "it had %.1f requests/s in the last minute",
+                        Members.requestsPerSecond(agents));
     }
 }

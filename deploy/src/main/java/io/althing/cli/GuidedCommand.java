@@ -2,6 +2,7 @@ package io.althing.cli;
 
 import io.althing.checkpoint.TrustVersions;
 import io.althing.client.ApiProblemException;
+import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
 import io.althing.client.Trouble;
 import io.althing.client.UserError;
@@ -101,7 +102,7 @@ abstract class GuidedCommand implements Callable<Integer> {
     void remove(Members members, Genesis.Member member, boolean acceptLoss) throws InterruptedException {
         await(() -> members.beforeRemoving(member).map("you to "::concat));
         until("another node than " + member.node() + " to lead", () -> !members.all().contains(member)
-                || (members.relieve(member) && members.remove(member.node(), acceptLoss).ok()));
+                || (members.relieve(member) && members.remove(member, acceptLoss).map(ApiResponse::ok).orElse(true)));
         cluster.progress(member.node() + " is no member any more");
     }
 

@@ -3,6 +3,7 @@ package io.althing.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.althing.client.ApiClient;
+import io.althing.client.ApiProblemException;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
@@ -211,6 +212,18 @@ final class Members {
         }
         return Optional.of((silent.isEmpty() ? "add a voter" : "start or replace " + String.join(", ", silent))
                 + ": without " + member.node() + " the cluster would have no quorum");
+    }
+
+    /** Empty if the member is out already, as when the request was repeated because its answer was lost. */
+    Optional<ApiResponse> remove(Genesis.Member member, boolean acceptLoss) {
+        try {
+            return Optional.of(remove(member.node(), acceptLoss));
+        } catch (ApiProblemException e) {
+            if (!e.problem().type().equals("not-found")) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     ApiResponse remove(NodeId node, boolean acceptLoss) {

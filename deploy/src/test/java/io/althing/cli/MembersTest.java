@@ -26,6 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class MembersTest {
+    private static final String NO_MEMBER = "{\"type\": \"problems/not-found\", \"detail\": \"there is no member\"}";
+    private static final String CUT_OFF = "{\"type\": \"problems/unavailable\", \"title\": \"Unavailable\"}";
+
     private static String record(FakeRegion region) {
         return """
                 {"region": "%s", "nodes": [{"node": "%s-1", "peer": "127.0.0.1:%d", "voter": true}]}"""
@@ -82,7 +85,8 @@ class MembersTest {
                     .answer("GET /v1/agents", 200, "{\"items\": [{}]}").answer(cosigned, 200, "a checkpoint")
                     .answer("DELETE /v1/cluster/members/us-1", 200, "{}")
                     .answer("DELETE /v1/cluster/members/us-2", 200, "{}");
-            second.answer("GET /v1/cluster", 200, "{\"node\": \"us-2\"}").answer(cosigned, 421, "{}");
+            second.answer("GET /v1/cluster", 200, "{\"node\": \"us-2\"}").answer(cosigned, 421, "{}")
+                    .answer("GET /v1/agents", 200, "{\"items\": []}");
 
             assertThat(ask(town, us, "cluster remove us-2")).contains("done").doesNotContain("warning");
             assertThat(ask(town, us, "cluster remove us-1")).contains("done", "agents at us-1 hear of no rollback",
@@ -244,6 +248,63 @@ class MembersTest {
             assertThat(run("cluster remove us-1 --token secret --target " + home.endpoints()))
                     .contains("endpoints.json still names us-1", "done").doesNotContain("should not happen");
         }
+    }
+
+    @Test
+    void a_removal_whose_answer_was_lost_is_finished(@TempDir Path town) throws Exception {
+        try (var us = new FakeRegion("us"); var second = new FakeRegion("us")) {
+            ClusterHome home = founded(town, us);
+            String region = both(us, second);
+            us.answer("GET /v1/regions", 200, "{\"items\": [" + region + "]}").answer("GET /v1/regions/us", 200, region)
+                    .answer("GET /v1/agents", 200, "{\"items\": [{}]}")
+                    .answerOnce("DELETE /v1/cluster/members/us-1", 504, "<html>");
+            List.of(us, second).forEach(node -> node.answer("DELETE /v1/cluster/members/us-1", 404, NO_MEMBER)
+                    .answer("DELETE /v1/cluster/members/typo", 404, NO_MEMBER));
+            second.answer("GET /v1/cluster", 200, "{\"node\": \"us-2\"}");
+
+            assertThat(ask(town, us, "cluster remove typo")).contains("no member").doesNotContain("done");
+            assertThat(ask(town, us, "cluster remove us-1")).contains("done", "agents at us-1 hear of no rollback");
+            assertThat(Endpoints.read(home.endpoints()).region("us").api()).isEqualTo(second.endpoint().api());
+        }
+    }
+
+    @Test
+    void a_node_that_tells_nothing_of_its_agents_is_not_removed_as_one_without(@TempDir Path town) throws Exception {
+        try (var us = new FakeRegion("us"); var second = new FakeRegion("us")) {
+            founded(town, us);
+            String region = both(us, second);
+            us.answer("GET /v1/regions", 200, "{\"items\": [" + region + "]}").answer("GET /v1/regions/us", 200, region)
+                    .answer("DELETE /v1/cluster/members/us-2", 200, "{}");
+            second.answer("GET /v1/cluster", 200, "{\"node\": \"us-2\"}").answer("GET /v1/agents", 503, CUT_OFF);
+
+            assertThat(ask(town, us, "cluster remove us-2")).contains("done", "agents at us-2 are not checked");
+        }
+    }
+
+    @Test
+    void a_machine_whose_traffic_is_not_known_is_not_called_idle(@TempDir Path town) throws Exception {
+        try (var old = new FakeRegion("us"); var fresh = new FakeRegion("us")) {
+            run("cluster init " + town + " --cluster-id town --seed us-1.us@" + member("us-1", old).peer());
+            var home = new ClusterHome(town.resolve("endpoints.json"));
+            machine(home, member("us-2", fresh))
+                    .asReplacement(List.of(KeyFiles.publicKey(home.key("us"))), Optional.empty()).write();
+            String region = both(old, fresh).replace("\"}]", "\", \"voter\": false}]");
+            fresh.answer("GET /v1/regions", 200, "{\"items\": [" + region + "]}")
+                    .answer("GET /v1/regions/us", 200, region).answer("GET /v1/cluster", 200, "{\"node\": \"us-2\"}")
+                    .answer("GET /v1/cluster/lacking", 200, "{}").answer("GET /v1/agents", 200, "{\"items\": [{}]}");
+            old.answer("GET /v1/cluster", 200, "{\"node\": \"us-1\"}").answer("GET /v1/agents", 503, CUT_OFF);
+            String replace = "cluster replace us-1 --learner --timeout 0 --with us-2@" + member("us-2", fresh).peer();
+
+            assertThat(ask(town, fresh, replace)).contains("stop the agent and the node of us-1", "is not known")
+                    .doesNotContain("requests/s");
+            old.answer("GET /v1/agents", 200, "{\"items\": [{\"serving\": [{\"requestsPerSecond\": 7}]}]}");
+            assertThat(ask(town, fresh, replace)).contains("it had 7.0 requests/s");
+        }
+    }
+
+    private static String both(FakeRegion first, FakeRegion second) {
+        return record(first).replace("}]",
+                "}, {\"node\": \"us-2\", \"peer\": \"" + member("us-2", second).peer() + "\"}]");
     }
 
     private static Genesis.Member member(String node, FakeRegion at) {
