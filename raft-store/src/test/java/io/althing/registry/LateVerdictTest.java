@@ -262,4 +262,30 @@ class LateVerdictTest {
                 Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), brought.id(), Town.AP));
         town.confirm(Town.AP);
     }
+
+    @Test
+    void a_lifted_quarantine_makes_the_version_no_way_back_where_it_did_harm() {
+        Town.REGIONS.forEach(region -> town.monitored(failing, region));
+        town.confirmAll();
+        town.does(Town.agent(Town.AP),
+                Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), failing, Town.AP));
+        town.confirmAll();
+        town.does(Town.ADMIN, new Command.LiftQuarantine(Town.DIGITS, Town.V2, "it is fine elsewhere"));
+
+        assertThat(town.refused(Town.OPERATOR, town.rollback(Optional.of(Town.V1), Town.AP)).detail())
+                .contains("no other version of digits that never failed");
+    }
+
+    @Test
+    void harm_from_the_journal_outlasts_the_quarantine_in_that_region_alone() {
+        Town later = Town.serving();
+        RolloutId harmful = later.live(Town.V2);
+        later.live(Town.V3);
+        later.does(Town.agent(Town.AP), Papers.alone(Town.AP, harmful, 1, true));
+        later.does(Town.ADMIN, new Command.LiftQuarantine(Town.DIGITS, Town.V2, "it is fine elsewhere"));
+        later.does(Town.OPERATOR, later.rollback(Optional.of(Town.V3)));
+
+        assertThat(later.target(Town.AP).stable()).contains(Town.V1);
+        assertThat(later.target(Town.EU).stable()).contains(Town.V2);
+    }
 }

@@ -48,15 +48,18 @@ final class LocalRollbacks {
     }
 
     /** Rollouts that were over before such reports existed are left alone: journals reach back years. */
+    private static boolean recent(RegistryState state, RolloutSteps.Place place) {
+        return state.get(Table.FEATURE_LEVEL, Table.ONLY).filter(level -> level.index() < place.part().revision())
+                .isPresent();
+    }
+
     private static boolean unheard(RegistryState state, RolloutSteps.Place place, LocalRollback rollback) {
         Rollout rollout = place.rollout();
         Region region = place.part().region();
         boolean told = Stream
                 .of(rollout.id().value(), JournalRef.of(rollback.journal().journal(), rollout.id(), 1).journal())
                 .anyMatch(journal -> state.get(Table.JOURNAL_MARKS, Table.key(region, journal)).isPresent());
-        return !voted(state, place) && !told && place.part().step() >= 0 && left(state, place)
-                && state.get(Table.FEATURE_LEVEL, Table.ONLY).filter(level -> level.index() < place.part().revision())
-                        .isPresent()
+        return !voted(state, place) && !told && place.part().step() >= 0 && left(state, place) && recent(state, place)
                 && (FeatureLevel.agreed(state) >= FeatureLevel.LATE_HARM
                         ? matters(state, place)
                         : !votedDown(state, rollout) && (goesOnUnwarned(place) || !quarantined(state, rollout)));
@@ -115,6 +118,12 @@ final class LocalRollbacks {
         draft.put(Table.REPORTED_JOURNALS, Table.key(event.region(), journal.journal()), mark);
         if (event.rollback().harmful()) {
             draft.put(Table.JOURNAL_MARKS, Table.key(event.region(), event.rollout()), mark);
+            RolloutSteps.place(draft, event.rollout(), event.region())
+                    .filter(place -> FeatureLevel.agreed(draft) >= FeatureLevel.REACH && recent(draft, place))
+                    .map(RolloutSteps.Place::rollout)
+                    .filter(r -> draft.get(Table.TARGETS, Table.key(r.model(), event.region()))
+                            .filter(target -> target.names(r.version())).isEmpty())
+                    .ifPresent(r -> RolloutEvolution.retired(draft, r.model(), r.version(), List.of(event.region())));
         }
     }
 }

@@ -264,13 +264,20 @@ final class RolloutEvolution {
             draft.get(Table.ROLLOUTS, e.rollout().value()).filter(r -> r.state().analysed())
                     .ifPresent(r -> draft.put(Table.ROLLOUTS, r.id().value(), r.in(r.state(), r.why(), at.index())));
         }
-        draft.get(Table.ROLLOUTS, e.rollout().value()).filter(r -> e.watching())
+        draft.get(Table.ROLLOUTS, e.rollout().value()).filter(r -> e.watching() || failedThere(draft, e))
                 .ifPresent(r -> draft.update(Table.SERVED, Table.key(r.model(), e.region(), r.version()),
                         Served::retire));
         draft.get(Table.ROLLOUTS, e.rollout().value()).map(Rollout::model)
                 .filter(model -> draft.get(Table.REGION_ROLLOUTS, Table.key(e.rollout(), e.region()))
                         .filter(part -> WayBack.leftWithNothing(model, part)).isPresent())
                 .ifPresent(model -> Leftovers.emptied(draft, model, e.region()));
+    }
+
+    /** After a late verdict nobody watches the users, and the quarantine may be lifted. */
+    private static boolean failedThere(Draft draft, Event.RegionRolledBack e) {
+        return FeatureLevel.agreed(draft) >= FeatureLevel.REACH && draft
+                .get(Table.REGION_ROLLOUTS, Table.key(e.rollout(), e.region()))
+                .filter(part -> LateVerdict.heard(draft, part)).isPresent();
     }
 
     /** Users who did not recover are no better for another word on the same rollback. */
