@@ -92,6 +92,8 @@ public final class FeatureLevel {
      * The reasons of a pause and of late confirmations are shortened to fit an audit entry. The advice to take out a region without a way back stops the model there.
      * Any entry that is too long gets shorter reasons, and a region leaves fewer rollouts in one entry the more regions they have.
      * A return names fewer conflicts if they do not fit. A held region that is removed is required in none of the rollouts that it left.
+     * Late harm ends a version as a way back in that region. A region that is added again is not required in rollouts that began without it.
+     * A return counts the holders of files again, and the newest versions become ready first.
      */
     public static final int REACH = 14;
 

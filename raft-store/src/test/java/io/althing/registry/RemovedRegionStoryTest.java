@@ -150,4 +150,18 @@ class RemovedRegionStoryTest {
                 .isInstanceOfSatisfying(Outcome.Rejected.class, refused -> assertThat(refused.rejection().detail())
                         .contains("ap-south's policy requires eu-west", "althing rollout abort " + rest.rollout()));
     }
+
+    @Test
+    void a_rollout_that_began_without_it_does_not_require_it_when_it_is_added_again() {
+        town = Town.serving(p -> p.with(new RegionPolicy.Gates(0, 0,
+                p.region().equals(Town.EU) ? List.of(Town.AP) : List.of())), g -> g);
+        remove(Town.AP);
+        RolloutId id = town.rollout(Town.V2);
+        town.does(Town.ADMIN, new Command.AddRegion(Town.AP, "key of ap-south", ""));
+        town.does(Town.agent(Town.AP), new Command.SendHeartbeat(Town.AP));
+        town.promote(id, Town.US);
+        town.passes(1_000);
+        town.promote(id, Town.EU);
+        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED);
+    }
 }

@@ -2,6 +2,7 @@ package io.althing.registry.rules;
 
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.ModelVersion;
 import io.althing.registry.PolicyState;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
@@ -12,6 +13,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -151,9 +153,16 @@ final class Departure {
         story.state().all(Table.OPEN_ROLLBACK_VOTES, "")
                 .forEach(open -> RollbackVoteDecisions.without(story, open.rollbackVote(), region));
         story.addAll(PolicyDecisions.recount(now));
-        story.addAll(story.state().all(Table.VERSIONS, "").stream()
-                .filter(v -> !v.ready() && ModelDecisions.majority(now, v.verifiedIn()))
-                .limit(MOST_READY).map(v -> new Event.VersionReady(v.model(), v.version())).toList());
+        recountHolders(story, now);
+    }
+
+    /** Versions become ready whose files a majority of the present regions holds now. */
+    static void recountHolders(Unfolding story, DecisionContext now) {
+        Stream<ModelVersion> held = story.state().all(Table.VERSIONS, "").stream()
+                .filter(v -> !v.ready() && ModelDecisions.majority(now, v.verifiedIn()));
+        story.addAll((now.follows(FeatureLevel.REACH)
+                ? held.sorted(Comparator.comparing(ModelVersion::createdAt).reversed())
+                : held).limit(MOST_READY).map(v -> new Event.VersionReady(v.model(), v.version())).toList());
     }
 
     /** Whether the region has a step to take, to compare versions, or to confirm its last step. */

@@ -2,6 +2,7 @@ package io.althing.registry.rules;
 
 import io.althing.registry.Command;
 import io.althing.registry.Event;
+import io.althing.registry.FeatureLevel;
 import io.althing.registry.Outcome;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRecord;
@@ -148,8 +149,13 @@ final class RegionDecisions {
     }
 
     private static Outcome returned(DecisionContext asked, Region region, String why) {
-        return DecisionContext.accept(new Event.RegionReturned(region,
+        var story = new Unfolding(asked);
+        story.add(new Event.RegionReturned(region,
                 Regions.behind(asked.state(), region).stream().limit(MOST_CONFLICTS).toList(), why));
+        if (asked.follows(FeatureLevel.REACH)) {
+            Departure.recountHolders(story, asked.in(story.state()));
+        }
+        return story.accepted();
     }
 
     private static Outcome hold(DecisionContext asked, RegionRecord record, String reason) {

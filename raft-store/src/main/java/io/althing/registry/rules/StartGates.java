@@ -185,13 +185,19 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
                 && !WayBack.sound(state, rollout.model(), rollout.version());
         return required.stream()
                 .filter(r -> !rollout.scope().contains(r) && Regions.present(state, r)
-                        && !Departure.waived(state, rollout.id(), r))
+                        && !Departure.waived(state, rollout.id(), r) && !addedAgain(state, rollout, r))
                 .filter(r -> state.get(Table.TARGETS, Table.key(rollout.model(), r))
                         .filter(t -> t.names(rollout.version()) || (!failed && WayBack.served(state, t).stream()
                                 .anyMatch(s -> s.version().equals(rollout.version()) && !failedSince(state, s))))
                         .isEmpty())
                 .findFirst().map(r -> part.region() + "'s policy requires that " + r + " serves " + rollout.version()
                         + " first, and it does not now");
+    }
+
+    /** A required region outside the rollout had a target at the request, unless it was absent or removed. Only a removal deletes that. */
+    private static boolean addedAgain(RegistryState state, Rollout rollout, Region required) {
+        return FeatureLevel.agreed(state) >= FeatureLevel.REACH
+                && state.get(Table.TARGETS, Table.key(rollout.model(), required)).isEmpty();
     }
 
     /** Whether the region's analysis found harm after it last confirmed the version. Lifting the quarantine does not bring that back there. */
