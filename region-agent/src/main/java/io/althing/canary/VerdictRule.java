@@ -74,6 +74,9 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
                     ? " (above 0 for fewer than " + MetricCounts.FEWEST + " users)"
                     : "";
         }
+        if (counts.canary().n() == 0 || counts.stable().n() == 0) {
+            return " (known of one version only)";
+        }
         return metric.bad() == HarmDirection.DECREASE
                 ? " (0 for all users of both versions; check that it is sent under this name)"
                 : " (100 % in both versions)";
