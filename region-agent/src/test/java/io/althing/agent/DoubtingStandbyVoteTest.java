@@ -80,6 +80,19 @@ class DoubtingStandbyVoteTest extends UsersStory {
 
     @Test
     void the_standby_has_enough_evidence_against_an_slo_to_vote_for_rollback() throws IOException {
+        assertThat(votes(missesSlo(), 300)).contains(Vote.Choice.ROLLBACK).doesNotContain(Vote.Choice.KEEP);
+    }
+
+    @Test
+    void the_evidence_suffices_by_the_rules_of_the_rollout_and_not_by_later_ones() throws IOException {
+        RolloutId id = missesSlo();
+        world.proposeGlobal(text -> text.replace("alphaVote: 0.1", "alphaVote: 0.000001"));
+        world.until("they are active", () -> world.actual() == 2);
+        world.passes(200);
+        assertThat(votes(id, 300)).contains(Vote.Choice.ROLLBACK).doesNotContain(Vote.Choice.KEEP);
+    }
+
+    private RolloutId missesSlo() throws IOException {
         policy(SHORT, BRISK + ", alpha: {rollback: 0.000001}",
                 "{name: error_rate, kind: rate, bad: increase, slo: 0.01, promoteWithin: {absolute: 0.05}}",
                 "monitoring: {duration: 1h}");
@@ -89,6 +102,6 @@ class DoubtingStandbyVoteTest extends UsersStory {
         world.until("it has evidence",
                 () -> standby.status().analyses().getFirst().state().evidence().rollback().toDouble() > Math.log(10));
         world.passes(200);
-        assertThat(votes(id, 300)).contains(Vote.Choice.ROLLBACK).doesNotContain(Vote.Choice.KEEP);
+        return id;
     }
 }

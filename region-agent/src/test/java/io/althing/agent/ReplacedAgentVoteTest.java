@@ -62,6 +62,21 @@ class ReplacedAgentVoteTest extends UsersStory {
     }
 
     @Test
+    void a_vote_whose_checks_were_lost_is_withdrawn_when_the_version_fails_without_a_holdback() throws IOException {
+        policy(SHORT, BRISK, ERRORS, "monitoring: {duration: 1h}");
+        RolloutId id = reaches(RegionRollout.Phase.MONITORING);
+        world.passes(5_000);
+        world.callVote(id);
+        world.passes(300);
+        Files.delete(directory.resolve("memory-ap-southa").resolve("analysis-" + id + ".json"));
+        world.station(AP).restart();
+        users.failing = 1;
+        world.passes(3_000);
+        assertThat(votes()).containsExactly(Vote.Choice.KEEP, Vote.Choice.ABSTAIN);
+        assertThat(world.station(AP).status().analyses().getFirst().state().words()).doesNotContain("both versions");
+    }
+
+    @Test
     void the_version_fails_the_users_of_a_standby_that_joined_during_the_monitoring() throws IOException {
         policy(SHORT, BRISK, ERRORS, "monitoring: {duration: 1h}");
         world.station(AP).named();
@@ -88,12 +103,33 @@ class ReplacedAgentVoteTest extends UsersStory {
         assertThat(votes()).containsExactly(Vote.Choice.ROLLBACK);
     }
 
+    @Test
+    void a_standby_before_its_first_check_leaves_the_vote_to_the_leader_in_the_first_step_too() throws IOException {
+        policy(steps("{setWeight: 25}, {pause: {duration: 1h}}"), "interval: 5s, minSampleSize: 100, maxDuration: 2h",
+                ERRORS);
+        namedWithVeto();
+        reaches(RegionRollout.Phase.CANARY);
+        world.passes(8_000);
+        standbyJoinsAndLeaderMissesVote();
+        world.station(AP).down = false;
+        world.passes(500);
+        assertThat(votes()).containsExactly(Vote.Choice.KEEP);
+    }
+
     private void lateStandbyAndNoLeader() throws IOException {
         policy(SHORT, BRISK, ERRORS);
+        namedWithVeto();
+        reaches(RegionRollout.Phase.PROMOTED);
+        standbyJoinsAndLeaderMissesVote();
+    }
+
+    private void namedWithVeto() throws IOException {
         world.proposeGlobal(text -> text.replace("deadline: 30s", "deadline: 30s\n    veto: [ap-south]"));
         world.until("the veto is active", () -> world.actual() == 2);
         world.station(AP).named();
-        reaches(RegionRollout.Phase.PROMOTED);
+    }
+
+    private void standbyJoinsAndLeaderMissesVote() throws IOException {
         joins();
         world.passes(1_000);
         world.station(AP).down = true;

@@ -104,7 +104,8 @@ public final class RollCallPlan {
         Optional<AnalysisState> checked = Optional.ofNullable(now.local().analyses().get(part.rollout().id()))
                 .filter(state -> state.finding() != AnalysisState.Finding.NONE);
         boolean inStep = part.part().phase() == RegionRollout.Phase.CANARY;
-        return checked.map(state -> holdsUp(part, state) || (!inStep && RollbackVotePlan.objects(now, state)))
+        return checked
+                .map(state -> holdsUp(part, state) || (!inStep && RollbackVotePlan.objects(now, part.rollout(), state)))
                 .orElseGet(() -> stillDoubts(now, part))
                 && (checked.flatMap(SafetyPlan::cause).isPresent() || !AnalysisPlan.monitoringMayEnd(now, part));
     }

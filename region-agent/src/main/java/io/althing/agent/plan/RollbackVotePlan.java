@@ -7,9 +7,12 @@ import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Command;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.RegionEvidence;
+import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
 import io.althing.registry.Vote;
 import io.althing.registry.rules.VoteCounting;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.rules.PolicyRanges;
 import io.althing.registry.rules.PolicyRules;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -47,32 +50,43 @@ final class RollbackVotePlan {
         own.or(() -> former.isPresent() || leftToLeader(now, rollbackVote)
                 ? Optional.empty()
                 : OpenersCounts.vote(now, rollbackVote, rules))
-                .flatMap(vote -> forRegion(now, vote, former)).filter(vote -> replaces(vote, former))
+                .flatMap(vote -> forRegion(now, rollbackVote, vote, former)).filter(vote -> replaces(vote, former))
                 .ifPresent(vote -> actions.addAll(cast(now, vote)));
         return actions;
     }
 
-    /** Whether the region has taken checks that its leader may still have. */
+    /** Whether the region's leader may have checks. */
     private static boolean leftToLeader(AgentPlan.Situation now, RollbackVote rollbackVote) {
         return !now.team().leads() && now.view().rollouts().stream()
-                .anyMatch(part -> part.rollout().id().equals(rollbackVote.rollout()) && part.part().lastCheck() > 0);
+                .filter(part -> part.rollout().id().equals(rollbackVote.rollout()))
+                .anyMatch(part -> part.part().serves() || part.part().lastCheck() > 0);
     }
 
     /** Of several agents any may vote for rollback, and none takes that vote back; the other votes are the leader's. */
-    private static Optional<Command.CastVote> forRegion(AgentPlan.Situation now, Command.CastVote vote,
-            Optional<Vote> former) {
+    private static Optional<Command.CastVote> forRegion(AgentPlan.Situation now, RollbackVote rollbackVote,
+            Command.CastVote vote, Optional<Vote> former) {
         Team team = now.team();
         boolean harm = vote.choice() == Vote.Choice.ROLLBACK;
         boolean may = former.filter(v -> v.choice() == Vote.Choice.ROLLBACK)
                 .map(v -> harm && vote.evidence().rollback().atLeast(v.evidence().rollback()))
                 .orElse(harm || team.leads());
         long last = former.map(v -> v.evidence().check()).orElse(-1L);
+        boolean withdraws = former.filter(v -> v.choice() == Vote.Choice.KEEP).isPresent()
+                && doubts(now, rollbackVote.rollout());
         // an agent that has lost its checks numbers the new ones below its own vote, even if it acts alone
-        RegionEvidence evidence = harm && may ? Team.above(last, vote.evidence()) : team.after(last, vote.evidence());
+        RegionEvidence evidence = (harm && may) || withdraws
+                ? Team.above(last, vote.evidence())
+                : team.after(last, vote.evidence());
         return team.alone() || may
                 ? Optional.of(new Command.CastVote(vote.rollbackVote(), vote.region(), vote.choice(), evidence,
                         vote.basis(), vote.signature()))
                 : Optional.empty();
+    }
+
+    private static boolean doubts(AgentPlan.Situation now, RolloutId rollout) {
+        AnalysisState state = now.local().analyses().get(rollout);
+        return state != null && now.view().rollouts().stream()
+                .anyMatch(part -> part.rollout().id().equals(rollout) && AnalysisPlan.doubts(part, state));
     }
 
     /** A region votes again when it thinks otherwise, and when its evidence of harm has doubled or halved: the registry combines that of all. */
@@ -111,12 +125,15 @@ final class RollbackVotePlan {
                 .map(state -> byChecks(now, rollbackVote, state, alpha)));
     }
 
-    /** Whether the analysis would vote for rollback. Only an open vote tells the rules with which the rollout began. */
-    static boolean objects(AgentPlan.Situation now, AnalysisState state) {
-        GlobalPolicy.RollbackVoteRules rules = now.view().rollbackVotes().stream()
-                .filter(view -> view.rollbackVote().rollout().equals(state.rollout()))
-                .flatMap(view -> view.rules().stream()).findFirst().orElse(now.view().global().rollbackVote());
-        return state.evidence().rollback().atLeast(VoteCounting.bound(rules.alphaVote()));
+    /** Whether the analysis may vote for rollback. Once another policy set is active, only an open vote tells the rules with which the rollout began. */
+    static boolean objects(AgentPlan.Situation now, Rollout rollout, AnalysisState state) {
+        BigDecimal alpha = now.view().rollbackVotes().stream()
+                .filter(view -> view.rollbackVote().rollout().equals(rollout.id()))
+                .map(view -> view.rules().orElseGet(() -> now.view().global().rollbackVote()).alphaVote()).findFirst()
+                .orElse(rollout.policySet() == now.view().policySet()
+                        ? now.view().global().rollbackVote().alphaVote()
+                        : PolicyRanges.ALPHA.most());
+        return state.evidence().rollback().atLeast(VoteCounting.bound(alpha));
     }
 
     private static Command.CastVote byChecks(AgentPlan.Situation now, RollbackVote rollbackVote, AnalysisState state,
