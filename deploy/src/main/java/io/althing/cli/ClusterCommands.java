@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -71,7 +72,8 @@ final class ClusterCommands {
             @Option(names = "--accept-loss", description = "also if it is the last node with the files of a version") boolean acceptLoss) {
         var members = new Members(cluster, "admin");
         List<Genesis.Member> before = members.all();
-        Optional<Genesis.Member> gone = before.stream().filter(member -> member.node().equals(node)).findFirst();
+        Optional<Genesis.Member> gone = before.stream().filter(member -> member.node().equals(node)).findFirst()
+                .or(() -> removedButListed(cluster, node, before));
         gone.flatMap(members::beforeRemoving).ifPresent(step -> {
             throw new UserError(ExitCode.REFUSED, "first " + step);
         });
@@ -92,9 +94,41 @@ final class ClusterCommands {
                 cluster.progress("warning: no node that answers cosigns the audit log for " + region
                         + ". Give one keys/" + region + ".cosigner.key as `audit.cosigner`; see deploy/AUDIT.md");
             }
-            moveAddresses(cluster, gone.get(), left);
+            moveAddresses(cluster, gone.get(), runningFirst(members, left));
         }
-        return done(cluster, answer.orElseGet(() -> members.client().need(ApiRequest.get("/v1/cluster"))));
+        return done(cluster, answer.map(ApiResponse::json).orElseGet(() -> statusIfAny(members)));
+    }
+
+    /** A node whose removal an earlier command did not hear of: {@code endpoints.json} names it in place of a member of its region. */
+    private static Optional<Genesis.Member> removedButListed(ClusterOptions cluster, NodeId node,
+            List<Genesis.Member> all) {
+        try {
+            Genesis.Member former = cluster.directory().owner(cluster.directory().machine(node));
+            boolean listed = cluster.endpoints().regions().stream().anyMatch(
+                    region -> region.api().equals(MachinePort.API.at(region.api().getScheme(), former.peer())));
+            return listed && all.stream().anyMatch(member -> member.region().equals(former.region()))
+                    && all.stream().noneMatch(member -> member.peer().equals(former.peer()))
+                            ? Optional.of(former)
+                            : Optional.empty();
+        } catch (ConfigException | IllegalArgumentException noDirectory) {
+            return Optional.empty();
+        }
+    }
+
+    private static List<Genesis.Member> runningFirst(Members members, List<Genesis.Member> nodes) {
+        if (nodes.size() < 2 || !members.portsInARow()) {
+            return nodes;
+        }
+        return Stream.concat(nodes.stream().filter(members::runs), nodes.stream()).distinct().toList();
+    }
+
+    /** The node is removed by now, whether or not anybody tells who leads. */
+    private static JsonNode statusIfAny(Members members) {
+        try {
+            return members.get("/v1/cluster");
+        } catch (UserError e) {
+            return JsonNodes.object();
+        }
     }
 
     /** The node is removed by now, so a file that cannot be written fails nothing. */
@@ -139,14 +173,15 @@ final class ClusterCommands {
     @Command(description = "Take a snapshot on the region asked (--via).")
     int snapshot(@Mixin ClusterOptions cluster) {
         return done(cluster,
-                new Members(cluster, "admin").change(ApiRequest.post("/v1/cluster/snapshot", JsonNodes.object())));
+                new Members(cluster, "admin").change(ApiRequest.post("/v1/cluster/snapshot", JsonNodes.object()))
+                        .json());
     }
 
     private static int post(ClusterOptions cluster, String path, JsonNode body) {
-        return done(cluster, everyNode(cluster).change(ApiRequest.post(path, body)));
+        return done(cluster, everyNode(cluster).change(ApiRequest.post(path, body)).json());
     }
 
-    private static int done(ClusterOptions cluster, ApiResponse answer) {
+    private static int done(ClusterOptions cluster, JsonNode answer) {
         return cluster.print(answer, (json, out) -> out.println("done; leader "
                 + Views.orDash(Views.text(json, "leader")) + ", term " + Views.orDash(Views.text(json, "term"))));
     }

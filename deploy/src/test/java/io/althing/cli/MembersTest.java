@@ -269,6 +269,42 @@ class MembersTest {
     }
 
     @Test
+    void a_removal_is_done_even_if_no_node_tells_who_leads_afterwards(@TempDir Path town) throws Exception {
+        try (var us = new FakeRegion("us"); var second = new FakeRegion("us")) {
+            founded(town, us);
+            String region = both(us, second);
+            us.answer("GET /v1/regions", 200, "{\"items\": [" + region + "]}").answer("GET /v1/regions/us", 200, region)
+                    .answer("DELETE /v1/cluster/members/us-2", 404, NO_MEMBER);
+            List.of(us, second).forEach(node -> node.answer("GET /v1/cluster", 502, "<html>"));
+
+            assertThat(ask(town, us, "cluster remove us-2")).contains("done").doesNotContain("althing:");
+        }
+    }
+
+    @Test
+    void a_removal_that_was_broken_off_is_finished_at_a_node_that_runs(@TempDir Path town) throws Exception {
+        try (var us = new FakeRegion("us"); var down = new FakeRegion("us"); var third = new FakeRegion("us")) {
+            run("cluster init " + town + " --cluster-id town --seed us-1.us@" + member("us-1", us).peer());
+            var home = new ClusterHome(town.resolve("endpoints.json"));
+            String region = both(down, third).replace("us-2", "us-3").replace("us-1", "us-2");
+            us.answer("GET /v1/regions", 200, "{\"items\": [" + region + "]}").answer("GET /v1/regions/us", 200, region)
+                    .answer("GET /v1/cluster", 200, "{\"node\": \"us-1\"}")
+                    .answer("GET /v1/agents", 200, "{\"items\": [{}]}")
+                    .answer("DELETE /v1/cluster/members/us-1", 404, NO_MEMBER);
+            down.answer("GET /v1/cluster", 502, "<html>");
+            third.answer("GET /v1/cluster", 200, "{\"node\": \"us-3\"}");
+
+            assertThat(ask(town, us, "cluster remove us-1")).contains("done", "agents at us-1 hear of no rollback");
+            assertThat(Endpoints.read(home.endpoints()).region("us").api()).isEqualTo(third.endpoint().api());
+
+            String successor = both(third, us).replace("us-1", "us-3");
+            us.answer("GET /v1/regions", 200, "{\"items\": [" + successor + "]}");
+            assertThat(ask(town, us, "cluster remove us-1")).contains("no member");
+            assertThat(Endpoints.read(home.endpoints()).region("us").api()).isEqualTo(us.endpoint().api());
+        }
+    }
+
+    @Test
     void a_node_that_tells_nothing_of_its_agents_is_not_removed_as_one_without(@TempDir Path town) throws Exception {
         try (var us = new FakeRegion("us"); var second = new FakeRegion("us")) {
             founded(town, us);
