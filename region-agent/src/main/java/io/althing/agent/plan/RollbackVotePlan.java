@@ -77,10 +77,17 @@ final class RollbackVotePlan {
         RegionEvidence evidence = (harm && may) || withdraws
                 ? Team.above(last, vote.evidence())
                 : team.after(last, vote.evidence());
-        return team.alone() || may
+        boolean stands = !harm && former.filter(v -> v.choice() == Vote.Choice.ROLLBACK).isPresent()
+                && countedNobody(now, rollbackVote.rollout());
+        return (team.alone() && !stands) || may
                 ? Optional.of(new Command.CastVote(vote.rollbackVote(), vote.region(), vote.choice(), evidence,
                         vote.basis(), vote.signature()))
                 : Optional.empty();
+    }
+
+    private static boolean countedNobody(AgentPlan.Situation now, RolloutId rollout) {
+        AnalysisState state = now.local().analyses().get(rollout);
+        return state != null && !state.counted();
     }
 
     private static boolean doubts(AgentPlan.Situation now, RolloutId rollout) {
