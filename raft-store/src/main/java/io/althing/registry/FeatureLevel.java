@@ -94,6 +94,7 @@ public final class FeatureLevel {
      * A return names fewer conflicts if they do not fit. A held region that is removed is required in none of the rollouts that it left.
      * Late harm ends a version as a way back in that region. A region that is added again is not required in rollouts that began without it.
      * A return counts the holders of files again, and the newest versions become ready first.
+     * Late harm counts while a later rollout tries the version as a canary in that region.
      */
     public static final int REACH = 14;
 

@@ -288,4 +288,49 @@ class LateVerdictTest {
         assertThat(later.target(Town.AP).stable()).contains(Town.V1);
         assertThat(later.target(Town.EU).stable()).contains(Town.V2);
     }
+
+    @Test
+    void harm_from_the_journal_takes_back_a_later_rollout_of_the_version_that_has_begun_in_that_region() {
+        Town later = Town.serving();
+        RolloutId harmful = later.live(Town.V2);
+        later.does(Town.OPERATOR, later.rollback(Optional.of(Town.V2)));
+        later.confirmAll();
+        RolloutId again = later.rollout(Town.V2);
+        later.advance(again, Town.AP);
+        later.advance(again, Town.US);
+        later.does(Town.agent(Town.AP), Papers.alone(Town.AP, harmful, 1, true));
+
+        assertThat(later.rollout(again).state()).isEqualTo(Rollout.State.ROLLING_BACK);
+        assertThat(Town.REGIONS).allSatisfy(region -> assertThat(later.target(region).words()).isEqualTo("v1"));
+    }
+
+    @Test
+    void harm_from_the_journal_ends_a_way_back_that_is_tried_again_as_a_canary() {
+        Town later = Town.serving(p -> p, LateVerdictTest::untrusting);
+        RolloutId harmful = later.live(Town.V2);
+        later.live(Town.V3);
+        RolloutId again = later.rollout(Town.V2);
+        later.advance(again, Town.AP);
+        later.does(Town.agent(Town.AP), Papers.alone(Town.AP, harmful, 1, true));
+        assertThat(later.rollout(again).state()).isEqualTo(Rollout.State.PAUSED);
+
+        later.does(Town.ADMIN, new Command.LiftQuarantine(Town.DIGITS, Town.V2, "it is fine elsewhere"));
+        later.does(Town.OPERATOR, later.rollback(Optional.of(Town.V3), Town.AP));
+        assertThat(later.target(Town.AP).words()).isEqualTo("v1");
+    }
+
+    @Test
+    void harm_that_was_heard_before_a_new_rollout_brought_the_version_back_leaves_it_a_way_back() {
+        Town later = Town.serving();
+        RolloutId harmful = later.live(Town.V2);
+        later.does(Town.agent(Town.AP),
+                Papers.failedAnalysis(later, new RollbackVoteId(later.ulid()), harmful, Town.AP));
+        later.confirmAll();
+        later.promote(later.rollout(Town.V2, Town.AP), Town.AP);
+        later.live(Town.V3);
+        later.does(Town.agent(Town.AP), Papers.alone(Town.AP, harmful, 1, true));
+        later.does(Town.OPERATOR, later.rollback(Optional.of(Town.V3)));
+
+        assertThat(later.target(Town.AP).stable()).contains(Town.V2);
+    }
 }

@@ -101,10 +101,18 @@ final class LocalRollbacks {
 
     /** Whether the region has left the version: by a rollback, or for a later one while one of its agents was cut off. */
     private static boolean left(RegistryState state, RolloutSteps.Place place) {
+        return !place.part().serves() || (!place.rollout().state().analysed() && !hasStill(state, place));
+    }
+
+    /** Whether the region's target names the version, other than as the canary of a later rollout. */
+    private static boolean hasStill(RegistryState state, RolloutSteps.Place place) {
         Rollout rollout = place.rollout();
-        return !place.part().serves() || (!rollout.state().analysed()
-                && state.get(Table.TARGETS, Table.key(rollout.model(), place.part().region()))
-                        .filter(target -> target.names(rollout.version())).isEmpty());
+        return state.get(Table.TARGETS, Table.key(rollout.model(), place.part().region()))
+                .map(target -> FeatureLevel.agreed(state) >= FeatureLevel.REACH
+                        && target.canary().filter(share -> !share.rollout().equals(rollout.id())).isPresent()
+                                ? target.alone()
+                                : target)
+                .filter(target -> target.names(rollout.version())).isPresent();
     }
 
     /** A quarantine stops no rollout that tries the version again. A region that left for known harm watches its users recover. */
@@ -117,13 +125,13 @@ final class LocalRollbacks {
         var mark = new JournalMark(event.region(), journal.journal(), journal.sequence());
         draft.put(Table.REPORTED_JOURNALS, Table.key(event.region(), journal.journal()), mark);
         if (event.rollback().harmful()) {
-            draft.put(Table.JOURNAL_MARKS, Table.key(event.region(), event.rollout()), mark);
             RolloutSteps.place(draft, event.rollout(), event.region())
                     .filter(place -> FeatureLevel.agreed(draft) >= FeatureLevel.REACH && recent(draft, place))
+                    // since known harm ended the way back, a new rollout may have brought the version again
+                    .filter(place -> !hasStill(draft, place) && !Departure.harmed(draft, place.part()))
                     .map(RolloutSteps.Place::rollout)
-                    .filter(r -> draft.get(Table.TARGETS, Table.key(r.model(), event.region()))
-                            .filter(target -> target.names(r.version())).isEmpty())
                     .ifPresent(r -> RolloutEvolution.retired(draft, r.model(), r.version(), List.of(event.region())));
+            draft.put(Table.JOURNAL_MARKS, Table.key(event.region(), event.rollout()), mark);
         }
     }
 }
