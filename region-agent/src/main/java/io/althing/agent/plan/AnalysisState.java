@@ -44,6 +44,10 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
 
     /** Whether any metric has evidence of a user, in whichever step. */
     boolean counted() {
+        return counted(evidence);
+    }
+
+    static boolean counted(RegionEvidence evidence) {
         return evidence.metrics().stream().anyMatch(metric -> metric.stable().trials() + metric.canary().trials() > 0);
     }
 

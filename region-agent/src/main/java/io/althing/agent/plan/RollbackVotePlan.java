@@ -96,10 +96,15 @@ final class RollbackVotePlan {
                 .anyMatch(part -> part.rollout().id().equals(rollout) && AnalysisPlan.doubts(part, state));
     }
 
-    /** A region votes again when it thinks otherwise, and when its evidence of harm has doubled or halved: the registry combines that of all. */
+    /**
+     * A region votes again when it thinks otherwise, and when its evidence of harm has doubled or halved: the registry combines that of all. So it
+     * does once it has users of its own: a rollback waits for a veto only if its vote shows checks.
+     */
     private static boolean replaces(Command.CastVote vote, Optional<Vote> former) {
+        boolean firstChecks = former.filter(v -> v.evidence().metrics().isEmpty()).isPresent()
+                && AnalysisState.counted(vote.evidence());
         return former.filter(v -> v.evidence().check() >= vote.evidence().check()
-                || (v.choice() == vote.choice() && Math.abs(v.evidence().rollback().toDouble()
+                || (!firstChecks && v.choice() == vote.choice() && Math.abs(v.evidence().rollback().toDouble()
                         - vote.evidence().rollback().toDouble()) < Math.log(2)))
                 .isEmpty();
     }

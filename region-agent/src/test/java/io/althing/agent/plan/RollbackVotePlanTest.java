@@ -86,7 +86,9 @@ class RollbackVotePlanTest {
     void a_region_votes_again_once_its_evidence_has_doubled_since_that_of_all_together_decides(double before,
             int again) {
         var former = new Vote(VOTE, US, Vote.Choice.ABSTAIN,
-                new RegionEvidence(1, LogWealth.of(Math.log(before)), LogWealth.ONE, List.of()), "", Signer.UNSIGNED,
+                new RegionEvidence(1, LogWealth.of(Math.log(before)), LogWealth.ONE,
+                        local().analyses().values().iterator().next().evidence().metrics()),
+                "", Signer.UNSIGNED,
                 Instant.EPOCH);
         assertThat(votes("0.1", "0.1", former)).hasSize(again);
     }
