@@ -63,7 +63,7 @@ final class Prediction {
     /** Whether two predictions say the same: one class, probabilities on one side of the threshold, or other scores that are near each other. */
     static boolean alike(String one, String other) {
         if (!SCORE.matcher(one).matches() || !SCORE.matcher(other).matches()) {
-            return one.equals(other);
+            return LabelMatch.of(one, other) == LabelMatch.RIGHT || LabelMatch.of(other, one) == LabelMatch.RIGHT;
         }
         double first = Double.parseDouble(one);
         double second = Double.parseDouble(other);

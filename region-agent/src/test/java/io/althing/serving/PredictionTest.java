@@ -90,6 +90,16 @@ class PredictionTest {
     }
 
     @Test
+    void a_shadow_that_gives_the_same_class_in_another_datatype_agrees() {
+        assertThat(Prediction.alike("7", "7.0")).isTrue();
+        assertThat(Prediction.alike("1.0", "1")).isTrue();
+        assertThat(Prediction.alike("True", "1")).isTrue();
+        assertThat(Prediction.alike("1", "0.9")).isTrue();
+        assertThat(Prediction.alike("7", "8.0")).isFalse();
+        assertThat(Prediction.alike("cat", "Cat")).isFalse();
+    }
+
+    @Test
     void a_probability_that_rounding_took_beyond_its_bounds_is_still_one() {
         assertThat(LabelMatch.of("1.0000001", "1")).isEqualTo(LabelMatch.RIGHT);
         assertThat(LabelMatch.of("1.0000001", "0")).isEqualTo(LabelMatch.WRONG);
