@@ -87,9 +87,9 @@ record Log(String name, TileSource tiles, boolean local, Optional<TrustPolicy> p
         return Failing.at(name, tiles::checkpoint).orElseThrow(this::noCheckpoint);
     }
 
-    /** Whether there is a checkpoint. Before the first nothing can be verified, and nothing is wrong. */
-    boolean begun() {
-        return Failing.at(name, tiles::checkpoint).isPresent();
+    /** The same under the checkpoint that it has now; fails if there is none. */
+    Log asOfNow() {
+        return new Log(name, SeenTiles.under(checkpoint(), tiles), local, policy, vouched);
     }
 
     /** Why there is no checkpoint, and when there will be one. */

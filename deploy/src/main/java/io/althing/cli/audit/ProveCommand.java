@@ -43,7 +43,7 @@ final class ProveCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Log log = logs.log(cluster);
+        Log log = logs.log(cluster).asOfNow();
         Trust.Trusted trust = log.trusted();
         long size = trust.checkpoint().head().size();
         indices.stream().filter(index -> index < 0 || index >= size).findFirst().ifPresent(index -> {

@@ -69,10 +69,7 @@ final class VerifyCommand implements Callable<Integer> {
 
     private int one(Log log) {
         try {
-            if (!isBundle() && !log.begun()) {
-                throw log.noCheckpoint();
-            }
-            boolean good = isBundle() ? bundle(log.asItSays()) : whole(log, log.verify());
+            boolean good = isBundle() ? bundle(log.asItSays()) : whole(log.asOfNow());
             ((ObjectNode) results.get(results.size() - 1)).put("trust", trust(log));
             if (good && !log.vouched()) {
                 say("  NOT vouched for: only the policy in the bundle says whose signatures count. Give --policy FILE, got from"
@@ -115,6 +112,10 @@ final class VerifyCommand implements Callable<Integer> {
         }
         outcome.faults().forEach(fault -> say("  " + fault));
         return whole && outcome.faults().isEmpty();
+    }
+
+    private boolean whole(Log log) {
+        return whole(log, log.verify());
     }
 
     private boolean whole(Log log, VerificationReport report) {

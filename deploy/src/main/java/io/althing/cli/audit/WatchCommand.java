@@ -2,6 +2,7 @@ package io.althing.cli.audit;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.audit.HttpTiles;
+import io.althing.audit.TileSource;
 import io.althing.audit.json.MalformedException;
 import io.althing.audit.note.CheckpointReader;
 import io.althing.audit.verify.AuditMonitor;
@@ -147,11 +148,13 @@ final class WatchCommand implements Callable<Integer> {
 
     private Optional<Check> check(AuditMonitor monitor, Log log, boolean last) {
         try {
-            if (!log.local() && log.tiles().checkpoint().isEmpty()) {
+            Optional<byte[]> served = log.tiles().checkpoint();
+            if (!log.local() && served.isEmpty()) {
                 say(log, "none", "no checkpoint, as in the first seconds of a node; nothing is known of it now");
                 return Optional.empty();
             }
-            Check check = last ? monitor.checkLast(log.tiles()) : monitor.check(log.tiles());
+            TileSource tiles = served.map(seen -> SeenTiles.firstUnder(seen, log.tiles())).orElseGet(log::tiles);
+            Check check = last ? monitor.checkLast(tiles) : monitor.check(tiles);
             tell(log, check);
             return Optional.of(check);
         } catch (IOException e) {
