@@ -92,7 +92,8 @@ public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock)
                 return place.region();
             }
             JsonNode problem = problem(into);
-            if (Set.of(401, 403).contains(problem.path("status").asInt())) {
+            // a gateway's refusal may name its status, too
+            if (Set.of(401, 403).contains(problem.path("status").asInt()) && problem.has("detail")) {
                 throw new UserError(ExitCode.REFUSED, problem.path("detail").asText());
             }
             tried.append("\n  ").append(problem.has("detail")

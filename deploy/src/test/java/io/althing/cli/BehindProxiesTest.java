@@ -286,4 +286,13 @@ class BehindProxiesTest {
 
         assertThat(said.toString()).contains(quorum ? "us-east has a quorum" : "no region gives its state");
     }
+
+    @Test
+    void its_refusal_keeps_no_backup_from_the_next_region() {
+        us.answer("GET /v1/cluster/state", 403, "{\"status\": 403, \"error\": \"Forbidden\"}");
+        eu.answer("GET /v1/cluster/state", 403, "{\"status\": 403, \"detail\": \"only an admin may\"}");
+
+        assertThat(run("backup", dir.resolve("backups").toString())).isEqualTo(ExitCode.REFUSED);
+        assertThat(said.toString()).contains("only an admin may");
+    }
 }
