@@ -13,6 +13,7 @@ import io.althing.node.MachinePort;
 import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -49,7 +50,41 @@ final class Members {
     }
 
     JsonNode get(String path) {
-        return client.need(ApiRequest.get(path)).json();
+        try {
+            return client.need(ApiRequest.get(path)).json();
+        } catch (UserError e) {
+            if (e.exitCode() != ExitCode.UNREACHABLE) {
+                throw e;
+            }
+            return fromAnotherMachine(path).orElseThrow(() -> e).json();
+        }
+    }
+
+    /** In a cluster of one region, the only listed node may be the one that is gone. The machine that answers is asked first from now on. */
+    private Optional<ApiResponse> fromAnotherMachine(String path) {
+        List<ApiClient.Place> listed = client.places();
+        if (listed.size() > 1 || !portsInARow() || cluster.asksOneRegion()) {
+            return Optional.empty();
+        }
+        for (Genesis.Member machine : machinesOf(listed.getFirst().region())) {
+            ApiClient.Place place = place(machine);
+            Optional<ApiResponse> answer = listed.contains(place)
+                    ? Optional.empty()
+                    : ask(machine, path).filter(ApiResponse::ok);
+            if (answer.isPresent()) {
+                client = client.asking(List.of(place, listed.getFirst()));
+                return answer;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private List<Genesis.Member> machinesOf(String region) {
+        try {
+            return cluster.directory().machinesOf(new Region(region));
+        } catch (IOException | IllegalArgumentException none) {
+            return List.of();
+        }
     }
 
     /** Empty if there is no such thing. */
