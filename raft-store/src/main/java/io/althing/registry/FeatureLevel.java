@@ -95,6 +95,7 @@ public final class FeatureLevel {
      * Late harm ends a version as a way back in that region. A region that is added again is not required in rollouts that began without it.
      * A return counts the holders of files again, and the newest versions become ready first.
      * Late harm counts while a later rollout tries the version as a canary in that region.
+     * Harm from a journal takes the region back if the version is its stable one.
      */
     public static final int REACH = 14;
 

@@ -333,4 +333,33 @@ class LateVerdictTest {
 
         assertThat(later.target(Town.AP).stable()).contains(Town.V2);
     }
+
+    @Test
+    void harm_from_the_journal_takes_the_region_further_back_if_a_rollback_has_sent_it_to_the_version() {
+        Town later = Town.serving();
+        RolloutId harmful = later.live(Town.V2);
+        later.live(Town.V3);
+        later.does(Town.OPERATOR, later.rollback(Optional.of(Town.V3)));
+        later.does(Town.agent(Town.AP), Papers.alone(Town.AP, harmful, 1, true));
+
+        assertThat(later.stored(Town.V2).quarantine()).isPresent();
+        assertThat(later.target(Town.AP).words()).isEqualTo("v1");
+        assertThat(later.target(Town.EU).words()).isEqualTo("v2");
+    }
+
+    @Test
+    void harm_from_the_journal_ends_a_way_back_also_if_a_person_had_rolled_its_rollout_back() {
+        Town later = Town.serving();
+        RolloutId harmful = later.rollout(Town.V2, Town.AP);
+        later.advance(harmful, Town.AP);
+        later.does(Town.OPERATOR, later.rollback(Optional.of(Town.V2), Town.AP));
+        later.confirmAll();
+        later.live(Town.V2);
+        later.live(Town.V3);
+        later.does(Town.agent(Town.AP), Papers.alone(Town.AP, harmful, 1, true));
+        later.does(Town.ADMIN, new Command.LiftQuarantine(Town.DIGITS, Town.V2, "it is fine elsewhere"));
+        later.does(Town.OPERATOR, later.rollback(Optional.of(Town.V3)));
+
+        assertThat(later.target(Town.AP).words()).isEqualTo("v1");
+    }
 }

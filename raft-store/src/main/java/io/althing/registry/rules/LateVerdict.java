@@ -53,34 +53,39 @@ final class LateVerdict {
 
     static Outcome taken(DecisionContext asked, Command.OpenRollbackVote command, RolloutSteps.Place place,
             ServingTarget target) {
+        var story = new Unfolding(asked);
+        taken(story, asked, place, target, command.evidence().check(), command.basis());
+        return story.accepted();
+    }
+
+    static void taken(Unfolding story, DecisionContext asked, RolloutSteps.Place place, ServingTarget target,
+            long check, String basis) {
         Rollout rollout = place.rollout();
+        Region region = place.part().region();
         ModelName model = rollout.model();
         VersionId version = rollout.version();
         Optional<VersionId> goal = WayBack.orCanary(asked.state(), target, version);
-        String why = FAILED + " in " + command.region() + ", which could not say so before "
-                + (rollout.state().analysed() ? "it left the rollout: " : "the rollout ended: ") + command.basis()
+        String why = FAILED + " in " + region + ", which could not say so before "
+                + (rollout.state().analysed() ? "it left the rollout: " : "the rollout ended: ") + basis
                 + (goal.isEmpty() && asked.follows(FeatureLevel.LATE_HARM)
-                        ? WayBack.nothing(model, command.region())
+                        ? WayBack.nothing(model, region)
                         : "");
-        var story = new Unfolding(asked);
         story.add(new Event.VersionQuarantined(model, version, why));
         Succession.condemned(story, model, version, why);
-        story.add(new Event.RegionRolledBack(rollout.id(), command.region(), false, false,
-                command.evidence().check(), why));
+        story.add(new Event.RegionRolledBack(rollout.id(), region, false, false, check, why));
         Optional<Rollout> next = Rollbacks.running(story.state(), model).filter(r -> !r.id().equals(rollout.id()))
                 .filter(r -> r.state() != Rollout.State.AWAITING_APPROVAL || !asked.follows(FeatureLevel.REACH));
         next.filter(r -> goal.isEmpty() || goal.equals(Optional.of(r.version()))
                 || (asked.follows(FeatureLevel.REGIONAL_ROLLBACK) && r.version().equals(version)
                         && !trustsEveryRegion(story, r)))
-                .ifPresent(r -> EmergencyRollback.displace(story, r, List.of(command.region()),
+                .ifPresent(r -> EmergencyRollback.displace(story, r, List.of(region),
                         Reasons.becauseOf(asked, version, r, why)));
-        story.add(new Event.TargetChanged(model, command.region(), goal,
+        story.add(new Event.TargetChanged(model, region, goal,
                 target.canary().filter(c -> goal.isPresent() && !goal.equals(Optional.of(c.version()))), why));
         next.ifPresent(r -> next(story, r, version, why));
         if (rollout.state().analysed()) {
             pause(story, rollout, why);
         }
-        return story.accepted();
     }
 
     /** The same for a region that had left the rollout by then. If that still runs elsewhere, a person decides. */

@@ -14,6 +14,8 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.Vote;
 import java.util.List;
@@ -42,9 +44,22 @@ final class LocalRollbacks {
         var story = new Unfolding(asked);
         story.add(new Event.LocalRollbackReported(rollback.rollout(), region, rollback, promoted, command.signature()));
         place.filter(p -> rollback.harmful() && unheard(asked.state(), p, rollback))
-                .ifPresent(p -> LateVerdict.afterLeaving(story, p.rollout(),
-                        "analysis failed in " + region + ", which could not report it in time: " + rollback.why()));
+                .ifPresent(p -> counted(story, asked, p, rollback));
         return story.accepted();
+    }
+
+    /** An agent sends no verdict if the region's target came back to the version only after it had looked, so the report stands for one. */
+    private static void counted(Unfolding story, DecisionContext asked, RolloutSteps.Place place,
+            LocalRollback rollback) {
+        long check = place.part().lastCheck();
+        Optional<ServingTarget> back = LateVerdict.target(asked, place, check)
+                .filter(target -> asked.follows(FeatureLevel.REACH));
+        if (back.isPresent()) {
+            LateVerdict.taken(story, asked, place, back.get(), check, rollback.why());
+        } else if (left(asked.state(), place)) {
+            LateVerdict.afterLeaving(story, place.rollout(), "analysis failed in " + place.part().region()
+                    + ", which could not report it in time: " + rollback.why());
+        }
     }
 
     /** Rollouts that were over before such reports existed are left alone: journals reach back years. */
@@ -55,14 +70,19 @@ final class LocalRollbacks {
 
     private static boolean unheard(RegistryState state, RolloutSteps.Place place, LocalRollback rollback) {
         Rollout rollout = place.rollout();
-        Region region = place.part().region();
-        boolean told = Stream
-                .of(rollout.id().value(), JournalRef.of(rollback.journal().journal(), rollout.id(), 1).journal())
-                .anyMatch(journal -> state.get(Table.JOURNAL_MARKS, Table.key(region, journal)).isPresent());
-        return !voted(state, place) && !told && place.part().step() >= 0 && left(state, place) && recent(state, place)
+        return !known(state, place, rollback) && place.part().step() >= 0 && recent(state, place)
                 && (FeatureLevel.agreed(state) >= FeatureLevel.LATE_HARM
                         ? matters(state, place)
                         : !votedDown(state, rollout) && (goesOnUnwarned(place) || !quarantined(state, rollout)));
+    }
+
+    /** Whether the region has told of harm in this rollout before: by a vote, a verdict that opened one, or a report. */
+    private static boolean known(RegistryState state, RolloutSteps.Place place, LocalRollback rollback) {
+        RolloutId rollout = place.rollout().id();
+        return voted(state, place) || Stream
+                .of(rollout.value(), JournalRef.of(rollback.journal().journal(), rollout, 1).journal())
+                .anyMatch(journal -> state.get(Table.JOURNAL_MARKS, Table.key(place.part().region(), journal))
+                        .isPresent());
     }
 
     /** Whether the region's vote for rollback stands for its verdict. A vote needs less evidence, so only one that took the region back does. */
@@ -128,7 +148,8 @@ final class LocalRollbacks {
             RolloutSteps.place(draft, event.rollout(), event.region())
                     .filter(place -> FeatureLevel.agreed(draft) >= FeatureLevel.REACH && recent(draft, place))
                     // since known harm ended the way back, a new rollout may have brought the version again
-                    .filter(place -> !hasStill(draft, place) && !Departure.harmed(draft, place.part()))
+                    .filter(place -> !hasStill(draft, place) && !known(draft, place, event.rollback())
+                            && !LateVerdict.heard(draft, place.part()))
                     .map(RolloutSteps.Place::rollout)
                     .ifPresent(r -> RolloutEvolution.retired(draft, r.model(), r.version(), List.of(event.region())));
             draft.put(Table.JOURNAL_MARKS, Table.key(event.region(), event.rollout()), mark);
