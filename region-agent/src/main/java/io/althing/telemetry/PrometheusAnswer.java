@@ -16,6 +16,9 @@ import java.util.stream.Collectors;
  * of buckets are written in one way, for {@code 1} became {@code 1.0} with Prometheus 3. What cannot be trusted is refused as a whole.
  */
 final class PrometheusAnswer {
+    /** What Prometheus calls a series' own label {@code version} where the target has one, too. */
+    static final String EXPORTED_VERSION = "exported_version";
+
     private static final List<String> NUMBERS = List.of("le", "quantile");
 
     private PrometheusAnswer() {}
@@ -111,6 +114,9 @@ final class PrometheusAnswer {
 
     private static JsonNode plain(JsonNode labels) {
         ObjectNode plain = labels.deepCopy();
+        if (plain.has(TrafficMeters.REGION) && plain.has(EXPORTED_VERSION)) {
+            plain.set(SinceRollback.VERSION, plain.get(EXPORTED_VERSION));
+        }
         for (String label : NUMBERS) {
             String text = plain.path(label).asText("");
             if (text.matches("[0-9.]+([eE][+-]?[0-9]{1,3})?")) {

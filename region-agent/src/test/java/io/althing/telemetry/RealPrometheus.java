@@ -17,7 +17,7 @@ import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** A real Prometheus server, which scrapes a page of meters that a test writes every second. */
+/** A real Prometheus server, which scrapes a page of meters that a test writes every second. The target has a label {@code version}, as many pods do. */
 public final class RealPrometheus implements AutoCloseable {
     private static final Path BINARY = Path.of("/usr/bin/prometheus");
 
@@ -42,7 +42,7 @@ public final class RealPrometheus implements AutoCloseable {
                 global: {scrape_interval: 1s, scrape_timeout: 1s}
                 scrape_configs:
                   - job_name: gateway
-                    static_configs: [{targets: ["127.0.0.1:%d"]}]
+                    static_configs: [{targets: ["127.0.0.1:%d"], labels: {version: blue}}]
                 """.formatted(meters.getAddress().getPort()));
         int port = FreePorts.one();
         address = URI.create("http://127.0.0.1:" + port);
