@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Which series of the stable arm say how users are after a rollback. A process's first scrape after it also has requests from before. A label
- * {@code version} tells which of them the version that left answered; without that label the scrape is left out. Any thread.
+ * Which series of the stable arm say how users are after a rollback. A process's first scrape after it also has requests from before, so it is
+ * left out. So are the series whose label {@code version} names the version that left. Any thread.
  */
 final class SinceRollback {
     static final String VERSION = "version";
@@ -28,8 +28,7 @@ final class SinceRollback {
         Set<JsonNode> before = Set.copyOf(scraped);
         requests.growth().entrySet().stream().filter(series -> series.getValue() > 0)
                 .forEach(series -> scraped.add(series.getKey()));
-        return series -> series.has(VERSION)
-                ? left.filter(version -> version.value().equals(series.path(VERSION).asText())).isEmpty()
-                : CounterGrowth.among(before, series);
+        return series -> CounterGrowth.among(before, series)
+                && left.filter(version -> version.value().equals(series.path(VERSION).asText())).isEmpty();
     }
 }

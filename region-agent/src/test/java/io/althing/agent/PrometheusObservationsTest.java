@@ -295,7 +295,7 @@ class PrometheusObservationsTest {
             var observations = observations(server, () -> later(2 * scrapes.get()));
             observations.watch(DIGITS, ROLLOUT, Optional.of(new VersionId("v2")));
             ArmWindow seen = ArmWindow.EMPTY;
-            for (; scrapes.get() < 3; scrapes.incrementAndGet()) {
+            for (; scrapes.get() < 4; scrapes.incrementAndGet()) {
                 seen = seen.plus(observations.outsideRollouts(DIGITS));
             }
 
@@ -306,11 +306,12 @@ class PrometheusObservationsTest {
         }
     }
 
-    /** Two processes without a label for the version answer 10 requests a second each, and are scraped every 15 s at different moments. */
+    /** Two processes answer 10 requests a second each, and are scraped every 15 s at different moments. */
     @ParameterizedTest
-    @CsvSource({"0, true, false", "30, true, false", "60, false, true"})
-    void a_recovery_is_judged_by_the_requests_since_the_rollback(int delay, boolean failedBefore, boolean failsAfter)
-            throws Exception {
+    @CsvSource({"0, true, false, app", "30, true, false, app", "60, false, true, app", "0, true, false, version",
+            "0, false, true, version"})
+    void a_recovery_is_judged_by_the_requests_since_the_rollback(int delay, boolean failedBefore, boolean failsAfter,
+            String label) throws Exception {
         int rollback = 1_000;
         var second = new AtomicInteger(rollback);
         HttpServer server = serving(
@@ -319,7 +320,8 @@ class PrometheusObservationsTest {
                     int scraped = asked - Math.floorMod(asked - rollback - offset, 15);
                     int failing = (failedBefore ? Math.min(scraped, rollback) : 0)
                             + (failsAfter ? Math.max(0, scraped - rollback) : 0);
-                    return series("instance", "i" + offset, 10 * (query.contains("errors") ? failing : scraped));
+                    return "{'metric':{'instance':'i%d','%s':'v1'},'value':[1,'%d']}".formatted(offset, label,
+                            10 * (query.contains("errors") ? failing : scraped));
                 }).collect(Collectors.joining(",")));
         try (HttpClient http = HttpClient.newHttpClient()) {
             var source = new PrometheusSource(
