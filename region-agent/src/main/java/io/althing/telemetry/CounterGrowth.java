@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How much each series of one expression grew between two readings. It never counts more than was certainly new:
@@ -50,6 +51,12 @@ record CounterGrowth(Map<JsonNode, Double> growth, Map<JsonNode, Standing> stand
     /** Whether a series of one of these processes began anew, so that whatever fell of it counts from zero. */
     private boolean beganAnew(JsonNode series) {
         return among(restarted, series);
+    }
+
+    /** Whether one of these series began anew, and names the same single process as this one. */
+    boolean restartedProcessOf(JsonNode series) {
+        return restarted.stream().anyMatch(process -> sameProcess(process, series)
+                && Stream.of("instance", "pod").anyMatch(label -> process.has(label) && series.has(label)));
     }
 
     /** Whether all requests that the series may be part of began anew, and are enough for its value. */

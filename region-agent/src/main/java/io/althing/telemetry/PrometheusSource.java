@@ -1,23 +1,13 @@
 package io.althing.telemetry;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.web.Http;
 import io.althing.web.Rarely;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.math.BigDecimal;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -25,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -46,17 +36,16 @@ public final class PrometheusSource implements MetricSource {
     private static final String REQUESTS = " requests";
     private static final String ERRORS = " errors";
     private static final String LATENCY = " latency";
+    private static final int MOST_READINGS = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(PrometheusSource.class);
 
     private final Settings settings;
-    private final HttpClient http;
+    private final PrometheusClient client;
     private final QueryTime times;
     private final Duration delay;
-    private final Optional<RequestHeaders> headers;
     private final Rarely rarely = new Rarely(System::nanoTime);
     private final Random chance = new Random(1);
-    private final ObjectMapper mapper = new ObjectMapper();
     private final Map<Object, Reading> last = new ConcurrentHashMap<>();
     private final Map<ModelName, Candidates> candidates = new ConcurrentHashMap<>();
     private final Map<ModelName, SinceRollback> takenBack = new ConcurrentHashMap<>();
@@ -124,6 +113,17 @@ public final class PrometheusSource implements MetricSource {
         Map<JsonNode, CounterGrowth.Standing> of(String counter) {
             return counters.getOrDefault(counter, Map.of());
         }
+
+        /** As if these series of the canary had never been seen. */
+        Reading withoutCanary(Predicate<JsonNode> series) {
+            Map<String, Map<JsonNode, CounterGrowth.Standing>> rest = new TreeMap<>(counters);
+            for (String counter : List.of(REQUESTS, ERRORS, LATENCY)) {
+                Map<JsonNode, CounterGrowth.Standing> kept = new HashMap<>(of(CANARY + counter));
+                kept.keySet().removeIf(series);
+                rest.put(CANARY + counter, kept);
+            }
+            return new Reading(rest, canary, lastBucket);
+        }
     }
 
     /** One that asks for no credentials, and without a delay. */
@@ -134,9 +134,8 @@ public final class PrometheusSource implements MetricSource {
     /** Asks when {@link #drain} is called, for the counters as they stood the delay ago. */
     public PrometheusSource(Settings settings, HttpClient http, InstantSource clock, Duration delay,
             Optional<RequestHeaders> headers) {
-        this.headers = headers;
         this.settings = settings;
-        this.http = http;
+        this.client = new PrometheusClient(settings, http, headers);
         this.times = new QueryTime(clock, delay);
         this.delay = delay;
     }
@@ -225,19 +224,14 @@ public final class PrometheusSource implements MetricSource {
     /** Where an arm's request counters stand, all series together. */
     long standing(ModelName model, String arm) {
         return Math.round(
-                ask(settings.requests(), model, arm, times.next()).values().stream().mapToDouble(Double::doubleValue)
+                client.ask(settings.requests(), model, arm, times.next()).values().stream()
+                        .mapToDouble(Double::doubleValue)
                         .sum());
     }
 
     private Map<String, Map<JsonNode, Double>> read(ModelName model, List<String> arms) {
         long time = times.next();
-        Map<String, Map<JsonNode, Double>> counters = new TreeMap<>();
-        for (String arm : arms) {
-            counters.put(arm + REQUESTS, ask(own.apply(settings.requests()), model, arm, time));
-            counters.put(arm + ERRORS, ask(own.apply(settings.errors()), model, arm, time));
-            counters.put(arm + LATENCY,
-                    ask(own.apply(settings.latency()), model, arm, time, PrometheusAnswer::buckets));
-        }
+        Map<String, Map<JsonNode, Double>> counters = settled(model, arms, time);
         if (counters.values().stream().anyMatch(series -> !series.isEmpty())) {
             times.hadSeries(time);
         }
@@ -246,6 +240,31 @@ public final class PrometheusSource implements MetricSource {
                     .ifPresent(before -> leaveOut(counters, before));
         }
         return counters;
+    }
+
+    private Map<String, Map<JsonNode, Double>> settled(ModelName model, List<String> arms, long time) {
+        Map<String, Map<JsonNode, Double>> counters = readAt(model, arms, time);
+        for (int readings = 1; readings < MOST_READINGS && moved(counters, model, arms, time); readings++) {
+            counters = readAt(model, arms, time);
+        }
+        return counters;
+    }
+
+    private Map<String, Map<JsonNode, Double>> readAt(ModelName model, List<String> arms, long time) {
+        Map<String, Map<JsonNode, Double>> counters = new TreeMap<>();
+        for (String arm : arms) {
+            counters.put(arm + REQUESTS, client.ask(own.apply(settings.requests()), model, arm, time));
+            counters.put(arm + ERRORS, client.ask(own.apply(settings.errors()), model, arm, time));
+            counters.put(arm + LATENCY,
+                    client.ask(own.apply(settings.latency()), model, arm, time, PrometheusAnswer::buckets));
+        }
+        return counters;
+    }
+
+    /** Whether the answers may be of different scrapes: Prometheus dates a scrape by its start, and stores it at its end. */
+    private boolean moved(Map<String, Map<JsonNode, Double>> counters, ModelName model, List<String> arms, long time) {
+        return arms.stream().anyMatch(arm -> !client.ask(own.apply(settings.requests()), model, arm, time)
+                .equals(counters.get(arm + REQUESTS)));
     }
 
     private static void leaveOut(Map<String, Map<JsonNode, Double>> counters, VersionId version) {
@@ -257,7 +276,7 @@ public final class PrometheusSource implements MetricSource {
 
     /** How an arm's counters grew. */
     private record Growth(CounterGrowth requests, CounterGrowth errors, CounterGrowth latency) {
-        /** Prometheus took in new samples between the questions: there are errors of requests that are not counted yet. */
+        /** There are errors of requests that are not counted yet, as when the series of a scrape arrive apart. */
         boolean torn() {
             return errors.total() > requests.total();
         }
@@ -281,16 +300,24 @@ public final class PrometheusSource implements MetricSource {
     private static Map<String, Growth> growth(List<String> arms, Reading before,
             Map<String, Map<JsonNode, Double>> now) {
         Map<String, Growth> all = new TreeMap<>();
-        for (String arm : arms) {
-            CounterGrowth requests = CounterGrowth.of(before.of(arm + REQUESTS),
-                    now.getOrDefault(arm + REQUESTS, Map.of()), CounterGrowth.NOTHING);
-            CounterGrowth errors = CounterGrowth.of(before.of(arm + ERRORS), now.getOrDefault(arm + ERRORS, Map.of()),
-                    requests);
-            CounterGrowth latency = CounterGrowth.of(before.of(arm + LATENCY),
-                    now.getOrDefault(arm + LATENCY, Map.of()), requests);
-            all.put(arm, new Growth(requests, errors, latency));
+        Growth stable = growth(STABLE, before, now);
+        all.put(STABLE, stable);
+        if (arms.contains(CANARY)) {
+            // a canary's counters are young, so a restart may leave them near their old values
+            Set<JsonNode> shown = growth(CANARY, before, now).requests().restarted();
+            all.put(CANARY, growth(CANARY, before.withoutCanary(
+                    series -> stable.requests().restartedProcessOf(series) && !CounterGrowth.among(shown, series)),
+                    now));
         }
         return all;
+    }
+
+    private static Growth growth(String arm, Reading before, Map<String, Map<JsonNode, Double>> now) {
+        CounterGrowth requests = CounterGrowth.of(before.of(arm + REQUESTS), now.getOrDefault(arm + REQUESTS, Map.of()),
+                CounterGrowth.NOTHING);
+        return new Growth(requests,
+                CounterGrowth.of(before.of(arm + ERRORS), now.getOrDefault(arm + ERRORS, Map.of()), requests),
+                CounterGrowth.of(before.of(arm + LATENCY), now.getOrDefault(arm + LATENCY, Map.of()), requests));
     }
 
     /** How each arm's buckets grew; empty if the arms' latencies cannot be compared. */
@@ -326,68 +353,5 @@ public final class PrometheusSource implements MetricSource {
         long counted = Math.round(grown.requests().total());
         return new ArmWindow(counted, Math.min(Math.round(grown.errors().total()), counted),
                 Buckets.counts(latencies.getOrDefault(arm, Map.of()), chance), LabelCounts.NONE);
-    }
-
-    private Map<JsonNode, Double> ask(String expression, ModelName model, String arm, long time) {
-        return ask(expression, model, arm, time, PrometheusAnswer::counters);
-    }
-
-    private Map<JsonNode, Double> ask(String expression, ModelName model, String arm, long time,
-            Function<JsonNode, Map<JsonNode, Double>> reader) {
-        String query = expression.replace("$model", model.value()).replace("$arm", arm);
-        String base = settings.server().toString().replaceAll("/+$", "");
-        URI uri = URI.create(base + "/api/v1/query?query=" + encode(query) + "&time=" + BigDecimal.valueOf(time, 3));
-        try {
-            HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(settings.timeout());
-            headers.ifPresent(own -> own.now().forEach(header -> request.header(header.name(), header.value())));
-            return new HashMap<>(reader.apply(fetch(request.build(), query)));
-        } catch (IllegalArgumentException e) {
-            throw failure(query, String.valueOf(e.getMessage()));
-        }
-    }
-
-    private JsonNode fetch(HttpRequest request, String query) {
-        try {
-            HttpResponse<String> response = Http.send(http, request, HttpResponse.BodyHandlers.ofString());
-            return json(response, query);
-        } catch (IOException e) {
-            throw new UncheckedIOException(
-                    "Prometheus at " + settings.server() + " did not answer `" + query + "`: "
-                            + (e.getMessage() == null ? "nothing listens there" : e.getMessage()),
-                    e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw failure(query, "interrupted");
-        }
-    }
-
-    private JsonNode json(HttpResponse<String> response, String query) {
-        if (response.statusCode() == 401 || response.statusCode() == 403) {
-            throw failure(query, "it answered " + response.statusCode() + " and wants "
-                    + (headers.isPresent() ? "other credentials" : "credentials")
-                    + "; field prometheus.headers names the file with them");
-        }
-        try {
-            JsonNode answer = mapper.readTree(response.body());
-            if (!answer.has("data") && !answer.hasNonNull("error")) {
-                throw failure(query, "it answered " + response.statusCode()
-                        + " without a result; check the server and any proxy before it");
-            }
-            return answer;
-        } catch (JsonProcessingException e) {
-            throw failure(query, "it answered " + response.statusCode() + " without JSON; "
-                    + (response.statusCode() == 429 || response.statusCode() >= 500
-                            ? "the server may be starting, down or over a limit"
-                            : "check that the address is a Prometheus server's"));
-        }
-    }
-
-    private UncheckedIOException failure(String query, String why) {
-        String message = "Prometheus at " + settings.server() + " could not answer `" + query + "`: " + why;
-        return new UncheckedIOException(message, new IOException(message));
-    }
-
-    private static String encode(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 }

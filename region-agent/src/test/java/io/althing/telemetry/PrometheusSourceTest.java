@@ -83,10 +83,10 @@ class PrometheusSourceTest {
             assertThat(check.canary().latencies().stream().collect(Collectors.partitioningBy(
                     latency -> latency.micros() > 50_000, Collectors.summingLong(LatencyCount::count))))
                     .containsEntry(false, 80L).containsEntry(true, 20L);
-            server.shows(stable(40, 2), new Counters("canary", 170, 6, "eu-west", "town"));
+            server.shows(stable(40, 2), new Counters("canary", 10, 0, "eu-west", "town"));
             ArmWindows next = checks(source, 40);
             assertThat(next.stable().requests()).isEqualTo(40);
-            assertThat(next.canary().requests()).isEqualTo(20);
+            assertThat(next.canary().requests()).isEqualTo(10);
         }
     }
 
@@ -157,7 +157,7 @@ class PrometheusSourceTest {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             String query = exchange.getRequestURI().getQuery();
-            boolean scraped = asked.incrementAndGet() > 7;
+            boolean scraped = asked.incrementAndGet() > 9;
             int value = query.contains("bucket")
                     ? 0
                     : query.contains("errors") ? scraped ? 18 : 0 : scraped ? 1900 : 1000;
