@@ -99,7 +99,13 @@ public final class FeatureLevel {
      */
     public static final int REACH = 14;
 
-    private static final int OF_BUILD = Math.max(REACH, CommandRules.newest(Command.class));
+    /**
+     * From this level on, an absent region's approvals guard a model's tags, too. No window holds up a region that serves the version already,
+     * and the wait for a window names the time at which a step is allowed.
+     */
+    public static final int GATES = 15;
+
+    private static final int OF_BUILD = Math.max(GATES, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

@@ -179,4 +179,23 @@ class LimitedTokenStoryTest {
         }
         town.does(Town.ADMIN, new Command.DeleteTag(Town.DIGITS, "tier"));
     }
+
+    @Test
+    void the_approvals_of_an_absent_region_guard_a_tag_too() {
+        Town town = Town.old(p -> p.region().equals(Town.EU) ? p.with(List.of(gold(Papers.approvedBy(2, p)))) : p,
+                g -> g);
+        for (int level = FeatureLevel.FIRST + 1; level <= FeatureLevel.REACH; level++) {
+            town.does(Town.node(Town.AP), new Command.RaiseFeatureLevel(level));
+        }
+        var gold = new Command.SetTag(Town.DIGITS, "tier", "gold");
+        var untagged = new Command.DeleteTag(Town.DIGITS, "tier");
+        town.absent(Town.EU);
+        town.does(Town.OPERATOR, gold);
+        town.does(Town.OPERATOR, untagged);
+        town.upgraded();
+        town.does(Town.OPERATOR, gold);
+
+        assertThat(town.refused(Town.OPERATOR, untagged).detail()).contains("less approval in eu-west");
+        town.does(Town.ADMIN, untagged);
+    }
 }

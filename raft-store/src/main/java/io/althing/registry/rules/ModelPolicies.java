@@ -1,6 +1,7 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.Actor;
+import io.althing.registry.FeatureLevel;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Which of a region's policies is for a model: the one that names it, else one of its tags, else the one whose pattern fits most of its name. */
 public final class ModelPolicies {
@@ -38,12 +40,16 @@ public final class ModelPolicies {
     }
 
     /**
-     * The regions that would want fewer approvals for the model's rollouts, or those of a lesser role, if the tag had this value.
+     * The regions, absent or not, that would want fewer approvals for the model's rollouts, or those of a lesser role, if the tag had this value.
      *
      * @param value empty without the tag
      */
     static List<Region> laxer(RegistryState state, ModelName model, String key, Optional<String> value) {
-        return ActivePolicies.of(state).regions().stream().filter(all -> !all.forModels().isEmpty()).filter(all -> {
+        ActivePolicies active = ActivePolicies.of(state);
+        Stream<RegionPolicy> files = FeatureLevel.agreed(state) < FeatureLevel.GATES
+                ? active.regions().stream()
+                : Regions.all(state).stream().map(region -> Policies.region(state, active.policySet(), region));
+        return files.filter(all -> !all.forModels().isEmpty()).filter(all -> {
             RegionPolicy.Gates now = at(all, choice(state, all, model)).gates();
             RegionPolicy.Gates then = at(all,
                     choice(all, model, other -> other.equals(key) ? value : tag(state, model, other))).gates();
