@@ -35,6 +35,14 @@ record Moment(long index, Instant at, String action, Actor actor, Optional<Comma
         }
     }
 
+    /** Whether the step changes what the region's users are to get. */
+    boolean movesUsers(Event.RegionAdvanced step) {
+        return state.get(Table.ROLLOUTS, step.rollout().value())
+                .flatMap(rollout -> past.target(rollout.model(), step.region())
+                        .filter(t -> t.canary().isEmpty() && t.stable().equals(Optional.of(rollout.version()))))
+                .isEmpty();
+    }
+
     /** Agreed time, milliseconds. */
     long agreed() {
         return state.get(Table.CLOCK, Table.ONLY).map(Clock::agreedMillis).orElse(0L);

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** In a closed window a region takes no step, unless a person said so since the window closed. */
+/** In a closed window a region moves no users, unless a person said so since the window closed. */
 final class WindowsCloseAgain implements Promise {
     private static final Duration LONGEST = Duration.ofDays(8);
 
@@ -33,7 +33,7 @@ final class WindowsCloseAgain implements Promise {
                             .map(part -> RolloutPolicies.of(moment.state(), rollout, part)))
                     .map(RegionPolicy::gates).map(RegionPolicy.Gates::windows).orElseGet(List::of);
             Optional<Instant> said = Optional.ofNullable(let.remove(key));
-            if (!windows.isEmpty() && closed(windows, moment.at())
+            if (!windows.isEmpty() && moment.movesUsers(e) && closed(windows, moment.at())
                     && said.filter(at -> closedSince(windows, at, moment.at())).isEmpty()) {
                 wrong.accept(e.region() + " took a step in a closed window" + (said.isPresent()
                         ? "; a person had said so of an earlier one"

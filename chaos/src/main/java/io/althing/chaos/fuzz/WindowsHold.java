@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** In a closed window a region takes no step, unless a person said so since its last one and in that very window. */
+/** In a closed window a region moves no users, unless a person said so since its last one and in that very window. */
 final class WindowsHold implements Promise {
     private final Map<String, Instant> let = new HashMap<>();
 
@@ -29,7 +29,7 @@ final class WindowsHold implements Promise {
                             .map(part -> RolloutPolicies.of(moment.state(), rollout, part)))
                     .flatMap(policy -> Windows.closed(policy.gates().windows(), moment.at())).isPresent();
             boolean passed = Optional.ofNullable(let.remove(key)).filter(moment.at()::isBefore).isPresent();
-            if (!passed && closed) {
+            if (!passed && closed && moment.movesUsers(e)) {
                 wrong.accept(e.region() + " took a step in a closed window");
             }
         });

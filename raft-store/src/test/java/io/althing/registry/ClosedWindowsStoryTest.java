@@ -1,0 +1,92 @@
+package io.althing.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+/** Whom the closed windows of ap-south hold up, and until when. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class ClosedWindowsStoryTest {
+    private static final Instant SATURDAY = Instant.parse("2026-01-03T12:00:00Z");
+    private static final Window WEEKEND = window(Window.Kind.DENY, "0 18 * * 5", Duration.ofHours(62), "weekend");
+    private static final Window FREEZE = window(Window.Kind.DENY, "0 0 4 1 *", Duration.ofDays(14), "freeze");
+
+    private static Window window(Window.Kind kind, String schedule, Duration duration, String description) {
+        return new Window(kind, schedule, duration.toMillis(), "UTC", description, List.of());
+    }
+
+    private static UnaryOperator<RegionPolicy> inAsia(Window... windows) {
+        var gates = new RegionPolicy.Gates(0, 0, List.of(), Actor.Role.APPROVER, List.of(), Optional.empty(),
+                List.of(windows));
+        return policy -> policy.region().equals(Town.AP) ? policy.with(gates) : policy;
+    }
+
+    private static String onSaturday(Town town) {
+        town.at(SATURDAY);
+        return town.refused(Town.CONTROLLER, new Command.AdvanceRegion(town.rollout(Town.V2), Town.AP, 0)).detail();
+    }
+
+    @Test
+    void a_region_that_serves_the_version_already_holds_up_no_later_wave() {
+        Town town = Town.serving(inAsia(WEEKEND), g -> g);
+        town.promote(town.rollout(Town.V2, Town.AP), Town.AP);
+        town.at(SATURDAY);
+
+        assertThat(town.rollout(town.live(Town.V2)).state()).isEqualTo(Rollout.State.SUCCEEDED);
+    }
+
+    @Test
+    void a_region_whose_holdback_had_the_version_at_the_request_waits_for_its_window() {
+        Town town = Town.serving(p -> inAsia(WEEKEND).apply(p).with(new RegionPolicy.Monitoring(200, 60_000)), g -> g);
+        town.live(Town.V2);
+        town.at(SATURDAY);
+
+        assertThat(town.refused(Town.CONTROLLER, new Command.AdvanceRegion(town.rollout(Town.V1), Town.AP, 0))
+                .detail()).contains("takes no steps until");
+    }
+
+    @Test
+    void a_region_that_serves_nothing_waits_for_its_window() {
+        Town town = Town.serving(inAsia(WEEKEND), g -> g);
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "retired"));
+
+        assertThat(onSaturday(town)).contains("takes no steps until 2026-01-05T08:00:00Z (weekend)");
+    }
+
+    @Test
+    void the_wait_lasts_until_a_step_is_allowed() {
+        Window nights = window(Window.Kind.ALLOW, "0 0 * * *", Duration.ofHours(8), "at night");
+        Window days = window(Window.Kind.DENY, "0 0 2-16 1 *", Duration.ofDays(1), "freeze");
+
+        assertThat(onSaturday(Town.serving(inAsia(nights, FREEZE), g -> g)))
+                .contains("takes no steps until 2026-01-18T00:00:00Z (at night; freeze)");
+        assertThat(onSaturday(Town.serving(inAsia(days), g -> g)))
+                .contains("takes no steps until 2026-01-17T00:00:00Z (freeze)");
+    }
+
+    @Test
+    void very_many_windows_in_a_row_give_the_earliest_end() {
+        Window minutes = window(Window.Kind.DENY, "* * * * 6,0", Duration.ofMinutes(1), "");
+
+        assertThat(onSaturday(Town.serving(inAsia(minutes), g -> g)))
+                .contains("takes no steps at least until 2026-01-03T12:40:00Z;");
+    }
+
+    @Test
+    void a_cluster_at_an_earlier_level_waits_for_the_first_window_even_with_the_version() {
+        Town town = Town.old(inAsia(WEEKEND, FREEZE), g -> g);
+        for (int level = FeatureLevel.FIRST + 1; level <= FeatureLevel.REACH; level++) {
+            town.does(Town.node(Town.AP), new Command.RaiseFeatureLevel(level));
+        }
+        town.promote(town.rollout(Town.V2, Town.AP), Town.AP);
+
+        assertThat(onSaturday(town)).contains("takes no steps until 2026-01-05T08:00:00Z (weekend)");
+    }
+}
