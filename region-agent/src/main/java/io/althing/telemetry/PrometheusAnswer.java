@@ -1,6 +1,7 @@
 package io.althing.telemetry;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.util.HashMap;
@@ -19,9 +20,28 @@ final class PrometheusAnswer {
     /** What Prometheus calls a series' own label {@code version} where the target has one, too. */
     static final String EXPORTED_VERSION = "exported_version";
 
+    /** The label that says which of a query's expressions a series answers. */
+    static final String PART = "althing_part";
+
     private static final List<String> NUMBERS = List.of("le", "quantile");
 
     private PrometheusAnswer() {}
+
+    /** The answer as if only the expression of this name had been asked. */
+    static JsonNode part(JsonNode answer, String name) {
+        JsonNode part = answer.deepCopy();
+        if (part.path("data") instanceof ObjectNode data) {
+            JsonNode all = data.path("result");
+            ArrayNode own = data.putArray("result");
+            for (JsonNode series : all) {
+                if (series.path("metric") instanceof ObjectNode labels && labels.path(PART).asText().equals(name)) {
+                    labels.remove(PART);
+                    own.add(series);
+                }
+            }
+        }
+        return part;
+    }
 
     /** @throws IllegalArgumentException saying why the answer is no set of whole counters */
     static Map<JsonNode, Double> counters(JsonNode answer) {

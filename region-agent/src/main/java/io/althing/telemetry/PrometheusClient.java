@@ -17,10 +17,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Puts instant queries to a Prometheus server. Times are milliseconds since the epoch. Any thread. */
 final class PrometheusClient {
+    /** Proxies commonly refuse a request line above 8 KiB. */
+    private static final int LONGEST_GET = 7_000;
+
     private final PrometheusSource.Settings settings;
     private final HttpClient http;
     private final Optional<RequestHeaders> headers;
@@ -32,37 +38,72 @@ final class PrometheusClient {
         this.headers = headers;
     }
 
-    /** @throws UncheckedIOException saying why there is no answer that can be trusted */
-    Map<JsonNode, Double> ask(String expression, ModelName model, String arm, long time) {
-        return ask(expression, model, arm, time, PrometheusAnswer::counters);
-    }
-
-    Map<JsonNode, Double> ask(String expression, ModelName model, String arm, long time,
-            Function<JsonNode, Map<JsonNode, Double>> reader) {
-        String query = expression.replace("$model", model.value()).replace("$arm", arm);
-        String base = settings.server().toString().replaceAll("/+$", "");
-        URI uri = URI.create(base + "/api/v1/query?query=" + encode(query) + "&time=" + BigDecimal.valueOf(time, 3));
-        try {
-            HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(settings.timeout());
-            headers.ifPresent(own -> own.now().forEach(header -> request.header(header.name(), header.value())));
-            return new HashMap<>(reader.apply(fetch(request.build(), query)));
-        } catch (IllegalArgumentException e) {
-            throw failure(query, String.valueOf(e.getMessage()));
+    /** An expression for one arm of a model, and how its answer is read. */
+    record Question(String query, Function<JsonNode, Map<JsonNode, Double>> reader) {
+        static Question of(String expression, ModelName model, String arm,
+                Function<JsonNode, Map<JsonNode, Double>> reader) {
+            return new Question(expression.replace("$model", model.value()).replace("$arm", arm), reader);
         }
     }
 
-    private JsonNode fetch(HttpRequest request, String query) {
+    /** @throws UncheckedIOException saying why there is no answer that can be trusted */
+    Map<JsonNode, Double> ask(Question question, long time) {
+        return read(question, fetch(question.query(), time, question.query()));
+    }
+
+    /**
+     * Answers the questions, by their names, with one query. Separate queries may reach different replicas, or have a scrape stored between them.
+     *
+     * @throws UncheckedIOException saying why there is no answer that can be trusted
+     */
+    Map<String, Map<JsonNode, Double>> ask(SequencedMap<String, Question> questions, long time) {
+        // the line break ends a comment
+        String query = questions.entrySet().stream().map(part -> "label_replace(" + part.getValue().query() + "\n,\""
+                + PrometheusAnswer.PART + "\",\"" + part.getKey() + "\",\"\",\"\")")
+                .collect(Collectors.joining(" or "));
+        JsonNode answer = fetch(query, time, questions.firstEntry().getValue().query());
+        if (answer.hasNonNull("error")) {
+            // alone, the faulty expression is named, and the error's position is within it
+            questions.values().forEach(question -> ask(question, time));
+        }
+        Map<String, Map<JsonNode, Double>> all = new TreeMap<>();
+        questions.forEach((name, question) -> all.put(name, read(question, PrometheusAnswer.part(answer, name))));
+        return all;
+    }
+
+    private Map<JsonNode, Double> read(Question question, JsonNode answer) {
         try {
-            HttpResponse<String> response = Http.send(http, request, HttpResponse.BodyHandlers.ofString());
-            return json(response, query);
+            return new HashMap<>(question.reader().apply(answer));
+        } catch (IllegalArgumentException e) {
+            throw failure(question.query(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    private HttpRequest request(String query, long time) {
+        String address = settings.server().toString().replaceAll("/+$", "") + "/api/v1/query";
+        String form = "query=" + encode(query) + "&time=" + BigDecimal.valueOf(time, 3);
+        HttpRequest.Builder request = form.length() <= LONGEST_GET
+                ? HttpRequest.newBuilder(URI.create(address + "?" + form))
+                : HttpRequest.newBuilder(URI.create(address)).POST(HttpRequest.BodyPublishers.ofString(form))
+                        .header("Content-Type", "application/x-www-form-urlencoded");
+        headers.ifPresent(own -> own.now().forEach(header -> request.header(header.name(), header.value())));
+        return request.timeout(settings.timeout()).build();
+    }
+
+    /** @param named what a failure calls the query */
+    private JsonNode fetch(String query, long time, String named) {
+        try {
+            return json(Http.send(http, request(query, time), HttpResponse.BodyHandlers.ofString()), named);
+        } catch (IllegalArgumentException e) {
+            throw failure(named, String.valueOf(e.getMessage()));
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "Prometheus at " + settings.server() + " did not answer `" + query + "`: "
+                    "Prometheus at " + settings.server() + " did not answer `" + named + "`: "
                             + (e.getMessage() == null ? "nothing listens there" : e.getMessage()),
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw failure(query, "interrupted");
+            throw failure(named, "interrupted");
         }
     }
 

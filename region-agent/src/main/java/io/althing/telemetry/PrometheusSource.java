@@ -5,16 +5,19 @@ import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
+import io.althing.telemetry.PrometheusClient.Question;
 import io.althing.web.Rarely;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * Metrics of a canary from a Prometheus server: counters and a latency histogram per arm. It asks for the counters
  * themselves and takes differences per series, because {@code rate} and {@code increase} extrapolate and a judge needs whole
  * counts, as {@link CounterGrowth} says. The first call for a rollout only takes note of where the counters stand; a series that is
- * missing then may come back as that of a new process, so its earlier values are no base. If any question fails nothing is taken, so the next check has it all.
+ * missing then may come back as that of a new process, so its earlier values are no base. If the query fails nothing is taken, so the next check has it all.
  */
 public final class PrometheusSource implements MetricSource {
     private static final String CANARY = "canary";
@@ -36,7 +39,6 @@ public final class PrometheusSource implements MetricSource {
     private static final String REQUESTS = " requests";
     private static final String ERRORS = " errors";
     private static final String LATENCY = " latency";
-    private static final int MOST_READINGS = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(PrometheusSource.class);
 
@@ -62,7 +64,7 @@ public final class PrometheusSource implements MetricSource {
      * @param requests requests answered or failed
      * @param errors failed requests
      * @param latency buckets of a classic histogram
-     * @param timeout of one question
+     * @param timeout of one query
      */
     public record Settings(URI server, String requests, String errors, String latency, Duration timeout) {
         private static final String LABELS = "{model=\"$model\",arm=\"$arm\"";
@@ -223,15 +225,13 @@ public final class PrometheusSource implements MetricSource {
 
     /** Where an arm's request counters stand, all series together. */
     long standing(ModelName model, String arm) {
-        return Math.round(
-                client.ask(settings.requests(), model, arm, times.next()).values().stream()
-                        .mapToDouble(Double::doubleValue)
-                        .sum());
+        var requests = Question.of(settings.requests(), model, arm, PrometheusAnswer::counters);
+        return Math.round(client.ask(requests, times.next()).values().stream().mapToDouble(Double::doubleValue).sum());
     }
 
     private Map<String, Map<JsonNode, Double>> read(ModelName model, List<String> arms) {
         long time = times.next();
-        Map<String, Map<JsonNode, Double>> counters = settled(model, arms, time);
+        Map<String, Map<JsonNode, Double>> counters = client.ask(questions(model, arms), time);
         if (counters.values().stream().anyMatch(series -> !series.isEmpty())) {
             times.hadSeries(time);
         }
@@ -242,29 +242,15 @@ public final class PrometheusSource implements MetricSource {
         return counters;
     }
 
-    private Map<String, Map<JsonNode, Double>> settled(ModelName model, List<String> arms, long time) {
-        Map<String, Map<JsonNode, Double>> counters = readAt(model, arms, time);
-        for (int readings = 1; readings < MOST_READINGS && moved(counters, model, arms, time); readings++) {
-            counters = readAt(model, arms, time);
-        }
-        return counters;
-    }
-
-    private Map<String, Map<JsonNode, Double>> readAt(ModelName model, List<String> arms, long time) {
-        Map<String, Map<JsonNode, Double>> counters = new TreeMap<>();
+    private SequencedMap<String, Question> questions(ModelName model, List<String> arms) {
+        SequencedMap<String, Question> all = new LinkedHashMap<>();
         for (String arm : arms) {
-            counters.put(arm + REQUESTS, client.ask(own.apply(settings.requests()), model, arm, time));
-            counters.put(arm + ERRORS, client.ask(own.apply(settings.errors()), model, arm, time));
-            counters.put(arm + LATENCY,
-                    client.ask(own.apply(settings.latency()), model, arm, time, PrometheusAnswer::buckets));
+            all.put(arm + REQUESTS,
+                    Question.of(own.apply(settings.requests()), model, arm, PrometheusAnswer::counters));
+            all.put(arm + ERRORS, Question.of(own.apply(settings.errors()), model, arm, PrometheusAnswer::counters));
+            all.put(arm + LATENCY, Question.of(own.apply(settings.latency()), model, arm, PrometheusAnswer::buckets));
         }
-        return counters;
-    }
-
-    /** Whether the answers may be of different scrapes: Prometheus dates a scrape by its start, and stores it at its end. */
-    private boolean moved(Map<String, Map<JsonNode, Double>> counters, ModelName model, List<String> arms, long time) {
-        return arms.stream().anyMatch(arm -> !client.ask(own.apply(settings.requests()), model, arm, time)
-                .equals(counters.get(arm + REQUESTS)));
+        return all;
     }
 
     private static void leaveOut(Map<String, Map<JsonNode, Double>> counters, VersionId version) {

@@ -3,7 +3,6 @@ package io.althing.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.sun.net.httpserver.HttpServer;
 import io.althing.agent.plan.AgentAction;
 import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.AnalysisState;
@@ -24,12 +23,10 @@ import io.althing.telemetry.LabelCounts;
 import io.althing.telemetry.PrometheusSource;
 import io.althing.telemetry.RealPrometheus;
 import io.althing.telemetry.RealPrometheus.Counters;
+import io.althing.telemetry.StubPrometheus;
 import io.althing.telemetry.Telemetry;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,7 +42,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -220,21 +216,14 @@ class PrometheusObservationsTest {
     @Test
     void errors_of_the_canary_before_that_are_scraped_late_do_not_count_for_the_next() throws Exception {
         var grown = new AtomicInteger();
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> {
-            String query = exchange.getRequestURI().getQuery();
+        var server = StubPrometheus.serving(query -> {
             String series = "{'metric':{'version':'v2'},'value':[1,'" + 2 * grown.get()
                     + "']},{'metric':{'version':'v3'},'value':[1,'" + (query.contains("errors") ? 0 : grown.get())
                     + "']}";
-            byte[] answer = ("{'data':{'resultType':'vector','result':[" + (query.contains("bucket") ? "" : series)
-                    + "]}}").replace('\'', '"').getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(200, answer.length);
-            exchange.getResponseBody().write(answer);
-            exchange.close();
+            return query.contains("bucket") ? "" : series;
         });
-        server.start();
         try {
-            var observations = observations(URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
+            var observations = observations(server.address(),
                     Runnable::run);
             var next = new RolloutId("01JDEMXAMP0000000000000001");
             observations.serves(FORCE);
@@ -251,34 +240,18 @@ class PrometheusObservationsTest {
             assertThat(canary.requests()).isEqualTo(100);
             assertThat(canary.errors()).isZero();
         } finally {
-            server.stop(0);
+            server.close();
         }
-    }
-
-    /** Answers each question with these series, written with single quotes. */
-    private static HttpServer serving(UnaryOperator<String> series) throws Exception {
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> {
-            byte[] answer = ("{'data':{'resultType':'vector','result':["
-                    + series.apply(exchange.getRequestURI().getQuery()) + "]}}").replace('\'', '"')
-                    .getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders().set("Connection", "close");
-            exchange.sendResponseHeaders(200, answer.length);
-            exchange.getResponseBody().write(answer);
-            exchange.close();
-        });
-        server.start();
-        return server;
     }
 
     private static String series(String label, String text, int value) {
         return "{'metric':{'" + label + "':'" + text + "'},'value':[1,'" + value + "']}";
     }
 
-    private static PrometheusObservations observations(HttpServer server, AgentClock clock) {
+    private static PrometheusObservations observations(StubPrometheus server, AgentClock clock) {
         var telemetry = new Telemetry(new FeedbackJoin.Settings(Duration.ofMinutes(1), 100), System::nanoTime);
         var settings = PrometheusSource.Settings
-                .ofGateway(URI.create("http://127.0.0.1:" + server.getAddress().getPort()));
+                .ofGateway(server.address());
         return new PrometheusObservations(new PrometheusObservations.Parts(Observations.of(telemetry, 100),
                 new PrometheusSource(settings, HttpClient.newHttpClient(), InstantSource.system()),
                 Observations.Counting.REQUESTS, clock, Runnable::run));
@@ -287,7 +260,7 @@ class PrometheusObservationsTest {
     @Test
     void errors_of_the_version_that_was_taken_back_do_not_count_against_the_recovery() throws Exception {
         var scrapes = new AtomicInteger();
-        HttpServer server = serving(query -> query.contains("bucket")
+        var server = StubPrometheus.serving(query -> query.contains("bucket")
                 ? ""
                 : series("version", "v2", 50 * scrapes.get()) + ","
                         + series("version", "v1", query.contains("errors") ? 0 : 100 * scrapes.get()));
@@ -302,7 +275,7 @@ class PrometheusObservationsTest {
             assertThat(seen.requests()).isEqualTo(100);
             assertThat(seen.errors()).isZero();
         } finally {
-            server.stop(0);
+            server.close();
         }
     }
 
@@ -314,7 +287,7 @@ class PrometheusObservationsTest {
             String label) throws Exception {
         int rollback = 1_000;
         var second = new AtomicInteger(rollback);
-        HttpServer server = serving(
+        var server = StubPrometheus.serving(
                 query -> Stream.of(4, 11).filter(offset -> !query.contains("bucket")).map(offset -> {
                     int asked = (int) Double.parseDouble(query.substring(query.indexOf("&time=") + 6));
                     int scraped = asked - Math.floorMod(asked - rollback - offset, 15);
@@ -326,7 +299,7 @@ class PrometheusObservationsTest {
         try (HttpClient http = HttpClient.newHttpClient()) {
             var source = new PrometheusSource(
                     PrometheusSource.Settings
-                            .ofGateway(URI.create("http://127.0.0.1:" + server.getAddress().getPort())),
+                            .ofGateway(server.address()),
                     http, () -> Instant.ofEpochSecond(second.get()), Duration.ofSeconds(delay), Optional.empty());
             var observations = new PrometheusObservations(new PrometheusObservations.Parts(new Labelled(99), source,
                     Observations.Counting.REQUESTS, () -> later(second.get()), Runnable::run));
@@ -339,7 +312,7 @@ class PrometheusObservationsTest {
             assertThat(seen.requests()).isEqualTo(300);
             assertThat(seen.errors()).isEqualTo(failsAfter ? 300 : 0);
         } finally {
-            server.stop(0);
+            server.close();
         }
     }
 
@@ -348,7 +321,7 @@ class PrometheusObservationsTest {
     void no_step_passes_while_the_canarys_quantile_lies_above_the_last_bucket(int within, boolean held)
             throws Exception {
         var scrapes = new AtomicInteger();
-        HttpServer server = serving(query -> query.contains("bucket")
+        var server = StubPrometheus.serving(query -> query.contains("bucket")
                 ? series("le", "10", within * scrapes.get()) + "," + series("le", "+Inf", 100 * scrapes.get())
                 : series("instance", "a", query.contains("errors") ? 0 : 100 * scrapes.get()));
         try {
@@ -361,7 +334,7 @@ class PrometheusObservationsTest {
             assertThat(state(analyses).finding() == AnalysisState.Finding.PARTIAL).isEqualTo(held);
             assertThat(state(analyses).words().contains("last latency bucket, which ends at 10000 ms")).isEqualTo(held);
         } finally {
-            server.stop(0);
+            server.close();
         }
     }
 

@@ -1,17 +1,10 @@
 package io.althing.agent;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.althing.agent.plan.AgentTime;
 import io.althing.canary.Arm;
 import io.althing.telemetry.PrometheusSource;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.URI;
+import io.althing.telemetry.StubPrometheus;
 import java.net.http.HttpClient;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -25,20 +18,10 @@ final class ScrapedGateways implements AutoCloseable {
     /** Whether the last scrape failed, so that the server has no series. */
     volatile boolean down;
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final HttpServer server;
+    private final StubPrometheus server = StubPrometheus.serving(this::series);
     private final long[] requests = new long[Arm.values().length];
     private volatile long[] scraped = requests.clone();
     private long scrapedAt;
-
-    ScrapedGateways() {
-        try {
-            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        server.createContext("/", this::answer);
-        server.start();
-    }
 
     void answered(Arm arm, long nanos) {
         requests[arm.ordinal()] += arm == Arm.CANARY || countsStable ? 1 : 0;
@@ -50,31 +33,23 @@ final class ScrapedGateways implements AutoCloseable {
 
     Observations beside(Observations own, LongSupplier nanos) {
         var settings = PrometheusSource.Settings
-                .ofGateway(URI.create("http://127.0.0.1:" + server.getAddress().getPort()));
+                .ofGateway(server.address());
         return new PrometheusObservations(new PrometheusObservations.Parts(own,
                 new PrometheusSource(settings, http, InstantSource.system()),
                 Observations.Counting.REQUESTS_OF_KNOWN_UNITS, () -> new AgentTime(nanos.getAsLong(), Instant.EPOCH),
                 Runnable::run));
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
-        String query = exchange.getRequestURI().getQuery();
+    private String series(String query) {
         long count = scraped[(query.contains("canary") ? Arm.CANARY : Arm.STABLE).ordinal()];
-        String series = down || query.contains("errors") || (query.contains("bucket") && !latencies)
+        return down || query.contains("errors") || (query.contains("bucket") && !latencies)
                 ? ""
                 : "{'metric':{" + (query.contains("bucket") ? "'le':'0.01'" : "") + "},'value':[1,'" + count + "']}";
-        byte[] body = ("{'data':{'resultType':'vector','result':[" + series + "]}}").replace('\'', '"')
-                .getBytes(StandardCharsets.UTF_8);
-        // on a connection that stays open, each answer would wait for a delayed acknowledgement
-        exchange.getResponseHeaders().set("Connection", "close");
-        exchange.sendResponseHeaders(200, body.length);
-        exchange.getResponseBody().write(body);
-        exchange.close();
     }
 
     @Override
     public void close() {
         http.shutdownNow();
-        server.stop(0);
+        server.close();
     }
 }

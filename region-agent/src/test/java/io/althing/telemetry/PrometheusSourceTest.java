@@ -106,7 +106,24 @@ class PrometheusSourceTest {
             assertThat(back.stable().requests()).isEqualTo(100);
             assertThat(back.canary().requests()).isEqualTo(10);
             assertThat(back.canary().errors()).isZero();
+            readsLongExpressionsAndNamesAFaultyOne(server);
         }
+    }
+
+    private static void readsLongExpressionsAndNamesAFaultyOne(RealPrometheus server) {
+        var usual = PrometheusSource.Settings.ofGateway(server.address());
+        PrometheusSource commented = new PrometheusSource(
+                new PrometheusSource.Settings(server.address(), usual.requests() + " # " + "x".repeat(4_000),
+                        usual.errors(), usual.latency(), usual.timeout()),
+                Http.client(), InstantSource.system());
+        commented.drain(MODEL, ROLLOUT);
+        server.shows(stable(1150, 11), canary(70, 1));
+        assertThat(checks(commented, 50).canary().requests()).isEqualTo(10);
+
+        PrometheusSource faulty = new PrometheusSource(new PrometheusSource.Settings(server.address(), usual.requests(),
+                usual.errors() + "[1m]", usual.latency(), usual.timeout()), Http.client(), InstantSource.system());
+        assertThatThrownBy(() -> faulty.drain(MODEL, ROLLOUT)).hasMessageContaining("`althing_gateway_errors_total")
+                .hasMessageContaining("without a range");
     }
 
     @Test
@@ -118,26 +135,18 @@ class PrometheusSourceTest {
 
     @Test
     void a_clock_that_is_set_back_counts_no_request_twice_also_if_it_was_far_ahead() throws Exception {
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> {
-            String query = exchange.getRequestURI().getQuery();
+        var server = StubPrometheus.serving(query -> {
             double second = Double.parseDouble(query.substring(query.lastIndexOf('=') + 1));
             String series = query.contains("requests") && second < 5_000
                     ? "{'metric':{},'value':[1,'" + second + "']}"
                     : "";
-            byte[] body = ("{'data':{'resultType':'vector','result':[" + series + "]}}").replace('\'', '"')
-                    .getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders().set("Connection", "close");
-            exchange.sendResponseHeaders(200, body.length);
-            exchange.getResponseBody().write(body);
-            exchange.close();
+            return series;
         });
-        server.start();
         try (HttpClient http = HttpClient.newHttpClient()) {
             var second = new AtomicInteger();
             var source = new PrometheusSource(
                     PrometheusSource.Settings
-                            .ofGateway(URI.create("http://127.0.0.1:" + server.getAddress().getPort())),
+                            .ofGateway(server.address()),
                     http, () -> Instant.ofEpochSecond(second.get()));
             long counted = 0;
             for (int shown : List.of(1_000, 1_100, 9_000, 1_010, 1_020, 1_030, 1_130)) {
@@ -147,36 +156,28 @@ class PrometheusSourceTest {
 
             assertThat(counted).isEqualTo(130);
         } finally {
-            server.stop(0);
+            server.close();
         }
     }
 
     @Test
-    void errors_scraped_between_two_questions_are_not_lost() throws Exception {
+    void errors_that_arrive_before_their_requests_are_not_lost() throws Exception {
         var asked = new AtomicInteger();
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> {
-            String query = exchange.getRequestURI().getQuery();
-            boolean scraped = asked.incrementAndGet() > 9;
+        var server = StubPrometheus.serving(query -> {
+            boolean scraped = asked.incrementAndGet() > 7;
             int value = query.contains("bucket")
                     ? 0
                     : query.contains("errors") ? scraped ? 18 : 0 : scraped ? 1900 : 1000;
-            byte[] answer = ("{\"status\":\"success\",\"data\":{\"resultType\":\"vector\",\"result\":["
-                    + (query.contains("bucket") ? "" : "{\"metric\":{},\"value\":[1,\"" + value + "\"]}") + "]}}")
-                    .getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(200, answer.length);
-            exchange.getResponseBody().write(answer);
-            exchange.close();
+            return query.contains("bucket") ? "" : "{'metric':{},'value':[1,'" + value + "']}";
         });
-        server.start();
         try {
-            PrometheusSource source = source(URI.create("http://127.0.0.1:" + server.getAddress().getPort()));
+            PrometheusSource source = source(server.address());
             assertThat(source.drain(MODEL, ROLLOUT)).isEqualTo(ArmWindows.EMPTY);
             ArmWindow stable = source.drain(MODEL, ROLLOUT).stable();
             assertThat(stable.requests()).isEqualTo(900);
             assertThat(stable.errors()).isEqualTo(18);
         } finally {
-            server.stop(0);
+            server.close();
         }
     }
 
@@ -257,55 +258,42 @@ class PrometheusSourceTest {
     /** How many latencies each check has, given where the buckets up to 0.1 s, 1 s and infinity stand at each. */
     private static List<Long> latencies(int[][] checks) throws Exception {
         var check = new AtomicInteger();
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> {
+        var server = StubPrometheus.serving(query -> {
             int[] now = checks[check.get()];
-            String series = exchange.getRequestURI().getQuery().contains("bucket") ? """
+            String series = query.contains("bucket") ? """
                     {"metric":{"le":"0.1"},"value":[1,"%d"]},{"metric":{"le":"1"},"value":[1,"%d"]},
                     {"metric":{"le":"+Inf"},"value":[1,"%d"]}""".formatted(now[0], now[1], now[2]) : "";
-            exchange.getResponseHeaders().add("Connection", "close");
-            exchange.sendResponseHeaders(200, 0);
-            exchange.getResponseBody().write(("{\"data\":{\"resultType\":\"vector\",\"result\":[" + series + "]}}")
-                    .getBytes(StandardCharsets.UTF_8));
-            exchange.close();
+            return series;
         });
-        server.start();
         try {
-            PrometheusSource source = source(URI.create("http://127.0.0.1:" + server.getAddress().getPort()));
+            PrometheusSource source = source(server.address());
             List<Long> counts = new ArrayList<>();
             for (; check.get() < checks.length; check.incrementAndGet()) {
                 counts.add(source.drainStable(MODEL).latencies().stream().mapToLong(LatencyCount::count).sum());
             }
             return counts;
         } finally {
-            server.stop(0);
+            server.close();
         }
     }
 
     /** The errors of all checks, given where requests and errors stand at each; -1 is a missing series. */
     private static long errors(int[][] checks) throws Exception {
         var check = new AtomicInteger();
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> {
-            String query = exchange.getRequestURI().getQuery();
+        var server = StubPrometheus.serving(query -> {
             int value = query.contains("bucket") ? -1 : checks[check.get()][query.contains("errors") ? 1 : 0];
             String series = value < 0 ? "" : "{\"metric\":{\"instance\":\"a\"},\"value\":[1,\"" + value + "\"]}";
-            exchange.getResponseHeaders().add("Connection", "close");
-            exchange.sendResponseHeaders(200, 0);
-            exchange.getResponseBody().write(("{\"data\":{\"resultType\":\"vector\",\"result\":[" + series + "]}}")
-                    .getBytes(StandardCharsets.UTF_8));
-            exchange.close();
+            return series;
         });
-        server.start();
         try {
-            PrometheusSource source = source(URI.create("http://127.0.0.1:" + server.getAddress().getPort()));
+            PrometheusSource source = source(server.address());
             long errors = 0;
             for (; check.get() < checks.length; check.incrementAndGet()) {
                 errors += source.drainStable(MODEL).errors();
             }
             return errors;
         } finally {
-            server.stop(0);
+            server.close();
         }
     }
 
@@ -328,58 +316,44 @@ class PrometheusSourceTest {
     /** A rollout's checks, given where the canary's requests and errors stood some minutes before, and stand at each; -1 is a missing series. */
     private static List<ArmWindows> attempt(int[] earlier, int[][] checks) throws Exception {
         var check = new AtomicInteger();
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> {
-            String query = exchange.getRequestURI().getQuery();
+        var server = StubPrometheus.serving(query -> {
             int[] canary = query.contains("_over_time") ? earlier : checks[check.get()];
             int[] arm = query.contains("canary") ? canary : new int[]{9000 * check.get(), 0};
             int value = query.contains("bucket") ? -1 : arm[query.contains("errors") ? 1 : 0];
             String series = value < 0 ? "" : "{\"metric\":{\"instance\":\"a\"},\"value\":[1,\"" + value + "\"]}";
-            exchange.getResponseHeaders().add("Connection", "close");
-            exchange.sendResponseHeaders(200, 0);
-            exchange.getResponseBody().write(("{\"data\":{\"resultType\":\"vector\",\"result\":[" + series + "]}}")
-                    .getBytes(StandardCharsets.UTF_8));
-            exchange.close();
+            return series;
         });
-        server.start();
         try {
-            PrometheusSource source = source(URI.create("http://127.0.0.1:" + server.getAddress().getPort()));
+            PrometheusSource source = source(server.address());
             List<ArmWindows> all = new ArrayList<>();
             for (; check.get() < checks.length; check.incrementAndGet()) {
                 all.add(source.drain(MODEL, ROLLOUT));
             }
             return all;
         } finally {
-            server.stop(0);
+            server.close();
         }
     }
 
     @Test
     void a_process_that_restarts_does_not_make_the_old_errors_of_another_count() throws Exception {
         var later = new AtomicBoolean();
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> {
-            String query = exchange.getRequestURI().getQuery();
+        var server = StubPrometheus.serving(query -> {
             String both = """
                     {"metric":{"instance":"a"},"value":[1,"%d"]},{"metric":{"instance":"b"},"value":[1,"%d"]}""";
             String errors = later.get() ? both.formatted(2, 499) : both.formatted(5, 500);
             String requests = later.get() ? both.formatted(600, 89_990) : both.formatted(90_000, 90_000);
             String series = query.contains("bucket") ? "" : query.contains("errors") ? errors : requests;
-            exchange.sendResponseHeaders(200, 0);
-            exchange.getResponseBody()
-                    .write(("{\"status\":\"success\",\"data\":{\"resultType\":\"vector\",\"result\":[" + series + "]}}")
-                            .getBytes(StandardCharsets.UTF_8));
-            exchange.close();
+            return series;
         });
-        server.start();
         try {
-            URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+            URI address = server.address();
             PrometheusSource source = source(address);
             source.drainStable(MODEL);
             later.set(true);
             assertThat(source.drainStable(MODEL).errors()).isEqualTo(2);
         } finally {
-            server.stop(0);
+            server.close();
         }
     }
 }

@@ -2,19 +2,15 @@ package io.althing.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -30,8 +26,9 @@ class ScrapeTimingTest {
     private static final RolloutId ROLLOUT = new RolloutId("01JDEMXAMP0000000000000000");
 
     private final HttpClient http = HttpClient.newHttpClient();
-    private final HttpServer server;
-    private final PrometheusSource source;
+    private final StubPrometheus server = new StubPrometheus(this::answers);
+    private final PrometheusSource source = new PrometheusSource(PrometheusSource.Settings.ofGateway(server.address()),
+            http, InstantSource.system());
     private volatile String labels = "'instance':'a'";
     private volatile Supplier<Counts> stored = () -> new Counts(0, 0, 0, 0);
 
@@ -49,33 +46,17 @@ class ScrapeTimingTest {
         }
     }
 
-    ScrapeTimingTest() throws IOException {
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", this::answer);
-        server.start();
-        source = new PrometheusSource(
-                PrometheusSource.Settings.ofGateway(URI.create("http://127.0.0.1:" + server.getAddress().getPort())),
-                http, InstantSource.system());
-    }
-
-    private void answer(HttpExchange exchange) throws IOException {
-        String query = exchange.getRequestURI().getQuery();
-        long count = stored.get().of(query);
-        String series = count < 0 || query.contains("bucket")
+    private Function<String, JsonNode> answers() {
+        Counts counts = stored.get();
+        return query -> StubPrometheus.vector(counts.of(query) < 0 || query.contains("bucket")
                 ? ""
-                : "{'metric':{" + labels + "},'value':[1,'" + count + "']}";
-        byte[] body = ("{'data':{'resultType':'vector','result':[" + series + "]}}").replace('\'', '"')
-                .getBytes(StandardCharsets.UTF_8);
-        exchange.getResponseHeaders().set("Connection", "close");
-        exchange.sendResponseHeaders(200, body.length);
-        exchange.getResponseBody().write(body);
-        exchange.close();
+                : "{'metric':{" + labels + "},'value':[1,'" + counts.of(query) + "']}");
     }
 
     @AfterEach
     void stop() {
         http.shutdownNow();
-        server.stop(0);
+        server.close();
     }
 
     private Counts check() {
@@ -89,26 +70,26 @@ class ScrapeTimingTest {
         return check();
     }
 
-    private Counts checkWhileStored(int scrape, int questionsBefore) {
-        var asked = new AtomicInteger();
-        stored = () -> Counts.ofScrapes(asked.incrementAndGet() > questionsBefore ? scrape : scrape - 1);
-        return check();
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5})
-    void a_scrape_that_is_stored_between_two_questions_counts_whole(int questionsBefore) {
-        checkWhileStored(2, questionsBefore);
-        assertThat(check(Counts.ofScrapes(4))).isEqualTo(Counts.ofScrapes(2));
-        assertThat(checkWhileStored(7, questionsBefore)).isEqualTo(Counts.ofScrapes(3));
-    }
-
     @Test
-    void a_server_whose_counters_never_rest_is_read_all_the_same() {
+    void scrapes_that_are_stored_during_a_check_count_whole() {
         var asked = new AtomicInteger();
         stored = () -> Counts.ofScrapes(asked.incrementAndGet());
         check();
-        assertThat(check().canary()).isPositive();
+        Counts seen = check();
+        assertThat(seen.canary()).isPositive();
+        assertThat(seen).isEqualTo(Counts.ofScrapes((int) seen.canary() / 1_000));
+    }
+
+    @Test
+    void replicas_behind_a_load_balancer_give_requests_and_errors_of_the_same_scrapes() {
+        var behind = new Random(1);
+        check(Counts.ofScrapes(10));
+        for (int scrape = 11; scrape < 30; scrape++) {
+            int newest = scrape;
+            stored = () -> Counts.ofScrapes(newest - behind.nextInt(2));
+            Counts seen = check();
+            assertThat(seen).isEqualTo(Counts.ofScrapes((int) seen.canary() / 1_000));
+        }
     }
 
     @ParameterizedTest
