@@ -62,7 +62,7 @@ public final class ArtifactCache {
             }
         }
         Trees.delete(directory.resolve(TOGETHER));
-        return new ArtifactCache(directory, source);
+        return new ArtifactCache(directory.toRealPath(), source);
     }
 
     /**

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ArtifactCacheTest {
@@ -113,6 +115,18 @@ class ArtifactCacheTest {
         }
         ArtifactCache.open(directory, this::open);
         assertThat(home).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"./agent, agent", "etc/../agent, agent", "link/../agent, etc/agent"})
+    void the_path_of_the_agents_data_may_have_dots(String written, String meant) throws Exception {
+        Files.createSymbolicLink(directory.resolve("link"), Files.createDirectories(directory.resolve("etc/althing")));
+        Path data = Files.createDirectory(directory.resolve(meant));
+        ArtifactCache cache = ArtifactCache.open(directory.resolve(written), this::open);
+
+        Path home = cache.together(new TreeMap<>(Map.of("model.onnx", publish("a model"))));
+
+        assertThat(home.resolve("model.onnx")).startsWith(data).hasContent("a model");
     }
 
     @Test
