@@ -4,6 +4,7 @@ import io.althing.files.Trees;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,7 +20,7 @@ public final class ModelProcesses implements ModelRuntime {
     /** What a version may use if nobody says otherwise. */
     public static final long USUAL_MEMORY = 4L << 30;
 
-    /** Every system takes a socket's path of 100 characters, and 30 of them are for its own directory and name. */
+    /** Every system takes a socket's path of 100 bytes, and 30 of them are for its own directory and name. */
     private static final int LONGEST_PATH = 70;
 
     private final Sandbox sandbox;
@@ -48,7 +49,9 @@ public final class ModelProcesses implements ModelRuntime {
         this.patience = patience;
         this.sandbox = Sandbox.of(memoryBytes);
         Path usual = temporary.toAbsolutePath();
-        this.sockets = usual.toString().length() <= LONGEST_PATH ? usual : Path.of("/tmp");
+        this.sockets = usual.toString().getBytes(StandardCharsets.UTF_8).length <= LONGEST_PATH
+                ? usual
+                : Path.of("/tmp");
     }
 
     /** Whether models are shut off from this machine's files and network. */

@@ -70,6 +70,18 @@ class ModelProcessesTest extends ModelRuntimeContract {
     }
 
     @Test
+    void temporary_files_may_lie_under_a_path_of_few_letters_and_many_bytes() throws Exception {
+        assumeThat(System.getProperty("sun.jnu.encoding")).as("what this system calls its files").startsWith("UTF");
+        Path near = Files.createTempDirectory(Path.of("/tmp"), "");
+        try (var own = new ModelProcesses(1L << 30, Duration.ofSeconds(10), near.resolve("\u044f".repeat(40)));
+                LoadedModel model = own.load(DIGITS, V1, fixture(directory))) {
+            assertThat(model.infer(QUESTION)).hasSize(1);
+        } finally {
+            Trees.delete(near);
+        }
+    }
+
+    @Test
     void files_and_folders_may_have_accents() throws Exception {
         assumeThat(System.getProperty("sun.jnu.encoding")).as("what this system calls its files").startsWith("UTF");
         Path folder = Files.createDirectory(directory.resolve("mod\u00e8les \u00fc"));
