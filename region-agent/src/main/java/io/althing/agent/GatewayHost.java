@@ -109,7 +109,7 @@ final class GatewayHost implements VersionHost {
     }
 
     /** Weights may lie in files of their own beside the model. */
-    private static String modelAmong(ModelVersion version) throws ModelLoadException {
+    private String modelAmong(ModelVersion version) throws ModelLoadException {
         List<String> files = version.artifacts().stream().map(Artifact::name)
                 .filter(name -> !name.equals(ReferenceBlob.NAME) && !name.equals(Examples.NAME)).toList();
         List<String> models = files.stream().filter(name -> name.endsWith(".onnx")).toList();
@@ -117,7 +117,7 @@ final class GatewayHost implements VersionHost {
             throw new ModelLoadException(version.model(), version.version(),
                     "it has no file; register a new version with its model");
         }
-        if (models.size() > 1) {
+        if (models.size() > 1 && gateway.needsFile()) {
             throw new ModelLoadException(version.model(), version.version(), "it has " + models.size() + " models: "
                     + String.join(", ", models) + "; register each as a model of its own, or join them into one file");
         }

@@ -151,6 +151,11 @@ public final class Gateway implements TrafficRouter {
         return hosting.find(model.value(), version.value()).flatMap(HostedVersion::probe);
     }
 
+    /** Whether its runtime must be told which of a version's files is the model. */
+    public boolean needsFile() {
+        return parts.runtime().needsFile();
+    }
+
     /** The loaded versions of a model, sorted by name. */
     public List<VersionId> installed(ModelName model) {
         return hosting.versions(model.value()).stream().map(HostedVersion::version).toList();

@@ -162,6 +162,11 @@ public final class ModelCommand implements ModelRuntime {
     }
 
     @Override
+    public boolean needsFile() {
+        return command.stream().anyMatch(word -> word.contains("$file"));
+    }
+
+    @Override
     public String platform() {
         return "upstream";
     }

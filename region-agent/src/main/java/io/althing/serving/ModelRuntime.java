@@ -21,6 +21,11 @@ public interface ModelRuntime extends AutoCloseable {
         return load(model, version, artifact, ModelSchema.UNKNOWN);
     }
 
+    /** Whether it must be told which of a version's files is the model. */
+    default boolean needsFile() {
+        return true;
+    }
+
     /** What kind of runtime this is, in the protocol's {@code platform} field, such as {@code onnxruntime}. */
     String platform();
 

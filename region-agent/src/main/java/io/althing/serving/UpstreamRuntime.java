@@ -132,6 +132,11 @@ public final class UpstreamRuntime implements ModelRuntime {
     }
 
     @Override
+    public boolean needsFile() {
+        return false;
+    }
+
+    @Override
     public String platform() {
         return "upstream";
     }

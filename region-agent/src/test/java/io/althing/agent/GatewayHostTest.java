@@ -23,6 +23,7 @@ import io.althing.serving.FileFenceStore;
 import io.althing.serving.Gateway;
 import io.althing.serving.GatewayParts;
 import io.althing.serving.GatewaySettings;
+import io.althing.serving.ModelCommand;
 import io.althing.serving.ModelLoadException;
 import io.althing.serving.ModelRuntime;
 import io.althing.serving.OnnxRuntimeModels;
@@ -131,6 +132,24 @@ class GatewayHostTest {
     @Test
     void what_training_showed_comes_with_the_version_whatever_the_order_of_its_artifacts() throws Exception {
         assertThat(installedWith(ReferenceBlob.write(new RecordJson(), PROFILE))).contains(PROFILE);
+    }
+
+    @Test
+    void an_encoder_and_a_decoder_are_refused_only_where_one_file_must_be_named() throws Exception {
+        ModelVersion two = version(V1, model(), artifact("decoder.onnx", "onnx", Blob.of(new byte[]{1})));
+
+        assertThatThrownBy(() -> installBy(two, "$file")).hasMessageContaining("it has 2 models");
+        assertThatThrownBy(() -> installBy(two, "$directory")).hasMessageContaining("'command' does not start");
+    }
+
+    private void installBy(ModelVersion version, String argument) throws Exception {
+        try (var runtime = new ModelCommand(List.of(directory.resolve("missing").toString(), argument, "$port"),
+                URI.create("http://127.0.0.1:$port"), Duration.ofSeconds(1), directory.resolve("started"))) {
+            hosting(runtime, (host, gateway) -> {
+                host.install(version);
+                return true;
+            });
+        }
     }
 
     @Test
