@@ -75,21 +75,24 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
 
     /** The newest rollout of the version, whoever started it. */
     Optional<String> ofVersion(ApiClient client) {
-        return rollouts(client).filter(rollout -> Views.text(rollout, "version").equals(asked.version().value()))
+        return rolloutsOfVersion(client).map(rollout -> Views.text(rollout, "id")).findFirst();
+    }
+
+    /** The version's rollouts that were stopped or have ended. */
+    Set<String> past(ApiClient client) {
+        return rolloutsOfVersion(client).filter(rollout -> !UNDER_WAY.contains(Views.text(rollout, "state")))
+                .map(rollout -> Views.text(rollout, "id")).collect(Collectors.toSet());
+    }
+
+    /** Another rollout of the version than these that was aborted, or rolled back in any region. */
+    Optional<String> failedBesides(ApiClient client, Set<String> past) {
+        return rolloutsOfVersion(client)
+                .filter(rollout -> !past.contains(Views.text(rollout, "id")) && RolloutWatch.failed(client, rollout))
                 .map(rollout -> Views.text(rollout, "id")).findFirst();
     }
 
-    /** The version's rollout that nobody has stopped and that has not ended. */
-    Optional<String> underWay(ApiClient client) {
-        return rollouts(client).filter(rollout -> Views.text(rollout, "version").equals(asked.version().value())
-                && UNDER_WAY.contains(Views.text(rollout, "state"))).map(rollout -> Views.text(rollout, "id"))
-                .findFirst();
-    }
-
-    /** Whether a rollout of the model was aborted, or rolled back in any region. */
-    boolean failed(ApiClient client, String id) {
-        return rollouts(client)
-                .anyMatch(rollout -> Views.text(rollout, "id").equals(id) && RolloutWatch.failed(client, rollout));
+    private Stream<JsonNode> rolloutsOfVersion(ApiClient client) {
+        return rollouts(client).filter(rollout -> Views.text(rollout, "version").equals(asked.version().value()));
     }
 
     /** Whether a rollout of the version had the file's reason: such a reason overrules no quarantine. */
@@ -129,7 +132,7 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
 
     /** The rollouts with the file's version and reason. */
     private Stream<JsonNode> alike(ApiClient client) {
-        return rollouts(client).filter(rollout -> Views.text(rollout, "version").equals(asked.version().value()))
+        return rolloutsOfVersion(client)
                 .filter(rollout -> asked.because(Views.text(rollout, "reason")).gist().equals(asked.gist()));
     }
 

@@ -38,14 +38,21 @@ enum Holdup {
                 || failure.exitCode() == ExitCode.OUTCOME_UNKNOWN) {
             return SHARED;
         }
-        return failure instanceof ApiProblemException refused ? of(refused.problem()) : FOR_GOOD;
+        if (failure instanceof ApiProblemException refused) {
+            return of(refused.problem());
+        }
+        return failure.exitCode() == ExitCode.USAGE ? FOR_GOOD : SHARED;
     }
 
     private static Holdup of(ApiProblem problem) {
         if (SHARED_RULES.contains(problem.rule()) || problem.status() == BAD_TOKEN || problem.temporary()) {
             return SHARED;
         }
-        return OWN_RULES.contains(problem.rule()) || OWN_STATUSES.contains(problem.status())
-                || OF_REGIONS.matcher(problem.field()).matches() ? OWN : FOR_GOOD;
+        if (OWN_RULES.contains(problem.rule()) || OWN_STATUSES.contains(problem.status())
+                || OF_REGIONS.matcher(problem.field()).matches()) {
+            return OWN;
+        }
+        boolean ofProxy = problem.type().isEmpty() && problem.rule().isEmpty() && problem.field().isEmpty();
+        return ofProxy ? SHARED : FOR_GOOD;
     }
 }

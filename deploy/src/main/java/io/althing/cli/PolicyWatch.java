@@ -75,8 +75,8 @@ final class PolicyWatch {
     private static final class Wish {
         private final RequestedRollout asked;
         private News news;
-        /** The rollout of the same version that was under way when the file asked. */
-        private Optional<String> awaited = Optional.empty();
+        /** While it waits: the rollouts of the same version that were over when the file asked. */
+        private Optional<Set<String>> past = Optional.empty();
 
         private Wish(RequestedRollout asked, News news) {
             this.asked = asked;
@@ -238,7 +238,10 @@ final class PolicyWatch {
                     + (its.waits ? "; trying again" : ""));
         }
         if (!its.waits) {
-            its.wish.ifPresent(done -> done.news = News.NONE);
+            its.wish.ifPresent(done -> {
+                done.news = News.NONE;
+                done.past = Optional.empty();
+            });
         }
     }
 
@@ -272,8 +275,8 @@ final class PolicyWatch {
                         knownStops.put(reason, wanted.stopped(client));
                     }
                 }
-                wish.awaited = wish.awaited.or(() -> wanted.underWay(client));
-                String done = wish.awaited.filter(id -> wanted.failed(client, id))
+                wish.past = wish.past.or(() -> Optional.of(wanted.past(client)));
+                String done = wish.past.flatMap(past -> wanted.failedBesides(client, past))
                         .map(id -> "starts nothing, since rollout " + id + " of " + wish.asked.version()
                                 + " was stopped while this file waited; to start another: " + wanted.command())
                         .orElseGet(() -> start(wanted, wish.news));

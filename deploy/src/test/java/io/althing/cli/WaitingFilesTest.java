@@ -1,0 +1,106 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.client.ApiClient;
+import io.althing.client.Endpoints;
+import io.althing.client.JsonNodes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A file for v2 is added to a watched directory, and cannot start at once. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class WaitingFilesTest {
+    private static final String ROLLOUTS = "GET /v1/rollouts?consistency=linearizable&model=digits";
+    private static final String START = "POST /v1/rollouts";
+
+    private final FakeRegion us = new FakeRegion("us-east").answer(START, 409, "{\"rule\":\"rollout-in-flight\"}");
+    private final List<String> said = new ArrayList<>();
+    private final PolicyWatch watch;
+
+    WaitingFilesTest(@TempDir Path dir) throws IOException {
+        ApiClient client = ApiClient.of(
+                new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty()),
+                Optional.of("secret"));
+        watch = new PolicyWatch(dir, () -> client, said::add);
+        Files.copy(Path.of("policies", "eu-west.yaml"), dir.resolve("eu-west.yaml"));
+        look();
+        Files.writeString(dir.resolve("v2.yaml"), """
+                apiVersion: althing.io/v1
+                kind: Rollout
+                metadata: {name: digits}
+                spec: {model: digits, version: v2, regions: [eu-west], reason: better}
+                """);
+    }
+
+    @AfterEach
+    void end() {
+        us.close();
+    }
+
+    /** Long enough for a try. */
+    private void look() {
+        for (int i = 0; i < 35; i++) {
+            watch.look();
+        }
+    }
+
+    private void rolloutsOfV2Are(String states) {
+        ObjectNode all = JsonNodes.object();
+        for (String state : states.split(" ", -1)) {
+            int number = all.path("items").size() + 1;
+            all.withArray("items").addObject().put("id", "R" + number).put("version", "v2").put("state", state);
+        }
+        us.answer(ROLLOUTS, 200, all.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"running, succeeded running, succeeded aborted, rollout R2 of v2 was stopped",
+            "running, running, succeeded aborted, rollout R2 of v2 was stopped",
+            "running, succeeded running, succeeded succeeded, started rollout NEW",
+            "aborted running, aborted running, aborted succeeded, started rollout NEW"})
+    void it_starts_only_if_no_rollout_of_its_version_failed_while_it_waited(String first, String then, String last,
+            String outcome) {
+        rolloutsOfV2Are(first);
+        look();
+        rolloutsOfV2Are(then);
+        look();
+        rolloutsOfV2Are(last);
+        us.answer(START, 201, "{\"id\":\"NEW\"}");
+        look();
+
+        assertThat(said).last().asString().contains(outcome);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"400, <html>", "421, " + FakeRegion.UNTYPED, "200, " + FakeRegion.UNTYPED})
+    void it_is_tried_again_after_an_answer_of_a_proxy(int status, String body) {
+        us.answer(ROLLOUTS, status, body).answer(START, 201, "{\"id\":\"NEW\"}");
+        look();
+        us.answer(ROLLOUTS, 200, "{\"items\":[]}");
+        look();
+
+        assertThat(said).last().asString().contains("started rollout NEW");
+    }
+
+    @Test
+    void it_is_not_tried_again_after_the_node_has_refused_it_for_good() {
+        us.answer(ROLLOUTS, 200, "{\"items\":[]}").answer(START, 400, "{\"type\":\"/problems/bad-request\"}");
+        look();
+        look();
+
+        assertThat(us.asked).filteredOn(asked -> asked.line().equals(START)).hasSize(1);
+    }
+}
