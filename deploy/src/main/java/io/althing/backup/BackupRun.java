@@ -2,6 +2,7 @@ package io.althing.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiClient;
+import io.althing.client.Download;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.RateLimit;
@@ -127,10 +128,16 @@ public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock)
             NamedFile file = lacking.get(i);
             Consumer<String> progress = file.kept() ? backups.progress() : line -> {};
             progress.accept("copying " + (i + 1) + " of " + kept + ": " + file.use());
-            if (fetchArtifact(sources, file, part, progress, hopeless)) {
-                stored.put(file.digest().value(), Files.size(part));
-                backups.storage().move(part, file.name());
-                copied++;
+            try {
+                if (fetchArtifact(sources, file, part, progress, hopeless)) {
+                    stored.put(file.digest().value(), Files.size(part));
+                    backups.storage().move(part, file.name());
+                    copied++;
+                }
+            } catch (Download.Unwritable here) {
+                // a backup without this file is better than none
+                progress.accept("  " + here.text());
+                Files.deleteIfExists(part);
             }
         }
         return copied;
@@ -177,6 +184,8 @@ public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock)
         try {
             cluster.asking(List.of(place)).fetch(path, into, PAUSE_BYTES);
             return Optional.empty();
+        } catch (Download.Unwritable here) {
+            throw here;
         } catch (UserError e) {
             return Optional.of(e);
         }

@@ -16,7 +16,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -324,7 +323,7 @@ public final class ApiClient {
      * Fetches bytes into a file, from the first region that has them.
      *
      * @param size how many are expected, for how long the line may stand still; two minutes at most
-     * @throws UserError if no region gives them
+     * @throws UserError if no region gives them, or the file cannot be written
      */
     public void fetch(String path, Path into, long size) {
         fetch(path, into, size, file -> true);
@@ -341,8 +340,8 @@ public final class ApiClient {
                     .timeout(patience.compareTo(PAUSE) < 0 ? patience : PAUSE);
             token.ifPresent(secret -> request.header("Authorization", bearer(secret)));
             try {
-                HttpResponse<Path> answer = Http.send(http, request.build(), BodyHandlers.ofFile(into,
-                        StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING));
+                HttpResponse<Void> answer = new Download(into).send(http, request.build());
+                NoApiException.checkBlank(answer, into.toFile().length());
                 String type = answer.headers().firstValue("Content-Type").orElse("");
                 boolean page = type.startsWith("text/html");
                 boolean given = answer.statusCode() == HTTP_OK && !page;

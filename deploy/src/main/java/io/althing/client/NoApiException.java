@@ -4,9 +4,10 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.Set;
 
-/** The answer is a redirect, a web page or a 404 of another server, which the API never sends: a proxy has answered, and no node took the request. */
+/** The answer is a redirect, a web page, a blank 200 or a 404 of another server, which the API never sends: a proxy has answered, and no node took the request. */
 final class NoApiException extends IOException {
     private static final long serialVersionUID = 1L;
+    private static final int OK = 200;
     private static final int FIRST_REDIRECT = 300;
     private static final int NOT_MODIFIED = 304;
     private static final int FIRST_ERROR = 400;
@@ -19,6 +20,7 @@ final class NoApiException extends IOException {
     }
 
     static void check(HttpResponse<byte[]> answer) throws NoApiException {
+        checkBlank(answer, answer.body().length);
         int status = answer.statusCode();
         String type = answer.headers().firstValue("Content-Type").orElse("");
         if (status == NOT_FOUND && isForeign(type, answer.body())
@@ -38,6 +40,14 @@ final class NoApiException extends IOException {
         }
         if (type.startsWith("text/html")) {
             throw new NoApiException("the answer is a web page");
+        }
+    }
+
+    /** Some proxies answer so where none of their routes matches. */
+    static void checkBlank(HttpResponse<?> answer, long length) throws NoApiException {
+        if (answer.statusCode() == OK && length == 0 && answer.headers().firstValue("Content-Type").isEmpty()
+                && answer.headers().firstValue("Althing-Region").isEmpty()) {
+            throw new NoApiException("the answer is blank (HTTP 200), as of a proxy that has no route to its node");
         }
     }
 

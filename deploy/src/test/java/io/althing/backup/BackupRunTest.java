@@ -12,6 +12,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupRunTest {
     private final HttpServer proxies = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final AtomicInteger askedInVain = new AtomicInteger();
+    private final List<String> said = new ArrayList<>();
     private final Path dir;
 
     BackupRunTest(@TempDir Path dir) throws IOException {
@@ -57,13 +59,17 @@ class BackupRunTest {
     }
 
     private Map<String, Long> copy(String... files) throws IOException {
+        return copy(dir.resolve("part"), files);
+    }
+
+    private Map<String, Long> copy(Path part, String... files) throws IOException {
         List<ApiClient.Place> places = Stream.of("us-east", "eu-west").map(region -> new ApiClient.Place(region,
                 URI.create("http://127.0.0.1:" + proxies.getAddress().getPort() + "/" + region))).toList();
-        var run = new BackupRun(new Backups(new DirectoryStorage(dir.resolve("place")), line -> {}),
+        var run = new BackupRun(new Backups(new DirectoryStorage(dir.resolve("place")), said::add),
                 new ApiClient(places, Optional.empty()), InstantSource.system());
         Map<String, Long> stored = new HashMap<>();
         run.copy(Stream.of(files).map(file -> new NamedFile(Sha256.of(file), file, Optional.empty(), true)).toList(),
-                stored, dir.resolve("part"));
+                stored, part);
         return stored;
     }
 
@@ -71,6 +77,14 @@ class BackupRunTest {
     void a_file_that_only_a_region_in_maintenance_has_does_not_end_the_wait_for_another_regions_rate_limit()
             throws IOException {
         assertThat(copy("only in us-east", "held")).containsOnlyKeys(Sha256.of("held").value());
+    }
+
+    @Test
+    void a_file_that_cannot_be_written_here_is_left_out_and_blamed_on_no_region() throws IOException {
+        Path part = dir.resolve("gone").resolve("part");
+
+        assertThat(copy(part, "held")).isEmpty();
+        assertThat(said).hasSize(2).last().asString().startsWith("  " + part);
     }
 
     @Test

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -84,6 +86,37 @@ class BehindProxiesTest {
 
         assertThat(run("artifact", "list", "digits", "v1", "--via=us-east")).isEqualTo(ExitCode.REFUSED);
         assertThat(said.toString()).contains("HTTP " + status, "a proxy before us-east");
+    }
+
+    @Test
+    void its_blank_200_is_not_taken_for_a_rollback() {
+        String rollback = "POST /v1/models/digits/rollback";
+        us.answer(QUORUM, 200, FakeRegion.BLANK).answer(rollback, 200, FakeRegion.BLANK);
+        eu.answer(QUORUM, 200, "{}").answer(rollback, 200, "{}");
+
+        assertThat(run("rollback", "digits", "--reason=wrong", "--via=us-east")).isEqualTo(ExitCode.UNREACHABLE);
+        assertThat(run("rollback", "digits", "--reason=wrong")).isZero();
+        assertThat(eu.asked).anyMatch(asked -> asked.line().equals(rollback));
+    }
+
+    @Test
+    void its_blank_200_is_not_taken_for_a_backups_state() {
+        us.answer("GET /state", 200, FakeRegion.BLANK);
+        eu.answer("GET /state", 200, "state");
+
+        ApiClient.of(endpoints, Optional.empty()).fetch("/state", dir.resolve("state"), 0);
+
+        assertThat(dir.resolve("state")).hasContent("state");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void a_full_disk_here_is_not_blamed_on_a_region() {
+        us.answer("GET /state", 200, "state");
+
+        assertThatThrownBy(() -> ApiClient.of(endpoints, Optional.empty()).fetch("/state", Path.of("/dev/full"), 0))
+                .hasMessageStartingWith("/dev/full cannot be");
+        assertThat(eu.asked).isEmpty();
     }
 
     @Test

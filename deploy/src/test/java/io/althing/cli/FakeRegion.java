@@ -22,6 +22,8 @@ final class FakeRegion implements AutoCloseable {
     static final int SILENT_STREAM = 1;
     /** A body that comes without a content type, as a proxy's may. */
     static final String UNTYPED = "of a proxy";
+    /** Neither a body nor a content type. */
+    static final String BLANK = "blank";
     private static final int KEPT = 1 << 16;
 
     private final HttpServer server;
@@ -78,8 +80,8 @@ final class FakeRegion implements AutoCloseable {
             if (reply.status() == NO_ANSWER) {
                 return;
             }
-            byte[] bytes = reply.json().getBytes(StandardCharsets.UTF_8);
-            if (!reply.json().equals(UNTYPED)) {
+            byte[] bytes = reply.json().equals(BLANK) ? new byte[0] : reply.json().getBytes(StandardCharsets.UTF_8);
+            if (!reply.json().equals(UNTYPED) && !reply.json().equals(BLANK)) {
                 exchange.getResponseHeaders().set("Content-Type",
                         reply.json().startsWith("<html>") ? "text/html" : "application/json");
             }

@@ -1,0 +1,64 @@
+package io.althing.client;
+
+import io.althing.web.Http;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** An answer's body on its way into a file. The HTTP client by itself reports a full disk as it reports a broken line. */
+public final class Download {
+    private final Path into;
+    private volatile Optional<IOException> unwritten = Optional.empty();
+
+    /** The fault lies on this machine, so no other region can do better. */
+    public static final class Unwritable extends UserError {
+        private static final long serialVersionUID = 1L;
+
+        private Unwritable(Path file, IOException cause) {
+            super(ExitCode.REFUSED, Trouble.with(file, cause), cause);
+        }
+    }
+
+    Download(Path into) {
+        this.into = into;
+    }
+
+    /** @throws Unwritable if the file cannot be written */
+    HttpResponse<Void> send(HttpClient http, HttpRequest request) throws IOException, InterruptedException {
+        try (OutputStream file = open()) {
+            try {
+                return Http.send(http, request,
+                        BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(bytes -> write(file, bytes))));
+            } catch (IOException e) {
+                if (unwritten.isPresent()) {
+                    throw new Unwritable(into, unwritten.orElseThrow());
+                }
+                throw e;
+            }
+        }
+    }
+
+    private OutputStream open() {
+        try {
+            return Files.newOutputStream(into);
+        } catch (IOException e) {
+            throw new Unwritable(into, e);
+        }
+    }
+
+    private void write(OutputStream file, byte[] bytes) {
+        try {
+            file.write(bytes);
+        } catch (IOException e) {
+            unwritten = Optional.of(e);
+            throw new UncheckedIOException(e);
+        }
+    }
+}
