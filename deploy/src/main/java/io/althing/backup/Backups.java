@@ -11,9 +11,12 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -25,6 +28,7 @@ public record Backups(Storage storage, Consumer<String> progress) {
     static final String ARTIFACTS = "artifacts";
     static final String MANIFESTS = "backups";
     static final String JSON = ".json";
+    private static final Pattern TIME = Pattern.compile("\\d{8}T\\d{6}\\.\\d{3}Z");
 
     static String stateFile(String name) {
         return "states/" + name + ".gz";
@@ -32,8 +36,23 @@ public record Backups(Storage storage, Consumer<String> progress) {
 
     /** The oldest first. */
     public List<String> names() throws IOException {
-        return storage.list(MANIFESTS).keySet().stream().filter(file -> file.endsWith(JSON) && !file.startsWith("."))
-                .map(file -> file.substring(0, file.length() - JSON.length())).toList();
+        Map<String, String> times = new TreeMap<>();
+        for (String file : storage.list(MANIFESTS).keySet()) {
+            if (file.endsWith(JSON) && !file.startsWith(".")) {
+                String name = file.substring(0, file.length() - JSON.length());
+                times.put(name, TIME.matcher(name).matches() ? name : firstName(name));
+            }
+        }
+        return times.entrySet().stream().sorted(Map.Entry.comparingByValue()).map(Map.Entry::getKey).toList();
+    }
+
+    /** What a manifest was called before somebody copied or renamed it. */
+    private String firstName(String name) throws IOException {
+        try {
+            return read(name).name();
+        } catch (RecordJson.Problem | IllegalArgumentException damaged) {
+            return name;
+        }
     }
 
     /** The named backup, or else the newest. */
@@ -50,12 +69,17 @@ public record Backups(Storage storage, Consumer<String> progress) {
     }
 
     public Manifest manifest(String name) throws IOException {
-        String file = MANIFESTS + "/" + name + JSON;
-        try (InputStream in = storage.open(file)) {
-            return new RecordJson().read(Manifest.class, in.readAllBytes(), RecordJson.Reading.TOLERANT);
+        try {
+            return read(name);
         } catch (RecordJson.Problem | IllegalArgumentException e) {
-            throw new IOException(
-                    file + " is damaged (" + e.getMessage() + "); delete it, or name another with --backup", e);
+            throw new IOException(MANIFESTS + "/" + name + JSON + " is damaged (" + e.getMessage()
+                    + "); delete it, or name another with --backup", e);
+        }
+    }
+
+    private Manifest read(String name) throws IOException {
+        try (InputStream in = storage.open(MANIFESTS + "/" + name + JSON)) {
+            return new RecordJson().read(Manifest.class, in.readAllBytes(), RecordJson.Reading.TOLERANT);
         }
     }
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,6 +40,10 @@ public final class S3Storage implements Storage {
      * @param endpoint a server other than Amazon's
      */
     public S3Storage(String address, Optional<URI> endpoint) throws IOException {
+        this(address, endpoint, S3Client.builder());
+    }
+
+    S3Storage(String address, Optional<URI> endpoint, S3ClientBuilder client) throws IOException {
         String[] parts = (address.substring(SCHEME.length()) + "/").replaceAll("/+", "/").split("/", 2);
         bucket = parts[0];
         prefix = parts[1];
@@ -49,8 +54,7 @@ public final class S3Storage implements Storage {
             throw UserError.usage("--s3-endpoint must be a URL such as https://s3.example.com:9000");
         }
         // Content-MD5 is the one checksum that every server knows, and not every server takes signed chunks
-        S3ClientBuilder client = S3Client.builder()
-                .httpClientBuilder(UrlConnectionHttpClient.builder().socketTimeout(Duration.ofMinutes(2)))
+        client.httpClientBuilder(UrlConnectionHttpClient.builder().socketTimeout(Duration.ofMinutes(2)))
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(settings -> settings.chunkedEncodingEnabled(false));
@@ -63,7 +67,7 @@ public final class S3Storage implements Storage {
         String start = prefix + folder + "/";
         return ask(() -> {
             SortedMap<String, Long> sizes = new TreeMap<>();
-            s3.listObjectsV2Paginator(list -> list.bucket(bucket).prefix(start)).contents()
+            s3.listObjectsV2Paginator(list -> list.bucket(bucket).prefix(start).delimiter("/")).contents()
                     .forEach(object -> sizes.put(object.key().substring(start.length()), object.size()));
             return sizes;
         });
@@ -71,7 +75,8 @@ public final class S3Storage implements Storage {
 
     @Override
     public InputStream open(String name) throws IOException {
-        return ask(() -> s3.getObject(get -> get.bucket(bucket).key(prefix + name)));
+        var body = ask(() -> s3.getObject(get -> get.bucket(bucket).key(prefix + name)));
+        return new WholeBody(this + name, body, Objects.requireNonNullElse(body.response().contentLength(), 0L));
     }
 
     @Override
