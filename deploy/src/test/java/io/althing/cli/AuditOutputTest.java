@@ -55,6 +55,12 @@ class AuditOutputTest {
     }
 
     @Test
+    void a_report_cannot_be_the_root_directory() {
+        assertThat(audit(new StringWriter(), "report", "--out=/")).isEqualTo(ExitCode.USAGE);
+        assertThat(err.toString()).contains("a .pdf or an .html file");
+    }
+
+    @Test
     void an_entry_without_its_receipt_is_not_called_verified() {
         assertThat(audit(new StringWriter(), "verify", "--entry=17.entry")).isEqualTo(ExitCode.USAGE);
     }

@@ -18,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -99,7 +98,7 @@ final class WatchCommand implements Callable<Integer> {
                 return answered ? ExitCode.OK : ExitCode.UNREACHABLE;
             }
             endIfShutOut(answers);
-        } while (!never.await(Duration.ofSeconds(every).toMillis(), TimeUnit.MILLISECONDS));
+        } while (!never.await(every, TimeUnit.SECONDS));
         return ExitCode.OK;
     }
 
