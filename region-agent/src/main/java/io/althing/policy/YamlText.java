@@ -78,8 +78,16 @@ public final class YamlText {
      * @throws YamlEngineException if it is, or if the text is not well-formed
      */
     public static void needShallow(LoadSettings settings, String text) {
+        try {
+            needShallow(new Parse(settings).parseString(text));
+        } catch (IllegalArgumentException e) {
+            throw new YamlEngineException("an escape such as \\U names no character; write a backslash as \\\\", e);
+        }
+    }
+
+    private static void needShallow(Iterable<Event> events) {
         int depth = 0;
-        for (Event event : new Parse(settings).parseString(text)) {
+        for (Event event : events) {
             switch (event.getEventId()) {
                 case MappingStart, SequenceStart -> depth++;
                 case MappingEnd, SequenceEnd -> depth--;

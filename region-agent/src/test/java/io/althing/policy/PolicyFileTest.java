@@ -311,6 +311,12 @@ class PolicyFileTest {
     }
 
     @Test
+    void an_escape_that_names_no_character_is_a_fault_of_the_file() {
+        assertThat(faults("x: \"\\UFFFFFFFF\"")).singleElement()
+                .satisfies(fault -> assertThat(fault.problem()).contains("names no character"));
+    }
+
+    @Test
     void numbers_and_truth_values_are_those_of_yaml_1_2() {
         RegionPolicy policy = good(SIX_LINES.formatted("standard") + """
                   strategy: {canary: {steps: [{setWeight: +25}, {pause: {}}, {setWeight: 0x32}, {setWeight: 0o144}]}}
