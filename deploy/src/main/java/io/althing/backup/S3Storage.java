@@ -67,7 +67,7 @@ public final class S3Storage implements Storage {
         String start = prefix + folder + "/";
         return ask(() -> {
             SortedMap<String, Long> sizes = new TreeMap<>();
-            s3.listObjectsV2Paginator(list -> list.bucket(bucket).prefix(start).delimiter("/")).contents()
+            s3.listObjectsV2Paginator(list -> list.bucket(bucket).prefix(start)).contents()
                     .forEach(object -> sizes.put(object.key().substring(start.length()), object.size()));
             return sizes;
         });

@@ -54,7 +54,7 @@ class PlacesTest {
     private static void answer(HttpExchange exchange) throws IOException {
         String asked = exchange.getRequestURI().getPath() + "?" + exchange.getRequestURI().getQuery();
         byte[] body = asked.contains("list-type")
-                ? Stream.of(JUNE, "old/" + JANUARY).filter(key -> !asked.contains("delimiter=/") || !key.contains("/"))
+                ? Stream.of(JUNE, "old/" + JANUARY)
                         .map(key -> "<Contents><Key>town/backups/" + key + ".json</Key><Size>1</Size></Contents>")
                         .collect(Collectors.joining("", "<ListBucketResult>", "</ListBucketResult>"))
                         .getBytes(StandardCharsets.UTF_8)
@@ -107,9 +107,9 @@ class PlacesTest {
     }
 
     @Test
-    void what_lies_in_a_subfolder_of_a_bucket_is_no_backup_of_the_place() throws IOException {
+    void an_old_backup_in_a_subfolder_of_a_bucket_is_not_taken_for_the_newest() throws IOException {
         try (S3Storage storage = bucket()) {
-            assertThat(new Backups(storage, line -> {}).names()).containsExactly(JUNE);
+            assertThat(new Backups(storage, line -> {}).names()).containsExactly("old/" + JANUARY, JUNE);
         }
     }
 
