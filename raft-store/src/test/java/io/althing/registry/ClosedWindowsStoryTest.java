@@ -89,4 +89,16 @@ class ClosedWindowsStoryTest {
 
         assertThat(onSaturday(town)).contains("takes no steps until 2026-01-05T08:00:00Z (weekend)");
     }
+
+    @Test
+    void a_region_that_serves_the_version_already_needs_no_pass() {
+        Town town = Town.serving(inAsia(WEEKEND), g -> g);
+        town.promote(town.rollout(Town.V2, Town.AP), Town.AP);
+        town.at(SATURDAY);
+        RolloutId id = town.rollout(Town.V2);
+
+        assertThat(town.asks(Town.OPERATOR, Optional.of(town.rollout(id).revision()),
+                new Command.PromoteRollout(id, ""))).isInstanceOfSatisfying(Outcome.Rejected.class,
+                        no -> assertThat(no.rejection().detail()).contains("no region", "waits for a person"));
+    }
 }

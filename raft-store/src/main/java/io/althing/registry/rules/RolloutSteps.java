@@ -185,7 +185,8 @@ final class RolloutSteps {
                     (due ? lifted : early).add(new Event.PauseLifted(rollout.id(), part.region(), part.step(),
                             why(asked, command.reason())));
                 }
-                Optional<Windows.Closed> window = StepGates.closed(asked.state(), part, policy, asked.at().time())
+                Optional<Windows.Closed> window = StepGates
+                        .closed(asked.state(), new Place(rollout, part, policy), asked.at().time())
                         .filter(shut -> part.open());
                 if (window.isPresent()) {
                     closed = true;

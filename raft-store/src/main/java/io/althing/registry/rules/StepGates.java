@@ -172,11 +172,7 @@ public final class StepGates {
     private static Optional<Wait> window(RegistryState state, RolloutSteps.Place place, Clock now) {
         RegionRollout part = place.part();
         boolean gates = FeatureLevel.agreed(state) >= FeatureLevel.GATES;
-        if (gates && part.phase() == RegionRollout.Phase.WAITING
-                && part.previous().equals(Optional.of(place.rollout().version()))) {
-            return Optional.empty(); // its only step moves no user
-        }
-        return closed(state, part, place.policy(), now.time()).map(closed -> new Wait(WINDOW,
+        return closed(state, place, now.time()).map(closed -> new Wait(WINDOW,
                 part.region() + " takes no steps "
                         + (gates ? untilOpen(place.policy().gates().windows(), closed) : until(closed))
                         + "; to go on all the same: althing rollout promote " + place.rollout().id()
@@ -203,10 +199,14 @@ public final class StepGates {
     }
 
     /** The closed window that keeps the region from its next step, unless a person let it pass that one. */
-    static Optional<Windows.Closed> closed(RegistryState state, RegionRollout part, RegionPolicy policy, Instant at) {
-        return part.mayPass(at)
+    static Optional<Windows.Closed> closed(RegistryState state, RolloutSteps.Place place, Instant at) {
+        RegionRollout part = place.part();
+        boolean movesNobody = FeatureLevel.agreed(state) >= FeatureLevel.GATES
+                && part.phase() == RegionRollout.Phase.WAITING
+                && part.previous().equals(Optional.of(place.rollout().version()));
+        return movesNobody || part.mayPass(at)
                 ? Optional.empty()
-                : Windows.closed(policy.gates().windows(), at, FeatureLevel.agreed(state));
+                : Windows.closed(place.policy().gates().windows(), at, FeatureLevel.agreed(state));
     }
 
     private static boolean confirmed(RegistryState state, RolloutSteps.Place place) {
