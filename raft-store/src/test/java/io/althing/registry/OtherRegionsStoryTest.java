@@ -168,4 +168,25 @@ class OtherRegionsStoryTest {
         }
         assertThat(old.rollout(votedDownWhileApSouthIsSilent(old)).state()).isEqualTo(Rollout.State.ROLLED_BACK);
     }
+
+    @Test
+    void an_abort_tells_that_a_region_outside_the_rollout_has_its_first_version_from_an_earlier_one() {
+        Town first = Town.withModel();
+        first.promote(first.rollout(Town.V1, Town.US), Town.US);
+        RolloutId id = first.rollout(Town.V1, Town.AP);
+        first.does(Town.OPERATOR, new Command.AbortRollout(id, "wait"));
+        assertThat(first.rollout(id).why())
+                .startsWith("aborted by olga: wait; an earlier rollout brought v1 to us-east")
+                .endsWith("althing model stop digits --regions us-east --reason TEXT");
+    }
+
+    @Test
+    void nobody_is_told_to_try_again_in_a_region_that_served_the_version_before() {
+        town.promote(town.rollout(Town.V2, Town.AP), Town.AP);
+        RolloutId id = town.rollout(Town.V2, Town.AP, Town.US);
+        town.advance(id, Town.AP);
+        town.promote(id, Town.US);
+        town.passes(301_000);
+        assertThat(town.rollout(id).why()).isEqualTo("not confirmed in time by ap-south");
+    }
 }

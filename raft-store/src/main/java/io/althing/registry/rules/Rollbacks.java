@@ -151,16 +151,25 @@ final class Rollbacks {
         List<Region> kept = serving.stream().filter(region -> after.follows(FeatureLevel.NAMED_WAY_BACK)
                 && WayBack.keeps(after.state(), rollout.model(), region, rollout.version())).toList();
         List<Region> regions = serving.stream().filter(region -> !kept.contains(region)).toList();
-        return (kept.isEmpty() ? "" : "; " + keeping(rollout, kept))
+        List<Region> outside = kept.stream()
+                .filter(region -> after.follows(FeatureLevel.GATES) && !rollout.scope().contains(region)).toList();
+        List<Region> inside = kept.stream().filter(region -> !outside.contains(region)).toList();
+        return (inside.isEmpty() ? "" : "; " + keeping(rollout, inside))
+                + brought(rollout, outside,
+                        "There is no way back; to serve nothing there: "
+                                + StopServing.command(rollout.model(), outside))
                 + (after.follows(FeatureLevel.REGIONS) ? stillServed(rollout, regions) : "");
     }
 
     private static String stillServed(Rollout rollout, List<Region> regions) {
+        return brought(rollout, regions, "To roll it back there: " + command(rollout.model(), rollout.version()));
+    }
+
+    private static String brought(Rollout rollout, List<Region> regions, String remedy) {
         return regions.isEmpty()
                 ? ""
                 : "; an earlier rollout brought " + rollout.version() + " to " + RolloutEnd.names(regions)
-                        + ", where it is still served. To roll it back there: "
-                        + command(rollout.model(), rollout.version());
+                        + ", where it is still served. " + remedy;
     }
 
     /** Whether the version leaves the region in steps and still has some of its users. */

@@ -220,6 +220,8 @@ public final class RolloutEnd {
                 .filter(p -> asked.follows(FeatureLevel.SERVED_BEFORE) && silent.contains(p.region())).toList();
         List<Region> again = silent.stream().filter(region -> gone.stream().noneMatch(p -> p.region().equals(region)))
                 .filter(region -> !WayBack.keeps(asked.state(), rollout.model(), region, rollout.version()))
+                .filter(region -> !asked.follows(FeatureLevel.GATES)
+                        || !Rollbacks.hasFromEarlier(asked.state(), rollout, region))
                 .filter(region -> asked.state().get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), region))
                         .filter(p -> !p.compares() && Departure.switched(asked.state(), rollout, p)).isEmpty())
                 .toList();
