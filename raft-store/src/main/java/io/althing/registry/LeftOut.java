@@ -8,7 +8,7 @@ import java.util.Optional;
  * @param why in words, with the field at fault
  * @param objected whether regions objected to it; then it is tried again under the next active policy set or once an objecting region has another file, else with the next candidate
  * @param policySet the policy set that was active when it was left out
- * @param undecided the try in which too few regions voted to decide on the objections; then it is tried again as soon as nobody else has a change
+ * @param undecided the try in which too few regions voted, or objected to this very policy, to decide on it; then it is tried again as soon as nobody else has a change
  *        to agree on
  */
 public record LeftOut(String why, boolean objected, long policySet, Optional<Long> undecided) {

@@ -171,6 +171,10 @@ final class CandidateFiles {
         return missing;
     }
 
+    boolean includes(Sha256 policy) {
+        return next.policies().values().stream().map(RegionPolicy::digest).anyMatch(policy::equals);
+    }
+
     boolean changes() {
         return !next.equals(active);
     }

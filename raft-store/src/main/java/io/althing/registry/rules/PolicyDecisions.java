@@ -195,10 +195,26 @@ final class PolicyDecisions {
                     .filter(o -> o.region().equals(region)).map(o -> rejects(v, o))).collect(Collectors.joining("; "));
             var leftOut = new LeftOut(DecisionContext.brief(because, LONGEST_WHY), true, asked.policyState().active(),
                     open.filter(attempt -> hopeless.isEmpty()));
-            Optional.ofNullable(candidate.files().get(region)).ifPresent(
-                    digest -> events.add(new Event.PolicyLeftOut(Optional.of(region), digest, leftOut)));
+            Optional.ofNullable(candidate.files().get(region))
+                    .map(digest -> new Event.PolicyLeftOut(Optional.of(region), digest, leftOut))
+                    .map(out -> hopeless.isEmpty() ? postponed(asked, candidate, out).orElse(out) : out)
+                    .ifPresent(events::add);
         }
         return events;
+    }
+
+    /** A policy that only makes way for the others gets its own vote after theirs; not if they need it, or the same candidate would fall without end. */
+    private static Optional<Event.PolicyLeftOut> postponed(DecisionContext asked, PolicySet candidate,
+            Event.PolicyLeftOut out) {
+        if (!asked.follows(FeatureLevel.GATES)) {
+            return Optional.empty();
+        }
+        var later = new Event.PolicyLeftOut(out.region(), out.digest(),
+                new LeftOut(out.leftOut().why(), true, out.leftOut().policySet(), Optional.of(candidate.attempt())));
+        var story = new Unfolding(asked);
+        story.add(later);
+        var next = new CandidateFiles(story.state(), asked.presentRegions());
+        return next.includes(out.digest()) ? Optional.empty() : Optional.of(later);
     }
 
     private static String rejects(PolicySet.PolicyVote vote, PolicySet.Objection o) {
