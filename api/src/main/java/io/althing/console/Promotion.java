@@ -1,15 +1,14 @@
 package io.althing.console;
 
-import io.althing.registry.FeatureLevel;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
-import io.althing.registry.Windows;
 import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.StepGates;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,8 +37,7 @@ public record Promotion(boolean pauses, boolean windows, List<Region> closed) {
                 pauses |= part.phase() == RegionRollout.Phase.CANARY && part.lifted() < part.step()
                         && Policies.waitsForPerson(policy, part.step());
                 windows |= !policy.gates().windows().isEmpty();
-                if (!part.mayPass(now)
-                        && Windows.closed(policy.gates().windows(), now, FeatureLevel.agreed(state)).isPresent()) {
+                if (StepGates.closed(state, rollout, part, now)) {
                     closed.add(part.region());
                 }
             }

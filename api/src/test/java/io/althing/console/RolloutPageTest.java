@@ -96,6 +96,17 @@ class RolloutPageTest {
     }
 
     @Test
+    void no_button_opens_the_window_of_a_region_that_serves_the_version_already() {
+        Town town = Town.serving(policy -> policy, global -> global);
+        town.promote(town.rollout(Town.V2, Town.EU), Town.EU);
+        town.agrees(Papers.regionPolicy(Town.EU).with(new RegionPolicy.Gates(0, 70_000, List.of(), Actor.Role.APPROVER,
+                List.of(), Optional.empty(),
+                List.of(new Window(Window.Kind.DENY, "0 0 * * *", 86_400_000, "UTC", "freeze", List.of())))));
+
+        assertThat(promotions(town, town.rollout(Town.V2))).noneMatch(button -> button.contains("windows"));
+    }
+
+    @Test
     void without_windows_a_person_may_say_why_pauses_end() {
         Town town = withPausesAndInEu(List.of());
         RolloutId rollout = town.rollout(Town.V2);

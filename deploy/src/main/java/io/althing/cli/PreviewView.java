@@ -45,7 +45,7 @@ record PreviewView(String approval, List<Row> regions, List<Metric> metrics, Str
         var metrics = new ArrayList<Metric>();
         for (RolloutPreview.Part part : parts) {
             String region = part.policy().region().value();
-            notes(part, now.at()).forEach(note -> notes.add(region + " " + note));
+            notes(part, now).forEach(note -> notes.add(region + " " + note));
             if (part.compared()) {
                 part.analysis().warnings(part.policy()).forEach(warning -> warnings.add(region + ": " + warning));
                 part.analysis().metrics().forEach(metric -> metrics.add(new Metric(region, metric.rule().name(),
@@ -117,7 +117,7 @@ record PreviewView(String approval, List<Row> regions, List<Metric> metrics, Str
         return String.join(", ", steps);
     }
 
-    private static List<String> notes(RolloutPreview.Part part, Instant now) {
+    private static List<String> notes(RolloutPreview.Part part, RolloutPreview.Situation now) {
         RegionPolicy policy = part.policy();
         var notes = new ArrayList<String>();
         if (!policy.gates().requires().isEmpty()) {
@@ -128,7 +128,9 @@ record PreviewView(String approval, List<Row> regions, List<Metric> metrics, Str
                 + validation.require().stream().map(need -> need.metric() + (need.least() ? " >= " : " <= ")
                         + need.bound().toPlainString() + (need.metric().startsWith("latency") ? " ms" : ""))
                         .collect(Collectors.joining(", "))));
-        window(policy.gates().windows(), now).ifPresent(notes::add);
+        if (!now.having().contains(policy.region())) {
+            window(policy.gates().windows(), now.at()).ifPresent(notes::add);
+        }
         policy.monitoring().ifPresent(after -> notes.add("then keeps the version before for "
                 + Words.duration(Duration.ofMillis(after.durationMillis())) + (after.holdbackBasisPoints() == 0
                         ? ""

@@ -126,7 +126,7 @@ public final class RolloutPreview {
 
     private Part timed(Part part) {
         RegionPolicy policy = part.policy();
-        List<Window> windows = policy.gates().windows();
+        List<Window> windows = now.having().contains(policy.region()) ? List.of() : policy.gates().windows();
         List<Share> shares = new ArrayList<>();
         Instant at = opened(windows, others(part).reduce(now.at(), RolloutPreview::later));
         OptionalInt step = Policies.nextWeightStep(policy, -1);

@@ -100,6 +100,13 @@ class RolloutPreviewTest {
     }
 
     @Test
+    void a_region_that_has_the_version_waits_for_no_window() {
+        String never = ", gates: {windows: [{kind: allow, schedule: \"0 0 29 2 *\", duration: 1h}]}";
+        assertThat(times(global(GlobalPolicy.Barrier.FREE), Set.of(EU), Set.of(AP), policy(AP, never), policy(EU, "")))
+                .isEqualTo(Map.of("ap-south", "0-0", "eu-west", "0-10"));
+    }
+
+    @Test
     void a_region_with_nothing_to_compare_goes_after_the_others_and_nobody_waits_for_it() {
         assertThat(times(global(GlobalPolicy.Barrier.WAVES), Set.of(EU, US), policy(EU, ""), policy(AP, ""),
                 policy(US, ""))).isEqualTo(Map.of("us-east", "0-10", "eu-west", "11-21", "ap-south", "21-21"));

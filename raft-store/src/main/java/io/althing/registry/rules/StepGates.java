@@ -198,6 +198,12 @@ public final class StepGates {
                 + (closed.description().isEmpty() ? "" : " (" + closed.description() + ")");
     }
 
+    /** Whether a closed window keeps the region from its next step. */
+    public static boolean closed(RegistryState state, Rollout rollout, RegionRollout part, Instant at) {
+        return closed(state, new RolloutSteps.Place(rollout, part, ModelPolicies.of(state, rollout, part)), at)
+                .isPresent();
+    }
+
     /** The closed window that keeps the region from its next step, unless a person let it pass that one. */
     static Optional<Windows.Closed> closed(RegistryState state, RolloutSteps.Place place, Instant at) {
         RegionRollout part = place.part();
