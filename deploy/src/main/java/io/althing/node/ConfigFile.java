@@ -31,7 +31,8 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 public final class ConfigFile {
     /** 1.10 is a name here, never a number. Of YAML's other ways to write a value, only ~ for none is understood, so 007 stays a name, too. */
     private static final Map<Tag, ConstructNode> AS_WRITTEN = Map.of(Tag.FLOAT,
-            node -> ((ScalarNode) node).getValue(), Tag.NULL, node -> new Nothing(((ScalarNode) node).getValue()),
+            node -> ((ScalarNode) node).getValue(), Tag.NULL,
+            node -> new Nothing(node instanceof ScalarNode word ? word.getValue() : ""),
             Tag.STR,
             node -> node instanceof ScalarNode text && text.isPlain() && text.getValue().equals("~")
                     ? new Nothing("~")

@@ -1,6 +1,8 @@
 package io.althing.node;
 
+import io.althing.client.Trouble;
 import io.althing.raft.FatalError;
+import java.nio.file.AccessDeniedException;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -42,8 +44,11 @@ final class ServerProcess {
             if (stopping.interruptedStart()) {
                 LOG.info("{} was stopped before it was up ({})", what, e.toString());
             } else {
-                exit.reason = exits.apply(e);
-                report(what, e, exit.reason);
+                Exception why = e instanceof AccessDeniedException denied
+                        ? new ConfigException(Trouble.with(denied), denied)
+                        : e;
+                exit.reason = exits.apply(why);
+                report(what, why, exit.reason);
             }
         } catch (LinkageError | AssertionError e) {
             exit.reason = ProcessExit.CRASHED;

@@ -35,6 +35,13 @@ class ExitForTest {
     }
 
     @Test
+    void a_file_of_another_user_within_the_data_directory_needs_a_person() {
+        assertThat(ServerProcess.run("node us-1", onFatal -> {
+            throw new AccessDeniedException("data/artifacts/incoming");
+        }, NodeMain::exitFor)).isEqualTo(ProcessExit.BAD_CONFIG);
+    }
+
+    @Test
     void a_data_directory_of_another_user_needs_a_person(@TempDir Path data) {
         var denied = new AccessDeniedException(data.toString());
         assertThat(Trouble.withDirectory(data, denied)).endsWith("change its permissions");
