@@ -1,6 +1,7 @@
 package io.althing.backup;
 
 import io.althing.client.UserError;
+import io.althing.client.WholePath;
 import io.althing.files.DurableFiles;
 import io.althing.files.Trees;
 import io.althing.node.ConfigException;
@@ -59,7 +60,7 @@ public record Restore(Backups backups, InstantSource clock) {
     public record Serving(ModelName model, Region region, Optional<VersionId> version) {}
 
     public Restored run(Manifest backup, Plan plan) throws IOException, ConfigException {
-        Path directory = plan.directory().toAbsolutePath().normalize();
+        Path directory = WholePath.of(plan.directory());
         Path unfinished = directory.resolveSibling("." + directory.getFileName() + ".unfinished");
         Trees.delete(unfinished.resolve("work"));
         Restored restored;

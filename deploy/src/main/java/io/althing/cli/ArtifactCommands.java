@@ -11,6 +11,7 @@ import io.althing.client.RateLimit;
 import io.althing.client.TextTable;
 import io.althing.client.Trouble;
 import io.althing.client.UserError;
+import io.althing.client.WholePath;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
 import java.io.IOException;
@@ -95,7 +96,7 @@ final class ArtifactCommands {
     }
 
     private static Path place(String name, Path directory) {
-        Path home = directory.toAbsolutePath().normalize();
+        Path home = WholePath.of(directory);
         Path to = home.resolve(name).normalize();
         if (to.equals(home) || !to.startsWith(home)) {
             throw new UserError(ExitCode.REFUSED, "a file of this version is named '" + name

@@ -77,7 +77,7 @@ public final class ClusterOptions {
 
     /** The directory of endpoints.json, where a cluster on one machine keeps its other files too. */
     public Path home() {
-        return cluster().target().toAbsolutePath().resolveSibling(".").normalize();
+        return directory().path();
     }
 
     ClusterHome directory() {

@@ -5,6 +5,7 @@ import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.TextTable;
+import io.althing.client.WholePath;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -44,9 +45,9 @@ final class ContextCommands {
 
     private static Contexts with(Contexts all, String name, Path target, Optional<Path> token, Output output) {
         var contexts = new TreeMap<>(all.contexts());
-        Path file = target.toAbsolutePath().normalize();
+        Path file = WholePath.of(target);
         Optional<Contexts.Context> before = Optional.ofNullable(contexts.get(name));
-        Optional<Path> kept = token.map(given -> given.toAbsolutePath().normalize())
+        Optional<Path> kept = token.map(WholePath::of)
                 .or(() -> before.filter(known -> known.isAt(file)).flatMap(Contexts.Context::tokenFile));
         if (kept.isEmpty()) {
             before.flatMap(Contexts.Context::tokenFile)

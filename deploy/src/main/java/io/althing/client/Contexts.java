@@ -43,7 +43,7 @@ public record Contexts(@JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Str
             try {
                 return Files.isSameFile(target, file);
             } catch (IOException e) {
-                return target.equals(file.toAbsolutePath().normalize());
+                return target.equals(WholePath.of(file));
             }
         }
     }

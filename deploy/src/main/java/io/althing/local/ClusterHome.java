@@ -3,6 +3,7 @@ package io.althing.local;
 import io.althing.checkpoint.TrustVersions;
 import io.althing.client.Endpoints;
 import io.althing.client.UserError;
+import io.althing.client.WholePath;
 import io.althing.node.ConfigException;
 import io.althing.node.GenesisFiles;
 import io.althing.node.MachinePort;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
  */
 public record ClusterHome(Path endpoints) {
     public Path path() {
-        return endpoints.toAbsolutePath().resolveSibling(".").normalize();
+        return WholePath.of(endpoints.resolveSibling("."));
     }
 
     /** @throws UserError if it is another directory, such as that of {@code althing up} */

@@ -10,6 +10,7 @@ import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
 import io.althing.client.Trouble;
 import io.althing.client.UserError;
+import io.althing.client.WholePath;
 import io.althing.files.Trees;
 import io.althing.node.AgentConfig;
 import io.althing.node.ConfigException;
@@ -56,7 +57,7 @@ public final class NewMachine {
             throws IOException, ConfigException {
         this.home = home;
         this.member = member;
-        this.template = template.toAbsolutePath().normalize();
+        this.template = WholePath.of(template);
         this.former = home.owner(template);
         this.draft = home.machine(member.node()).resolveSibling("." + member.node() + ".part");
         this.node = settings("node.json");

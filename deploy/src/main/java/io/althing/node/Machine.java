@@ -2,6 +2,7 @@ package io.althing.node;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.althing.client.Trouble;
+import io.althing.client.WholePath;
 import io.althing.files.Trees;
 import io.althing.web.TlsEngines;
 import java.io.IOException;
@@ -38,11 +39,11 @@ public final class Machine {
      * own: its data directory or one below it. Everything else stays, since the directory may also hold data or files of people.
      */
     static void emptyTemporary(Path data) throws ConfigException {
-        emptyTemporary(Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath().normalize(), data);
+        emptyTemporary(Path.of(System.getProperty("java.io.tmpdir")), data);
     }
 
     static void emptyTemporary(Path temporary, Path data) throws ConfigException {
-        if (!temporary.startsWith(data.toAbsolutePath().normalize())) {
+        if (!WholePath.of(temporary).startsWith(WholePath.of(data))) {
             return;
         }
         try {

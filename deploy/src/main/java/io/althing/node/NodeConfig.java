@@ -1,11 +1,13 @@
 package io.althing.node;
 
+import io.althing.client.WholePath;
 import io.althing.http.Anonymous;
 import io.althing.registry.Actor;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import io.althing.security.OpenId;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -168,8 +170,10 @@ public record NodeConfig(String node, String region,
             }
         }
 
+        /** Earlier builds took {@code link/..} for the directory of the link, and a store there has the only copy of its entries. */
         private Cold beside(Path file) {
-            return new Cold(file.resolveSibling(directory).normalize(), keep);
+            Path named = file.resolveSibling(directory);
+            return new Cold(Files.isDirectory(named.normalize()) ? named.normalize() : WholePath.of(named), keep);
         }
     }
 

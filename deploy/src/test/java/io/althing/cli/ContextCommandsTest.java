@@ -68,6 +68,14 @@ class ContextCommandsTest {
     }
 
     @Test
+    void a_context_keeps_the_files_that_were_meant_by_dots_behind_a_link() throws IOException {
+        Path link = Files.createSymbolicLink(dir.resolve("here"), Files.createDirectories(dir.resolve("srv/work")));
+        assertThat(set("here/../town.json", "--token-file", link + "/../ada.token"))
+                .contains(dir.toRealPath().resolve("srv/ada.token"));
+        assertThat(Contexts.read().chosen(Optional.empty()).orElseThrow().target()).exists();
+    }
+
+    @Test
     void a_token_does_not_follow_its_context_to_another_cluster_and_the_command_says_so() throws IOException {
         set("town.json", "--token-file", token.toString());
         assertThat(set("village.json")).isEmpty();

@@ -65,6 +65,17 @@ class MachineTest {
     }
 
     @Test
+    void a_data_directory_may_lie_beside_the_target_of_a_linked_configuration() throws Exception {
+        Path link = Files.createSymbolicLink(dir.resolve("althing"), Files.createDirectories(dir.resolve("srv/conf")));
+        Path left = Files.createDirectories(dir.resolve("srv/data/tmp/models3440379583517681205"));
+
+        Machine.emptyTemporary(link.resolve("../data/tmp"), link.resolve("../data"));
+
+        assertThat(left).doesNotExist();
+        assertThat(dir.resolve("data")).doesNotExist();
+    }
+
+    @Test
     void a_data_directory_in_which_nothing_can_be_written_is_named() throws Exception {
         Path file = Files.writeString(dir.resolve("file"), "");
         assertThatThrownBy(() -> Machine.requireWritable(file.resolve("data"))).isInstanceOf(ConfigException.class)

@@ -150,6 +150,27 @@ class NodeConfigTest {
     }
 
     @Test
+    void a_cold_store_lies_beside_the_target_of_a_linked_configuration_unless_one_beside_the_link_is_in_use()
+            throws Exception {
+        Path link = Files.createSymbolicLink(dir.resolve("althing"), Files.createDirectories(dir.resolve("srv/conf")));
+        Path file = Files.writeString(link.resolve("node.yaml"),
+                GOOD.replace("log.key}", "log.key, cold: {directory: ../cold, keep: 10}}"));
+        assertThat(NodeConfig.read(file).audit().cold().orElseThrow().directory())
+                .isEqualTo(dir.toRealPath().resolve("srv/cold"));
+        Path used = Files.createDirectories(dir.resolve("cold"));
+        assertThat(NodeConfig.read(file).audit().cold().orElseThrow().directory()).isEqualTo(used);
+    }
+
+    @Test
+    void a_file_that_is_empty_or_has_only_comments_is_refused() throws IOException {
+        for (String text : List.of("", "\n", "# to be filled in\n", "---\n")) {
+            Path file = write(text);
+            assertThatThrownBy(() -> NodeConfig.read(file)).isInstanceOf(ConfigException.class)
+                    .hasMessage(file + " is empty");
+        }
+    }
+
+    @Test
     void a_control_character_is_named_with_its_line() throws IOException {
         Path file = write(GOOD + "\u001a");
         assertThatThrownBy(() -> NodeConfig.read(file)).isInstanceOf(ConfigException.class)
