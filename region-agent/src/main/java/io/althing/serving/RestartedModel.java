@@ -91,6 +91,9 @@ class RestartedModel<M extends LoadedModel> implements LoadedModel {
 
     private void failed(String why, long next) {
         restarting = false;
+        if (closed) {
+            return;
+        }
         LOG.error("{} does not run again: {}; trying again in {} s", name, why, next);
         again(next);
     }

@@ -89,7 +89,7 @@ final class Sandbox {
      */
     Process start(List<Path> files, String mainClass, List<String> arguments) throws IOException {
         Path home = Path.of(System.getProperty("java.home"));
-        String classes = System.getProperty("java.class.path");
+        List<Path> classes = paths(System.getProperty("java.class.path")).toList();
         var command = new ArrayList<>(java(memoryBytes / 4));
         // in a namespace of its own nothing stays; here a killed process would leave what it unpacked
         Optional<Path> temporary = closed()
@@ -101,17 +101,19 @@ final class Sandbox {
         if (closed()) {
             readable.addAll(linkedSettings(home));
         }
-        paths(classes).forEach(readable::add);
+        readable.addAll(classes);
         paths(System.getProperty("java.library.path")).filter(place -> Files.exists(place.resolve(LIBRARY)))
                 .findFirst().ifPresent(unpacked -> {
                     command.add("-Donnxruntime.native.path=" + unpacked);
                     readable.add(unpacked);
                 });
-        command.addAll(List.of("-cp", classes, mainClass));
+        command.addAll(List.of("-cp", String.join(File.pathSeparator, classes.stream().map(Path::toString).toList()),
+                mainClass));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(bounded(
                 bubblewrap.map(program -> command(program, system(readable), command)).orElse(command)))
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
+        builder.directory(new File("/")); // Java does not start in a directory that was deleted
         builder.environment().clear();
         builder.environment().put("LC_ALL", "C.UTF-8"); // by it Java reads the names of files
         Process process = builder.start();

@@ -330,6 +330,20 @@ class ModelProcessesTest extends ModelRuntimeContract {
         }
     }
 
+    static final class Whereabouts {
+        private Whereabouts() {}
+
+        public static void main(String[] arguments) {
+            System.out.print(System.getProperty("user.dir"));
+        }
+    }
+
+    @Test
+    void a_models_process_does_not_need_the_agents_working_directory_which_may_have_been_deleted() throws Exception {
+        Process process = Sandbox.of(512L << 20).start(List.of(), Whereabouts.class.getName(), List.of());
+        assertThat(process.getInputStream()).hasContent("/");
+    }
+
     /** Leaves a file behind, as native code does that unpacks itself. */
     static final class Littering {
         private Littering() {}
