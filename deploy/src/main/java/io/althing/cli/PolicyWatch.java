@@ -260,7 +260,7 @@ final class PolicyWatch {
                 its.waits = rival.isPresent();
                 yield rival.map(other -> "is not proposed, since " + other
                         + " is a different GlobalPolicy; remove one of them; trying again")
-                        .orElseGet(() -> propose(path, global));
+                        .orElseGet(() -> propose(path, global, its));
             }
             case PolicyFile.Result.ForRollout rollout -> {
                 var wanted = new FileRollout(path, rollout.rollout(), rollout.file());
@@ -312,11 +312,12 @@ final class PolicyWatch {
                 && !other.policy().equals(global.policy())).findFirst();
     }
 
-    private String propose(Path path, PolicyFile.Result.ForAll global) {
+    private String propose(Path path, PolicyFile.Result.ForAll global, Watched its) {
         if (proposed(global).isPresent()) {
             return "is the global policy that was proposed last";
         }
         GlobalPolicyProposal.propose(client, path, global);
+        its.told = "";
         return "proposed; `althing policy show` tells when the regions have agreed";
     }
 

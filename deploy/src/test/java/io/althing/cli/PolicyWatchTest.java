@@ -100,6 +100,7 @@ class PolicyWatchTest {
         Files.writeString(file, text.replace("bakeTime: 1s", "bakeTime: 2s"));
         look(watch, 5);
         assertThat(sent("PUT /v1/policies/global")).isEqualTo(2);
+        assertThat(said).filteredOn(line -> line.startsWith(file + ": proposed")).hasSize(2);
     }
 
     @Test
