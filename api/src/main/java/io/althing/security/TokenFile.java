@@ -2,6 +2,7 @@ package io.althing.security;
 
 import io.althing.files.AtRest;
 import io.althing.files.EditedText;
+import io.althing.files.MountedSecret;
 import io.althing.registry.Actor;
 import io.althing.registry.Region;
 import io.althing.registry.Sha256;
@@ -168,7 +169,7 @@ public final class TokenFile implements Authenticator {
             return;
         }
         Set<PosixFilePermission> granted = Files.readAttributes(file, PosixFileAttributes.class).permissions();
-        if (!OWNER_ONLY.containsAll(granted)) {
+        if (!OWNER_ONLY.containsAll(granted) && !MountedSecret.is(file)) {
             throw new TokenFileException("token file " + file
                     + " may be read or changed by others than its owner; run: chmod 600 " + file);
         }

@@ -1,6 +1,7 @@
 package io.althing.node;
 
 import io.althing.files.EditedText;
+import io.althing.files.MountedSecret;
 import io.althing.keys.SigningKey;
 import io.althing.client.GitIgnore;
 import io.althing.client.Trouble;
@@ -100,7 +101,8 @@ public final class KeyFiles {
 
     private static void requirePrivate(Path file, String secret) throws IOException, ConfigException {
         Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
-        if (mode.contains(PosixFilePermission.GROUP_READ) || mode.contains(PosixFilePermission.OTHERS_READ)) {
+        if ((mode.contains(PosixFilePermission.GROUP_READ) || mode.contains(PosixFilePermission.OTHERS_READ))
+                && !MountedSecret.is(file)) {
             throw new ConfigException(file + " can be read by others; " + secret + " must not be: chmod 600 " + file);
         }
     }

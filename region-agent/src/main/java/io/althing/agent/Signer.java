@@ -1,6 +1,7 @@
 package io.althing.agent;
 
 import io.althing.files.EditedText;
+import io.althing.files.MountedSecret;
 import io.althing.files.Reread;
 import io.althing.keys.SigningKey;
 import io.althing.registry.Command;
@@ -83,7 +84,8 @@ public final class Signer {
 
     private static Signer load(Path file) throws IOException {
         Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
-        if (mode.stream().anyMatch(p -> p.name().startsWith("GROUP") || p.name().startsWith("OTHERS"))) {
+        if (mode.stream().anyMatch(p -> p.name().startsWith("GROUP") || p.name().startsWith("OTHERS"))
+                && !MountedSecret.is(file)) {
             throw new IOException(
                     file + " is open to others than its owner; a private key must not be: chmod 600 " + file);
         }
