@@ -28,6 +28,13 @@ final class ReceiptResource implements Resource {
 
     private Future<Answer> proof(Call call) {
         long index = call.path("index", ReceiptResource::index);
+        // a follower answers some writes before it has applied them, and another node may have answered
+        return index < api.store().audit().size()
+                ? proof(call, index)
+                : call.read(state -> true).compose(caughtUp -> proof(call, index));
+    }
+
+    private Future<Answer> proof(Call call, long index) {
         return call.fromTiles(() -> checkpoints.prove(index)
                 .map(proof -> Answer.bytes("text/plain; charset=utf-8", proof.bytes()).with("Cache-Control",
                         "no-cache"))
