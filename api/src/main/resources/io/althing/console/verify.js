@@ -73,7 +73,7 @@ export async function verify(index, list) {
   const say = (words, kind) => { const item = document.createElement('li'); item.textContent = words; item.className = kind ?? ''; list.append(item); };
   try {
     if (!crypto.subtle) throw new Error(`browsers check signatures only over HTTPS and on localhost. Use: althing audit prove ${index}`);
-    const found = JSON.parse(await text(`/v1/audit/entries?from=${index}&limit=1`)).items[0];
+    const found = JSON.parse(await text(`/v1/audit/entries?from=${index}&limit=1&consistency=local`)).items[0];
     const leaf = await sha(joined([0], bytesOf(found.bytes)));
     say(`SHA-256 of the entry: ${base64(leaf)}`);
     const proof = await text(`/audit/proof/${index}`);

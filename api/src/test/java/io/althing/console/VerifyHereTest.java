@@ -1,0 +1,51 @@
+package io.althing.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.althing.http.Settings;
+import io.althing.raft.RaftTestCluster;
+import io.althing.registry.RegistryState;
+import io.althing.resource.TestRegion;
+import io.althing.store.Consistency;
+import io.althing.store.ForwardingStore;
+import io.althing.store.Read;
+import io.althing.store.RegistryStore;
+import io.althing.store.StoreFailure;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class VerifyHereTest {
+    private static RegistryStore withoutQuorum(RegistryStore store) {
+        return new ForwardingStore(store) {
+            @Override
+            public <T> CompletableFuture<Read<T>> read(Consistency consistency, Function<RegistryState, T> query) {
+                return consistency instanceof Consistency.Linearizable
+                        ? CompletableFuture.failedFuture(new StoreFailure(StoreFailure.Reason.NO_QUORUM, "no leader"))
+                        : super.read(consistency, query);
+            }
+        };
+    }
+
+    @Test
+    void a_region_that_is_cut_off_verifies_an_entry_that_it_shows(@TempDir Path data, @TempDir Path profile)
+            throws Exception {
+        Optional<Path> program = Chromium.installed();
+        assumeTrue(program.isPresent(), "no Chromium on the PATH; apt-get install chromium to try the pages");
+        try (TestRegion region = TestRegion.start(data, VerifyHereTest::withoutQuorum, Settings.on("127.0.0.1", 0));
+                Chromium browser = new Chromium(program.orElseThrow(), profile)) {
+            RaftTestCluster.await("a checkpoint", () -> region.checkpoints().published().isPresent());
+            browser.open(region.base().resolve("/console/audit/0").toString());
+            browser.press("Verify here");
+            browser.await("document.querySelector('#verification .good, #verification .bad')");
+            assertThat(browser.text()).contains("Verified: the entry is in the log, unchanged.");
+        }
+    }
+}
