@@ -203,11 +203,8 @@ public final class Call {
         if (actor.kind() == Actor.Kind.ANONYMOUS) {
             throw Problems.anonymous().asException();
         }
-        Optional<Long> revision = conditions.expectedRevision();
-        Future<Void> admitted = stateDecidesRights(command)
-                ? requirePermitted(new Proposal(id, actor, api.node(), revision, command))
-                : confirmCaller();
-        return admitted.compose(caller -> propose(command, id, id, revision));
+        return propose(new Proposal(id, actor, api.node(), conditions.expectedRevision(), command), id,
+                stateDecidesRights(command));
     }
 
     /** Tags are written often, so they are foreseen only where the caller is confirmed by a quorum anyway. */
@@ -241,17 +238,23 @@ public final class Call {
     /**
      * Proposes on one revision and, if the present one is another that the caller allows, on that. Its id follows from the first, so that a
      * repeated request takes the same way to the same result.
+     *
+     * @param foresee whether rights are checked before each proposal; the registry compares revisions before some rights
      */
-    private Future<Receipt> propose(Command command, String key, String id, Optional<Long> revision) {
-        Proposal proposal = new Proposal(id, actor, api.node(), revision, command);
-        Bounds.refusal(proposal).or(() -> CommandRules.forbidden(actor, command)).ifPresent(refusal -> {
+    private Future<Receipt> propose(Proposal proposal, String key, boolean foresee) {
+        Future<Void> admitted = foresee ? requirePermitted(proposal) : confirmCaller();
+        return admitted.compose(caller -> commit(proposal, key)).compose(receipt -> conditions.otherwise(receipt)
+                .map(present -> propose(new Proposal(Ulids.derived(proposal.requestId() + "\n" + present), actor,
+                        api.node(), Optional.of(present), proposal.command()), key, foresee))
+                .orElseGet(() -> Future.succeededFuture(accepted(receipt))));
+    }
+
+    private Future<Receipt> commit(Proposal proposal, String key) {
+        Bounds.refusal(proposal).or(() -> CommandRules.forbidden(actor, proposal.command())).ifPresent(refusal -> {
             throw Problems.of(refusal, actor).asException();
         });
         CompletionStage<Receipt> asked = meters.commit(() -> api.store().propose(proposal, left()));
-        return here(asked).recover(failure -> Future.failedFuture(known(failure, key))).compose(receipt -> conditions
-                .otherwise(receipt)
-                .map(present -> propose(command, key, Ulids.derived(id + "\n" + present), Optional.of(present)))
-                .orElseGet(() -> Future.succeededFuture(accepted(receipt))));
+        return here(asked).recover(failure -> Future.failedFuture(known(failure, key)));
     }
 
     private static Throwable known(Throwable failure, String id) {

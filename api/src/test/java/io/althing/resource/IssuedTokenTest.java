@@ -25,6 +25,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class IssuedTokenTest {
@@ -342,8 +344,10 @@ class IssuedTokenTest {
         }
     }
 
-    @Test
-    void an_approval_that_lacked_the_role_succeeds_under_the_same_key_with_a_wider_token(@TempDir Path data) {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void an_approval_that_lacked_the_role_succeeds_under_the_same_key_with_a_wider_token(boolean anyRevision,
+            @TempDir Path data) {
         try (TestRegion region = withAdmin(data, new ArrayList<>())) {
             region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
             region.propose(Town.OPERATOR, Town.version(Town.V1));
@@ -356,10 +360,13 @@ class IssuedTokenTest {
             ada(region).put("/v1/tokens/" + Sha256.of("wider"), "{\"holder\": \"ada\", \"roles\": [\"approver\"]}");
             Reply asked = region.as(Town.OPERATOR).post("/v1/rollouts", "{\"model\": \"digits\", \"version\": \"v1\"}");
             String path = "/v1/rollouts/" + asked.json().getString("id") + "/approve";
-            Ask once = region.anyone().with("Idempotency-Key", "once").with("If-Match", asked.etag());
+            Ask once = region.anyone().with("Idempotency-Key", "once").with("If-Match",
+                    anyRevision ? "*" : asked.etag());
 
             assertThat(once.with("Authorization", "Bearer " + SECRET).post(path, "").status()).isEqualTo(403);
             assertThat(once.with("Authorization", "Bearer wider").post(path, "").status()).isEqualTo(200);
+            assertThat(once.with("Authorization", "Bearer wider").post(path, "").status()).as("repeated")
+                    .isEqualTo(200);
         }
     }
 }
