@@ -20,12 +20,15 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Puts instant queries to a Prometheus server. Times are milliseconds since the epoch. Any thread. */
 final class PrometheusClient {
     /** Proxies commonly refuse a request line above 8 KiB. */
     private static final int LONGEST_GET = 7_000;
+    /** {@code or vector(0)} also answers for a failed scrape. If its zero were taken for a restart, all earlier requests would count again. */
+    private static final Pattern STAND_IN = Pattern.compile("\\bvector\\s*\\(");
 
     private final PrometheusSource.Settings settings;
     private final HttpClient http;
@@ -73,7 +76,11 @@ final class PrometheusClient {
 
     private Map<JsonNode, Double> read(Question question, JsonNode answer) {
         try {
-            return new HashMap<>(question.reader().apply(answer));
+            Map<JsonNode, Double> counters = new HashMap<>(question.reader().apply(answer));
+            if (STAND_IN.matcher(question.query()).find()) {
+                counters.entrySet().removeIf(series -> series.getKey().isEmpty() && series.getValue() == 0);
+            }
+            return counters;
         } catch (IllegalArgumentException e) {
             throw failure(question.query(), String.valueOf(e.getMessage()));
         }

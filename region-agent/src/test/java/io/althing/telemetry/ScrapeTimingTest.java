@@ -27,7 +27,7 @@ class ScrapeTimingTest {
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final StubPrometheus server = new StubPrometheus(this::answers);
-    private final PrometheusSource source = new PrometheusSource(PrometheusSource.Settings.ofGateway(server.address()),
+    private PrometheusSource source = new PrometheusSource(PrometheusSource.Settings.ofGateway(server.address()),
             http, InstantSource.system());
     private volatile String labels = "'instance':'a'";
     private volatile Supplier<Counts> stored = () -> new Counts(0, 0, 0, 0);
@@ -68,6 +68,15 @@ class ScrapeTimingTest {
     private Counts check(Counts standing) {
         stored = () -> standing;
         return check();
+    }
+
+    private void sumOrZero() {
+        labels = "";
+        var usual = PrometheusSource.Settings.ofGateway(server.address());
+        source = new PrometheusSource(
+                new PrometheusSource.Settings(server.address(), "sum(" + usual.requests() + ") or vector(0)",
+                        "sum(" + usual.errors() + ") or vector(0)", usual.latency(), usual.timeout()),
+                http, InstantSource.system());
     }
 
     @Test
@@ -114,5 +123,30 @@ class ScrapeTimingTest {
         labels = "'job':'shop'";
         check(new Counts(900_000, 18_000, 1_000, 20));
         assertThat(check(new Counts(3_000, 60, 2_000, 40))).isEqualTo(Counts.ofScrapes(1));
+    }
+
+    @Test
+    void the_zero_that_an_expression_gives_for_a_failed_scrape_is_no_restart() {
+        sumOrZero();
+        check(Counts.ofScrapes(100));
+        check(new Counts(0, 0, 0, 0));
+        assertThat(check(Counts.ofScrapes(102))).isEqualTo(Counts.ofScrapes(2));
+    }
+
+    @Test
+    void the_zero_that_an_expression_gives_for_a_failed_scrape_is_no_beginning() {
+        sumOrZero();
+        check(new Counts(0, 0, 0, 0));
+        assertThat(check(Counts.ofScrapes(100))).isEqualTo(Counts.ofScrapes(0));
+        assertThat(check(Counts.ofScrapes(101))).isEqualTo(Counts.ofScrapes(1));
+    }
+
+    @Test
+    void sums_of_errors_count_from_their_first_and_from_a_restart() {
+        sumOrZero();
+        check(new Counts(90_000, 0, 30_000, 0));
+        assertThat(check(new Counts(93_000, 60, 31_000, 20))).isEqualTo(Counts.ofScrapes(1));
+        check(new Counts(300, 0, 100, 0));
+        assertThat(check(new Counts(3_300, 60, 1_100, 20))).isEqualTo(Counts.ofScrapes(1));
     }
 }
