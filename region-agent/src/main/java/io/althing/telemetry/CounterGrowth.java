@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * <li>a series that fell to less than a tenth has restarted and counts from zero, unless its process is known to be seen through a replica
  * that is behind;
  * <li>one that fell by less is seen through another replica, or is a sum of which a part went away: nothing counts until it is above where
- * it stood, or has stayed below for {@value #LOWER} readings, from which on it counts anew;
+ * it stood, or has stayed below for some readings, from which on it counts anew;
  * <li>one that rose counts from zero if all its requests have restarted;
  * <li>one that was missing goes on from where it stood, or from zero if its process restarted meanwhile; if another job's series of its agent counted in its place, it is
  * as never seen;
@@ -35,8 +35,9 @@ record CounterGrowth(Map<JsonNode, Double> growth, Map<JsonNode, Standing> stand
         Set<JsonNode> behind, Set<JsonNode> appeared) {
     /** Tells nothing of any process. */
     static final CounterGrowth NOTHING = new CounterGrowth(Map.of(), Map.of(), Set.of(), Set.of(), Set.of());
+    /** For so many checks in a row a series may be below where it stood, before it counts from there. */
+    static final int CHECKS = 3;
 
-    private static final int LOWER = 3;
     private static final double RESTARTED = 0.1;
     private static final List<String> PROCESS = List.of("job", "instance", "pod");
 
@@ -85,8 +86,12 @@ record CounterGrowth(Map<JsonNode, Double> growth, Map<JsonNode, Standing> stand
                 .collect(Collectors.toMap(Map.Entry::getKey, series -> new Standing(series.getValue(), 0)));
     }
 
-    /** @param requests how the requests of the same processes grew; where they fell a little, a deep fall of a small counter is no restart */
-    static CounterGrowth of(Map<JsonNode, Standing> before, Map<JsonNode, Double> now, CounterGrowth requests) {
+    /**
+     * @param requests how the requests of the same processes grew; where they fell a little, a deep fall of a small counter is no restart
+     * @param lower after so many readings in a row below where it stood, a series counts anew
+     */
+    static CounterGrowth of(Map<JsonNode, Standing> before, Map<JsonNode, Double> now, CounterGrowth requests,
+            int lower) {
         Map<JsonNode, Double> growth = new HashMap<>();
         Map<JsonNode, Standing> standing = new HashMap<>(before);
         standing.keySet().removeIf(PrometheusAnswer.ofOtherJob(now.keySet()));
@@ -115,7 +120,7 @@ record CounterGrowth(Map<JsonNode, Double> growth, Map<JsonNode, Standing> stand
             } else {
                 growth.put(series.getKey(), anew ? value : Math.max(0, value - old.value()));
             }
-            boolean waits = fell && !anew && old != null && old.lower() + 1 < LOWER;
+            boolean waits = fell && !anew && old != null && old.lower() + 1 < lower;
             standing.put(series.getKey(),
                     waits && old != null ? new Standing(old.value(), old.lower() + 1) : new Standing(value, 0));
         }

@@ -39,6 +39,9 @@ public final class PrometheusSource implements MetricSource {
     private static final String REQUESTS = " requests";
     private static final String ERRORS = " errors";
     private static final String LATENCY = " latency";
+    /** Among so many queries in a row, a load balancer gives one to the replica with the newest scrape. */
+    private static final int ALL_REPLICAS = 10;
+    private static final Duration LONGEST_SEARCH = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(PrometheusSource.class);
 
@@ -165,7 +168,8 @@ public final class PrometheusSource implements MetricSource {
     private ArmWindows windows(Object reader, ModelName model, List<String> arms) {
         Reading before = last.get(reader);
         if (before == null) {
-            last.put(reader, new Reading(read(model, arms).entrySet().stream().collect(
+            var first = arms.contains(CANARY) ? read(model, arms) : newest(model, arms);
+            last.put(reader, new Reading(first.entrySet().stream().collect(
                     Collectors.toMap(Map.Entry::getKey, counter -> CounterGrowth.begin(counter.getValue()))), false,
                     Optional.empty()));
             return ArmWindows.EMPTY;
@@ -242,6 +246,18 @@ public final class PrometheusSource implements MetricSource {
         return counters;
     }
 
+    /** The highest counters that any replica has. Else the step from one replica to another would pass for the first scrape after a rollback. */
+    private Map<String, Map<JsonNode, Double>> newest(ModelName model, List<String> arms) {
+        long began = System.nanoTime();
+        Map<String, Map<JsonNode, Double>> newest = read(model, arms);
+        for (int asked = 1; asked < ALL_REPLICAS && System.nanoTime() - began < LONGEST_SEARCH.toNanos(); asked++) {
+            Map<String, Map<JsonNode, Double>> other = read(model, arms);
+            newest.forEach((counter, highest) -> other.getOrDefault(counter, Map.of())
+                    .forEach((series, value) -> highest.merge(series, value, Math::max)));
+        }
+        return newest;
+    }
+
     private SequencedMap<String, Question> questions(ModelName model, List<String> arms) {
         SequencedMap<String, Question> all = new LinkedHashMap<>();
         for (String arm : arms) {
@@ -286,24 +302,26 @@ public final class PrometheusSource implements MetricSource {
     private static Map<String, Growth> growth(List<String> arms, Reading before,
             Map<String, Map<JsonNode, Double>> now) {
         Map<String, Growth> all = new TreeMap<>();
-        Growth stable = growth(STABLE, before, now);
+        // a recovery reads many times between two scrapes, so a replica that is behind stays so for many readings
+        int lower = arms.contains(CANARY) ? CounterGrowth.CHECKS : ALL_REPLICAS;
+        Growth stable = growth(STABLE, before, now, lower);
         all.put(STABLE, stable);
         if (arms.contains(CANARY)) {
             // a canary's counters are young, so a restart may leave them near their old values
-            Set<JsonNode> shown = growth(CANARY, before, now).requests().restarted();
+            Set<JsonNode> shown = growth(CANARY, before, now, lower).requests().restarted();
             all.put(CANARY, growth(CANARY, before.withoutCanary(
                     series -> stable.requests().restartedProcessOf(series) && !CounterGrowth.among(shown, series)),
-                    now));
+                    now, lower));
         }
         return all;
     }
 
-    private static Growth growth(String arm, Reading before, Map<String, Map<JsonNode, Double>> now) {
+    private static Growth growth(String arm, Reading before, Map<String, Map<JsonNode, Double>> now, int lower) {
         CounterGrowth requests = CounterGrowth.of(before.of(arm + REQUESTS), now.getOrDefault(arm + REQUESTS, Map.of()),
-                CounterGrowth.NOTHING);
+                CounterGrowth.NOTHING, lower);
         return new Growth(requests,
-                CounterGrowth.of(before.of(arm + ERRORS), now.getOrDefault(arm + ERRORS, Map.of()), requests),
-                CounterGrowth.of(before.of(arm + LATENCY), now.getOrDefault(arm + LATENCY, Map.of()), requests));
+                CounterGrowth.of(before.of(arm + ERRORS), now.getOrDefault(arm + ERRORS, Map.of()), requests, lower),
+                CounterGrowth.of(before.of(arm + LATENCY), now.getOrDefault(arm + LATENCY, Map.of()), requests, lower));
     }
 
     /** How each arm's buckets grew; empty if the arms' latencies cannot be compared. */

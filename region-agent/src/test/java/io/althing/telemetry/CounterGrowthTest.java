@@ -16,11 +16,11 @@ class CounterGrowthTest {
     private static final JsonNode ALL = JsonNodeFactory.instance.objectNode();
 
     private static CounterGrowth requests(Map<JsonNode, Double> before, Map<JsonNode, Double> now) {
-        return CounterGrowth.of(CounterGrowth.begin(before), now, CounterGrowth.NOTHING);
+        return CounterGrowth.of(CounterGrowth.begin(before), now, CounterGrowth.NOTHING, CounterGrowth.CHECKS);
     }
 
     private static double errors(Map<JsonNode, Double> before, Map<JsonNode, Double> now, CounterGrowth requests) {
-        return CounterGrowth.of(CounterGrowth.begin(before), now, requests).total();
+        return CounterGrowth.of(CounterGrowth.begin(before), now, requests, CounterGrowth.CHECKS).total();
     }
 
     @Test
@@ -47,7 +47,8 @@ class CounterGrowthTest {
             JsonNode series = JsonNodeFactory.instance.objectNode().put("althing_region", "eu")
                     .put("instance", "a:7727").put("job", job);
             requests += 100;
-            CounterGrowth growth = CounterGrowth.of(standing, Map.of(series, requests), CounterGrowth.NOTHING);
+            CounterGrowth growth = CounterGrowth.of(standing, Map.of(series, requests), CounterGrowth.NOTHING,
+                    CounterGrowth.CHECKS);
             standing = growth.standing();
             counted += growth.total();
         }

@@ -8,6 +8,7 @@ import io.althing.registry.RolloutId;
 import java.net.http.HttpClient;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -148,5 +149,28 @@ class ScrapeTimingTest {
         assertThat(check(new Counts(93_000, 60, 31_000, 20))).isEqualTo(Counts.ofScrapes(1));
         check(new Counts(300, 0, 100, 0));
         assertThat(check(new Counts(3_300, 60, 1_100, 20))).isEqualTo(Counts.ofScrapes(1));
+    }
+
+    /** Which replica answers each query: b was scraped before an outage, a in it, and B is b's first scrape after the rollback. */
+    @ParameterizedTest
+    @ValueSource(strings = {"babababababababababBaB", "aaaaaaaaaaaabbbbbaBaB"})
+    void a_recovery_behind_a_load_balancer_has_no_request_from_before_the_rollback(String replicas) {
+        var asked = new AtomicInteger();
+        stored = () -> {
+            int query = asked.getAndIncrement();
+            return query >= replicas.length() ? new Counts(14_000, 1_500, 0, 0) : switch (replicas.charAt(query)) {
+                case 'b' -> new Counts(10_000, 0, 0, 0);
+                case 'a' -> new Counts(11_000, 1_000, 0, 0);
+                default -> new Counts(12_000, 1_500, 0, 0);
+            };
+        };
+        source.takenBack(MODEL, Optional.empty());
+        ArmWindow seen = ArmWindow.EMPTY;
+        while (asked.get() <= replicas.length()) {
+            seen = seen.plus(source.drainStable(MODEL));
+        }
+
+        assertThat(seen.errors()).isZero();
+        assertThat(seen.requests()).isEqualTo(2_000);
     }
 }
