@@ -7,6 +7,7 @@ import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
 import io.althing.telemetry.PrometheusClient.Question;
 import io.althing.web.Rarely;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -251,9 +252,13 @@ public final class PrometheusSource implements MetricSource {
         long began = System.nanoTime();
         Map<String, Map<JsonNode, Double>> newest = read(model, arms);
         for (int asked = 1; asked < ALL_REPLICAS && System.nanoTime() - began < LONGEST_SEARCH.toNanos(); asked++) {
-            Map<String, Map<JsonNode, Double>> other = read(model, arms);
-            newest.forEach((counter, highest) -> other.getOrDefault(counter, Map.of())
-                    .forEach((series, value) -> highest.merge(series, value, Math::max)));
+            try {
+                Map<String, Map<JsonNode, Double>> other = read(model, arms);
+                newest.forEach((counter, highest) -> other.getOrDefault(counter, Map.of())
+                        .forEach((series, value) -> highest.merge(series, value, Math::max)));
+            } catch (UncheckedIOException e) {
+                LOG.debug("a replica does not answer; the recovery begins at the counters of the others", e);
+            }
         }
         return newest;
     }

@@ -3,6 +3,7 @@ package io.althing.telemetry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import java.net.http.HttpClient;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -32,6 +34,7 @@ class ScrapeTimingTest {
             http, InstantSource.system());
     private volatile String labels = "'instance':'a'";
     private volatile Supplier<Counts> stored = () -> new Counts(0, 0, 0, 0);
+    private volatile BooleanSupplier failing = () -> false;
 
     /** A count below 0 is a missing series. */
     private record Counts(long stable, long stableErrors, long canary, long canaryErrors) {
@@ -49,6 +52,9 @@ class ScrapeTimingTest {
 
     private Function<String, JsonNode> answers() {
         Counts counts = stored.get();
+        if (failing.getAsBoolean()) {
+            return query -> JsonNodeFactory.instance.objectNode().put("error", "not ready");
+        }
         return query -> StubPrometheus.vector(counts.of(query) < 0 || query.contains("bucket")
                 ? ""
                 : "{'metric':{" + labels + "},'value':[1,'" + counts.of(query) + "']}");
@@ -172,5 +178,17 @@ class ScrapeTimingTest {
 
         assertThat(seen.errors()).isZero();
         assertThat(seen.requests()).isEqualTo(2_000);
+    }
+
+    @Test
+    void a_recovery_counts_while_one_of_two_replicas_fails() {
+        var asked = new AtomicInteger();
+        stored = () -> Counts.ofScrapes(1);
+        failing = () -> asked.incrementAndGet() % 2 == 0;
+        source.drainStable(MODEL);
+
+        failing = () -> false;
+        stored = () -> Counts.ofScrapes(2);
+        assertThat(source.drainStable(MODEL).requests()).isEqualTo(3_000);
     }
 }
