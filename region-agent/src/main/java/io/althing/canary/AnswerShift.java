@@ -20,7 +20,7 @@ public final class AnswerShift {
     private static final int LEARNED = 100;
     /** Sums in single precision leave the range of a probability: ten trees that agree give 1.0000001. */
     private static final double ROUNDING = 1e-4;
-    private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+(E-?\\d{1,3})?)?");
+    private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE][+-]?\\d{1,3})?");
 
     private final GroupBet bySide = new GroupBet();
     private final GroupBet byLot = new GroupBet();

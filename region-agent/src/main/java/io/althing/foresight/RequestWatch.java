@@ -140,6 +140,9 @@ public final class RequestWatch {
     /** Compares one request; gives back its features if they are stable's and to be learned. */
     private Optional<double[]> compare(Sighting sighting) {
         double[] row = sighting.sight().features().clone();
+        if (row.length == 0) {
+            return Optional.empty();
+        }
         if (witness.isEmpty()) {
             features = row.length;
             witness = Optional.of(new AnomalyWitness(features, seed));

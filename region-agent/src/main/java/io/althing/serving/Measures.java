@@ -9,7 +9,7 @@ import java.util.OptionalDouble;
  * What a request says beyond how it went.
  *
  * @param values business metrics known at once, by name
- * @param sight what the model was shown and how it scored it, where one row of numbers was asked about
+ * @param sight what the model was shown and how it scored it, where one row of numbers was asked about or an observation has a prediction
  */
 public record Measures(Map<String, Double> values, Optional<Sight> sight) {
     /** Nothing. */
@@ -29,7 +29,10 @@ public record Measures(Map<String, Double> values, Optional<Sight> sight) {
      * @param features its numbers, not to be changed
      * @param score the largest number of the first output, if that holds fractions
      */
-    public record Sight(String input, double[] features, OptionalDouble score) {}
+    public record Sight(String input, double[] features, OptionalDouble score) {
+        /** Of a request of which only the prediction is known. */
+        static final Sight UNSEEN = new Sight("", new double[0], OptionalDouble.empty());
+    }
 
     static Optional<Sight> sight(List<Tensor> inputs, List<Tensor> outputs) {
         if (inputs.isEmpty() || inputs.getFirst().size() > MOST_FEATURES || inputs.getFirst().size() == 0) {

@@ -187,10 +187,12 @@ final class TelemetryPage {
         String unit = optional(json, "unit").orElse("request " + id);
         // one session id for both: a request whose id is its unit would name nobody, so labels find it by a name
         Optional<String> session = Optional.of(id).filter(unit::equals);
+        Optional<String> prediction = optional(json, "prediction");
         var request = new Answered(session.isPresent() ? "session " + id : id, unit, TrafficSplit.Cause.BUCKET, failed,
                 took, failed ? Optional.empty() : Optional.of(version),
-                optional(json, "prediction"), session,
-                new Measures(BusinessValues.of(json.path("values")), Optional.empty()),
+                prediction, session,
+                new Measures(BusinessValues.of(json.path("values")),
+                        prediction.filter(given -> !failed).map(given -> Measures.Sight.UNSEEN)),
                 new Answered.Part(true, 0, Optional.empty(), false, age));
         return new Seen(new ArmKey(model, version, rollout, Optional.of(arm)), request);
     }
