@@ -222,6 +222,7 @@ final class ActionExecutor {
             Optional<ActualWeights> found = RouterReadings.read(parts.router(), model);
             desk.inbox().post(() -> {
                 lanes.remove(AgentAction.ReadRouter.LANE);
+                found.ifPresent(served -> desk.troubles().over(RouterReadings.learning(model)));
                 if (before != null && before.equals(placed.get(model))) {
                     compare(before, found, parts.clock().now());
                 }

@@ -224,7 +224,7 @@ public final class RegionAgent implements AutoCloseable {
         }
         for (ServingTarget target : view.targets()) {
             if (!doing.placed().containsKey(target.model())) {
-                troubles.attempt("learning the traffic of model " + target.model(), now,
+                troubles.attempt(RouterReadings.learning(target.model()), now,
                         () -> doing.place(parts.router().actual(target.model()), now));
             }
         }

@@ -22,6 +22,11 @@ final class RouterReadings {
     /** Canaries that are gone from the router. That may be somebody's rollback, so they are not put back. */
     private final Map<ModelName, CanaryShare> gone = new HashMap<>();
 
+    /** What fails if the router does not answer the agent's first question about a model, for people. */
+    static String learning(ModelName model) {
+        return "learning the traffic of model " + model;
+    }
+
     /** What the router serves; empty if it does not say. Any thread. */
     static Optional<ActualWeights> read(TrafficRouter router, ModelName model) {
         try {

@@ -14,6 +14,7 @@ import io.althing.serving.RouteTarget;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -101,5 +102,17 @@ class OwnRouterTest {
         router.apply(new RouteTarget(DIGITS, 0, before.stable(), before.canary()));
         world.passes(12_000);
         assertThat(router.actual(DIGITS).canary().orElseThrow().rollout()).isEqualTo(again);
+    }
+
+    @Test
+    void the_status_forgets_that_it_did_not_answer_when_the_agent_started() {
+        router.hangs(Set.of(DIGITS), () -> {});
+        world.station(AP).restart();
+        world.passes(20_000);
+        assertThat(world.station(AP).status().troubles()).anyMatch(trouble -> trouble.startsWith("learning"));
+
+        router.hangs(Set.of(), () -> {});
+        world.passes(20_000);
+        assertThat(world.station(AP).status().troubles()).isEmpty();
     }
 }
