@@ -46,6 +46,7 @@ final class GatewayServer extends VerticleBase {
         final Gateway gateway;
         final TelemetryPage telemetry;
         final BodyRoom room;
+        private final Rarely rarely = new Rarely(System::nanoTime);
 
         Shared(GatewaySettings settings, GatewayParts parts, Hosting hosting, Map<String, ModelRoute> routes,
                 Gateway gateway) {
@@ -56,6 +57,14 @@ final class GatewayServer extends VerticleBase {
             this.routes = routes;
             this.gateway = gateway;
             this.telemetry = new TelemetryPage(parts.observer(), parts.feedback(), parts.chance().nanoClock());
+        }
+
+        void warnOfUnprovenUnit() {
+            if (rarely.says("unit")) {
+                LOG.warn("a request has x-althing-unit without the right x-althing-proxy, so its user is ignored and"
+                        + " may get either version. If it came through your proxy, give that the token of field"
+                        + " gateway.proxy; more of these are not logged for a minute");
+            }
         }
     }
 
@@ -136,7 +145,7 @@ final class GatewayServer extends VerticleBase {
             }
             whenPost(request, (body, lease) -> new InferCall(shared, now(), request, model.get(), lease).start(body));
         } else if (model.isPresent()) {
-            whenGet(request, () -> pages.model(request, model.get()));
+            whenProbed(request, pages.unready(model.get()), () -> pages.model(request, model.get()));
         } else {
             other(request, path);
         }
@@ -174,7 +183,7 @@ final class GatewayServer extends VerticleBase {
         switch (path) {
             case "/v2" -> whenGet(request, () -> pages.server(request));
             case "/v2/health/live" -> whenGet(request, () -> pages.live(request));
-            case "/v2/health/ready" -> whenGet(request, () -> pages.ready(request));
+            case "/v2/health/ready" -> whenProbed(request, !shared.gateway.ready(), () -> pages.ready(request));
             default -> {
                 if (listener.forOperations()) {
                     operation(request, path);
@@ -210,6 +219,15 @@ final class GatewayServer extends VerticleBase {
             return;
         }
         request.response().putHeader(HttpHeaders.CONTENT_TYPE, TEXT).end(shared.parts.metrics().get().get());
+    }
+
+    /** HAProxy probes by OPTIONS unless it is told otherwise, and takes 204 for ready. */
+    private void whenProbed(HttpServerRequest request, boolean unready, Runnable answer) {
+        if (unready && request.method().equals(HttpMethod.OPTIONS)) {
+            answer.run();
+        } else {
+            whenGet(request, answer);
+        }
     }
 
     private void whenGet(HttpServerRequest request, Runnable answer) {

@@ -49,7 +49,7 @@ final class InferCall {
         this.path = path;
         this.lease = lease;
         this.receivedAt = shared.parts.chance().nanoClock().getAsLong();
-        this.facts = RequestFacts.of(request, shared.settings.namers(), shared.parts.chance().requestIds());
+        this.facts = RequestFacts.of(request, shared);
     }
 
     void start(byte[] received) {

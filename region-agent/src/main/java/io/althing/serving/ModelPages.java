@@ -36,10 +36,19 @@ final class ModelPages {
         Reply.json(request, ready ? 200 : 503, OipWriter.object(json -> json.writeBooleanField("ready", ready)));
     }
 
-    void model(HttpServerRequest request, OipPath path) {
-        Optional<HostedVersion> version = path.version().isPresent()
+    /** Whether the path asks if something is ready that is not. */
+    boolean unready(OipPath path) {
+        return path.verb() == OipPath.Verb.READY && find(path).isEmpty();
+    }
+
+    private Optional<HostedVersion> find(OipPath path) {
+        return path.version().isPresent()
                 ? hosting.find(path.model(), path.version().get())
                 : Optional.ofNullable(routes.get(path.model())).map(route -> route.stable().hosted());
+    }
+
+    void model(HttpServerRequest request, OipPath path) {
+        Optional<HostedVersion> version = find(path);
         if (path.verb() == OipPath.Verb.READY) {
             ready(request, path, version.isPresent());
         } else if (version.isPresent()) {

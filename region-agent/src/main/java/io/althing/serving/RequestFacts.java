@@ -22,10 +22,11 @@ record RequestFacts(String requestId, String key, String unit, AtomicReference<S
     private static final int LONGEST_ID = 64;
     private static final int LONGEST_NAME = 256;
 
-    static RequestFacts of(HttpServerRequest request, GatewaySettings.Namers namers, Supplier<String> ids) {
+    static RequestFacts of(HttpServerRequest request, GatewayServer.Shared shared) {
+        Supplier<String> ids = shared.parts.chance().requestIds();
         String given = request.getHeader(Headers.REQUEST_ID);
         String id = given != null && isId(given) ? given : ids.get();
-        String unit = mayName(request, namers) ? last(request, Headers.UNIT) : null;
+        String unit = unit(request, shared);
         if (id.equals(unit)) {
             // one session id for both: labels find the request by it as a name
             return new RequestFacts(id, id + "\n" + ids.get(), id, new AtomicReference<>(id), Optional.empty());
@@ -63,6 +64,17 @@ record RequestFacts(String requestId, String key, String unit, AtomicReference<S
     private static @Nullable String last(HttpServerRequest request, CharSequence header) {
         List<String> values = request.headers().getAll(header);
         return values.isEmpty() ? null : text(values.getLast());
+    }
+
+    private static @Nullable String unit(HttpServerRequest request, GatewayServer.Shared shared) {
+        String unit = last(request, Headers.UNIT);
+        if (unit == null || mayName(request, shared.settings.namers())) {
+            return unit;
+        }
+        if (shared.settings.namers() instanceof GatewaySettings.Namers.Proxy) {
+            shared.warnOfUnprovenUnit();
+        }
+        return null;
     }
 
     private static boolean mayName(HttpServerRequest request, GatewaySettings.Namers namers) {

@@ -234,6 +234,27 @@ class GatewayTest {
     }
 
     @Test
+    void the_log_says_once_that_the_proxy_shows_a_wrong_token() throws Exception {
+        var lines = new ListAppender<ILoggingEvent>();
+        var log = (Logger) LoggerFactory.getLogger(GatewayServer.class);
+        lines.start();
+        log.addAppender(lines);
+        try (GatewayBed guarded = new GatewayBed(new GatewaySettings.Namers.Proxy(SharedSecret.of("new")))) {
+            guarded.start(Files.createDirectory(directory.resolve("guarded")));
+            guarded.gateway().apply(stable(1, V1));
+            guarded.infer();
+            guarded.infer("x-althing-unit", "ann", "x-althing-proxy", "new");
+            assertThat(lines.list).isEmpty();
+            guarded.infer("x-althing-unit", "ann", "x-althing-proxy", "outdated");
+            guarded.infer("x-althing-unit", "bob", "x-althing-proxy", "outdated");
+        } finally {
+            log.detachAppender(lines);
+        }
+        assertThat(lines.list).map(ILoggingEvent::getFormattedMessage).singleElement().asString()
+                .contains("x-althing-proxy").doesNotContain("outdated");
+    }
+
+    @Test
     void a_caller_cannot_name_itself_behind_a_proxy_that_appends_its_headers() throws Exception {
         try (GatewayBed guarded = new GatewayBed(new GatewaySettings.Namers.Proxy(SharedSecret.of("token")))) {
             guarded.start(Files.createDirectory(directory.resolve("guarded")));

@@ -75,8 +75,22 @@ class ReadinessTest {
     }
 
     private int status(String path) throws Exception {
-        return http.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).build(),
+        return status("GET", path);
+    }
+
+    private int status(String method, String path) throws Exception {
+        return http.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .method(method, HttpRequest.BodyPublishers.noBody()).build(),
                 HttpResponse.BodyHandlers.discarding()).statusCode();
+    }
+
+    @Test
+    void a_load_balancer_that_asks_by_options_waits_too() throws Exception {
+        assertThat(status("OPTIONS", "/v2/health/ready")).isEqualTo(503);
+        assertThat(status("OPTIONS", "/v2/models/letters/ready")).isEqualTo(404);
+        serve(LETTERS);
+        assertThat(status("OPTIONS", "/v2/health/ready")).isEqualTo(204);
+        assertThat(status("OPTIONS", "/v2/models/letters/ready")).isEqualTo(204);
     }
 
     @Test
