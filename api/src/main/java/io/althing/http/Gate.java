@@ -19,6 +19,8 @@ import java.util.function.Supplier;
 final class Gate {
     private static final String DESCRIBED = "althing.described";
     private static final Set<String> SAFE = Set.of("GET", "HEAD");
+    /** HAProxy probes by OPTIONS unless it is told otherwise, so this path answers OPTIONS as it does GET. */
+    private static final String READY = "/readyz";
 
     private final PathTree paths;
 
@@ -31,7 +33,12 @@ final class Gate {
         return context.get(DESCRIBED) instanceof Described described && described.conditional();
     }
 
-    /** Lets the request through, or throws the problem it has. An OPTIONS request is answered here. */
+    /** The other methods that are answered as GET is at this path. */
+    static Set<HttpMethod> likeGet(String path) {
+        return path.equals(READY) ? Set.of(HttpMethod.HEAD, HttpMethod.OPTIONS) : Set.of(HttpMethod.HEAD);
+    }
+
+    /** Lets the request through, or throws the problem it has. Most OPTIONS requests are answered here. */
     void pass(RoutingContext context) {
         HttpServerRequest request = context.request();
         if (request.method().equals(HttpMethod.OPTIONS) && "*".equals(request.path())) {
@@ -48,12 +55,15 @@ final class Gate {
         Map<String, Described> methods = paths.find(path)
                 .orElseThrow(() -> Problems.noSuchPath(request.path()).asException());
         if (request.method().equals(HttpMethod.OPTIONS)) {
-            context.response().setStatusCode(204).putHeader("Allow", allowed(methods)).end();
-            return;
+            context.response().putHeader("Allow", allowed(methods));
+            if (!path.equals(READY)) {
+                context.response().setStatusCode(204).end();
+                return;
+            }
         }
         String method = request.method().name();
         Described described = Optional.ofNullable(methods.get(method))
-                .or(() -> Optional.ofNullable(method.equals("HEAD") ? methods.get("GET") : null))
+                .or(() -> Optional.ofNullable(likeGet(path).contains(request.method()) ? methods.get("GET") : null))
                 .orElseThrow(() -> Problems.noSuchMethod(method, request.path(), allowed(methods)).asException());
         context.put(DESCRIBED, described);
         requireKnownQueries(context, described);

@@ -306,7 +306,7 @@ public final class Routes {
         routes.stream().sorted(Comparator.comparing(route -> namedFirst(route.path()))).forEach(each -> {
             Route route = router.route(each.method(), each.path()).handler(each.handler());
             if (each.method().equals(HttpMethod.GET)) {
-                route.method(HttpMethod.HEAD);
+                Gate.likeGet(each.path()).forEach(route::method);
             }
         });
         router.errorHandler(404, context -> send(context, Problems.noSuchPath(context.request().path())));

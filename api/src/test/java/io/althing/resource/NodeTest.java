@@ -10,6 +10,7 @@ import io.althing.registry.VersionId;
 import io.althing.store.ColdStoreFault;
 import io.althing.store.StoreFailure;
 import java.nio.file.Path;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Collections;
@@ -109,6 +110,13 @@ class NodeTest {
         assertThat(missing.status()).isEqualTo(503);
         assertThat(missing.problem()).isEqualTo("cold-store");
         assertThat(missing.body()).contains("tile/entries/000");
+    }
+
+    @Test
+    void a_load_balancer_that_probes_by_options_learns_that_a_node_is_not_ready() {
+        assertThat(region.anyone().send("OPTIONS", "/readyz", BodyPublishers.noBody()).status()).isEqualTo(200);
+        faulty.silence(Duration.ofSeconds(60));
+        assertThat(region.anyone().send("OPTIONS", "/readyz", BodyPublishers.noBody()).status()).isEqualTo(503);
     }
 
     @Test
