@@ -102,7 +102,8 @@ public final class FeatureLevel {
     /**
      * From this level on, an absent region's approvals guard a model's tags, too. No window holds up a region that serves the version already,
      * and the wait for a window names the time at which a step is allowed. A policy that only made way for others gets its own vote. A rollout's
-     * reason tells apart the regions that have its version from an earlier one.
+     * reason tells apart the regions that have its version from an earlier one. A refusal that asks for a rollback's version keeps its
+     * regions and its way back.
      */
     public static final int GATES = 15;
 

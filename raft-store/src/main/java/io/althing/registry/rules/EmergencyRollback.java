@@ -65,7 +65,7 @@ final class EmergencyRollback {
                         : UnnamedVersion.ambiguous(asked.state(), command, version)
                                 .or(() -> reach.back().isEmpty()
                                         ? Optional.empty()
-                                        : UnnamedVersion.notNewest(asked, command.model(), version))
+                                        : UnnamedVersion.notNewest(asked, command, version))
                                 .or(() -> reach.regions().isEmpty() || !reach.leaving().isEmpty()
                                         ? Optional.empty()
                                         : UnnamedVersion.onlyElsewhere(asked, command, version)))
@@ -153,14 +153,13 @@ final class EmergencyRollback {
         }
         String where = command.regions().isEmpty() ? "everywhere" : "in " + RolloutEnd.names(command.regions());
         return DecisionContext.notNow("rolled-back-already", model + " " + version + " is already rolled back " + where
-                + ", or was never served there" + late + another(command));
+                + ", or was never served there" + late + another(state, command));
     }
 
-    private static String another(Command.RollbackModel command) {
+    private static String another(RegistryState state, Command.RollbackModel command) {
         return command.version().isPresent()
                 ? ""
-                : ". If another version does harm, name it: althing rollback " + command.model()
-                        + " VERSION --reason TEXT";
+                : ". If another version does harm, name it: " + UnnamedVersion.naming(state, command, "VERSION");
     }
 
     /** Why nobody may go to the version asked for. */

@@ -6,6 +6,7 @@ import io.althing.registry.LastRollback;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Outcome;
+import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
@@ -94,9 +95,6 @@ final class UnnamedVersion {
 
     /** Another version has just been taken back from a region asked for: the one meant now may be the good one that took its place. */
     static Optional<Outcome> afterAnother(DecisionContext asked, Command.RollbackModel command, VersionId meant) {
-        String regions = command.regions().isEmpty()
-                ? ""
-                : " --regions " + RolloutEnd.names(command.regions()).replace(" ", "");
         return asked.state().all(Table.LAST_ROLLBACKS, command.model() + "/").stream()
                 .filter(last -> command.version().isEmpty() && !last.version().equals(meant))
                 .filter(last -> command.regions().isEmpty() || command.regions().contains(last.region()))
@@ -104,8 +102,22 @@ final class UnnamedVersion {
                 .max(Comparator.comparingLong(LastRollback::index))
                 .map(last -> DecisionContext.notNow("which-version", command.model() + " " + last.version()
                         + " was rolled back " + Duration.between(last.at(), asked.at().time()).toSeconds()
-                        + " s ago. If " + meant + " does harm, too, name it: althing rollback " + command.model() + " "
-                        + meant + regions + command.to().map(to -> " --to " + to).orElse("") + " --reason TEXT"));
+                        + " s ago. If " + meant + " does harm, too, name it: "
+                        + typed(command.model(), meant.value(), command.regions(), command.to())));
+    }
+
+    /** What the person is to type instead: the same command with a version. Without its regions it would quarantine that for all. */
+    static String naming(RegistryState state, Command.RollbackModel command, String version) {
+        return FeatureLevel.agreed(state) < FeatureLevel.GATES
+                ? typed(command.model(), version, List.of(), Optional.empty())
+                : typed(command.model(), version, command.regions(),
+                        command.to().filter(to -> !to.value().equals(version)));
+    }
+
+    private static String typed(ModelName model, String version, List<Region> regions, Optional<VersionId> to) {
+        return "althing rollback " + model + " " + version
+                + (regions.isEmpty() ? "" : " --regions " + RolloutEnd.names(regions).replace(" ", ""))
+                + to.map(goal -> " --to " + goal).orElse("") + " --reason TEXT";
     }
 
     /** An older version came last, and users get a newer one as well: either may be meant, and a wrong guess brings the harmful one to everybody. */
@@ -121,18 +133,20 @@ final class UnnamedVersion {
                         "users of " + model + " get "
                                 + newer.version() + ", and " + last
                                 + ", which came back last. Name the one that does harm: "
-                                + Rollbacks.command(model, newer.version()) + ", or "
-                                + Rollbacks.command(model, last)));
+                                + naming(state, command, newer.version().value()) + ", or "
+                                + naming(state, command, last.value())));
     }
 
     /** A version that failed in one region still serves in others, and users get a newer one as well. */
-    static Optional<Outcome> notNewest(DecisionContext asked, ModelName model, VersionId failed) {
+    static Optional<Outcome> notNewest(DecisionContext asked, Command.RollbackModel command, VersionId failed) {
+        ModelName model = command.model();
         return Rollbacks.newest(asked.state(), model).map(Rollout::version)
                 .filter(newest -> asked.follows(FeatureLevel.NAMED_WAY_BACK) && !newest.equals(failed))
                 .map(newest -> DecisionContext.notNow("which-version",
                         "users of " + model + " get " + newest + ", and " + failed
                                 + ", which is quarantined. Name the one that does harm: "
-                                + Rollbacks.command(model, newest) + ", or " + Rollbacks.command(model, failed)));
+                                + naming(asked.state(), command, newest.value()) + ", or "
+                                + naming(asked.state(), command, failed.value())));
     }
 
     /** Users of the regions asked for get other versions only: either one of these does harm, or the newest is to stay away. */
@@ -151,7 +165,7 @@ final class UnnamedVersion {
         String where = RolloutEnd.names(command.regions());
         return Optional.of(DecisionContext.notNow("which-version", "users of " + model + " in " + where + " get "
                 + theirs.stream().map(VersionId::value).collect(Collectors.joining(", ")) + "; " + newest
-                + " has not reached them. Name the one that does harm: althing rollback " + model
-                + " VERSION --regions " + where.replace(" ", "") + " --reason TEXT"));
+                + " has not reached them. Name the one that does harm: " + typed(model, "VERSION",
+                        command.regions(), command.to().filter(to -> asked.follows(FeatureLevel.GATES)))));
     }
 }
