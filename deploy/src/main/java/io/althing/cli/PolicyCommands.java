@@ -178,7 +178,7 @@ final class PolicyCommands {
         if (of.isEmpty()) {
             return cluster.print(client.need(ApiRequest.get("/v1/policies")), (json, out) -> {
                 JsonNode sets = Listing.all(client, "/v1/policy-sets");
-                policySets(sets, out);
+                policySets(client, sets, out);
                 list(json, active(sets), out);
                 missing(json, cluster.endpoints().names(), out);
                 AgentFaults.of(client).forEach(out::println);
@@ -247,20 +247,35 @@ final class PolicyCommands {
                 Views.orDash(Views.commit(file)), Views.text(file, "file"), state);
     }
 
-    private static void policySets(JsonNode sets, PrintWriter out) {
+    private static void policySets(ApiClient client, JsonNode sets, PrintWriter out) {
         for (JsonNode set : sets.path("items")) {
             switch (Views.text(set, "state")) {
                 case "active" -> out.println("policy set " + Views.text(set, "number") + " is active");
-                case "candidate" -> out.println("policy set " + Views.text(set, "number") + " is proposed; accepted by "
-                        + accepting(set) + " of " + set.path("files").size() + " regions so far");
+                case "candidate" -> candidate(client, set, out);
                 default -> {
                 }
             }
         }
     }
 
-    private static long accepting(JsonNode set) {
-        return set.path("votes").valueStream().filter(vote -> vote.path("accept").asBoolean()).count();
+    private static void candidate(ApiClient client, JsonNode set, PrintWriter out) {
+        List<String> voters = Listing.all(client, "/v1/regions").path("items").valueStream()
+                .filter(region -> !region.path("absent").asBoolean()).map(region -> Views.text(region, "region"))
+                .toList();
+        List<JsonNode> votes = set.path("votes").valueStream()
+                .filter(vote -> voters.contains(Views.text(vote, "region"))).toList();
+        out.println("policy set " + Views.text(set, "number") + " is proposed; accepted by "
+                + votes.stream().filter(vote -> vote.path("accept").asBoolean()).count() + " of " + voters.size()
+                + " regions so far");
+        votes.forEach(vote -> vote.path("objections").forEach(no -> out.println(Views.text(vote, "region")
+                + " rejects " + Views.text(no, "region") + "'s " + Views.text(no, "field") + " "
+                + Views.text(no, "value") + " (" + Views.text(no, "bound") + ")")));
+        List<String> silent = voters.stream()
+                .filter(region -> votes.stream().noneMatch(vote -> Views.text(vote, "region").equals(region))).toList();
+        if (!silent.isEmpty()) {
+            out.println("no vote yet from " + String.join(", ", silent) + "; files that were proposed since wait until"
+                    + " this vote ends, ten minutes at most. If a region is gone: althing region absent REGION --reason TEXT");
+        }
     }
 
     private static String effective(String region, byte[] file) {

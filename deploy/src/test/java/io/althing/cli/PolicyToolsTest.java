@@ -216,6 +216,22 @@ class PolicyToolsTest {
     }
 
     @Test
+    void an_open_vote_on_policies_names_who_objects_and_who_is_silent_but_no_absent_region() {
+        us.answer("GET /v1/regions", 200, """
+                {"items": [{"region": "ap-south"}, {"region": "eu-west"}, {"region": "sa-east", "absent": true},
+                           {"region": "us-east"}]}""");
+        us.answer("GET /v1/policies", 200, "{}").answer("GET /v1/policy-sets", 200, """
+                {"items": [{"number": 3, "state": "candidate",
+                 "files": {"ap-south": "a", "eu-west": "e", "sa-east": "s", "us-east": "u"},
+                 "votes": [{"region": "ap-south", "accept": true}, {"region": "sa-east", "accept": true},
+                           {"region": "eu-west", "accept": false, "objections":
+                            [{"region": "ap-south", "field": "weight", "value": "40 %", "bound": "25 %"}]}]}]}""");
+        assertThat(ask("policy", "show")).as(err.toString()).isEqualTo(ExitCode.OK);
+        assertThat(out.toString()).contains("eu-west rejects ap-south's weight 40 % (25 %)",
+                "no vote yet from us-east;", "accepted by 1 of 3 regions");
+    }
+
+    @Test
     void a_policy_for_a_tag_is_not_listed_as_one_for_all_models() {
         us.answer("GET /v1/policy-sets", 200, "{}").answer("GET /v1/policies", 200, """
                 {"items": [{"policy": {"region": "us-east", "selector": {"models": ["*"]},
