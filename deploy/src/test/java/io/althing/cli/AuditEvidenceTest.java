@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.cli.AuditCommandsTest.Site;
 import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
+import io.althing.client.JsonNodes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -23,6 +24,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -147,5 +150,47 @@ class AuditEvidenceTest {
         assertThat(said.toString()).contains("NOT vouched for");
         assertThat(run("diff", at("bundle"), at("bundle"))).isZero();
         assertThat(said.toString()).contains("NOT vouched for");
+    }
+
+    @Test
+    void a_program_is_not_told_that_a_bundle_with_a_forged_line_is_verified() throws IOException {
+        run("export", "--format", "bundle", "--dir", at("log"), "--out", at("bundle"));
+        Path export = home.resolve("bundle/entries.jsonl");
+        Files.writeString(export, Files.readString(export).replace("digits", "forged"));
+
+        assertThat(run("verify", "--dir", at("bundle"), "-o", "json")).isEqualTo(ExitCode.REFUSED);
+        assertThat(JsonNodes.mapper().readTree(said.toString()).at("/0/verified")).hasToString("false");
+    }
+
+    @Test
+    void a_job_that_links_its_state_to_a_volume_remembers_the_past() throws IOException {
+        publish(entries(3, "rewritten"), home.resolve("fork"), REGIONS);
+        Files.createDirectory(home.resolve("volume"));
+        Path link = Files.createSymbolicLink(home.resolve("kept"), Path.of("volume/checkpoint"));
+        assertThat(watch("log")).isZero();
+        Files.delete(link);
+        Files.createSymbolicLink(link, Path.of("volume/checkpoint"));
+
+        assertThat(watch("fork")).isEqualTo(ExitCode.REFUSED);
+        assertThat(said.toString()).contains("the log has forked");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void a_trust_policy_may_come_through_a_pipe() throws Exception {
+        for (List<String> command : List.of(List.of("diff", at("log"), at("log")),
+                List.of("watch", "--once", "--state", at("kept"), "--dir", at("log")))) {
+            Process holder = new ProcessBuilder("bash", "-c", "exec 3< <(cat \"$0\"); echo; read",
+                    at("trust/1.tlog-policy")).start();
+            try {
+                holder.inputReader(StandardCharsets.UTF_8).readLine();
+                var words = new ArrayList<>(command);
+                words.add("--policy=/proc/" + holder.pid() + "/fd/3");
+
+                assertThat(run(words.toArray(String[]::new))).as(said.toString()).isZero();
+            } finally {
+                holder.destroy();
+            }
+        }
     }
 }

@@ -71,4 +71,12 @@ class AuditOutputTest {
         audit(out, "archive", "refill", home.resolve("cold").toString(), "--entries=0", "-o=json");
         assertThat(JsonNodes.mapper().readTree(out.toString()).has("missing")).isTrue();
     }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void an_export_to_standard_output_by_its_name_has_only_entries() {
+        var out = new StringWriter();
+        assertThat(audit(out, "export", "--out=/dev/stdout")).isEqualTo(ExitCode.OK);
+        assertThat(out.toString().lines()).hasSize(20).allMatch(line -> line.startsWith("{"));
+    }
 }

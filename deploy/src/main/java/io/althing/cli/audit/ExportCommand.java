@@ -75,7 +75,7 @@ final class ExportCommand implements Callable<Integer> {
         Checkpoint checkpoint = log.reader().read(log.checkpoint());
         long size = checkpoint.head().size();
         AuditExport export = new AuditExport(new BundleEntries(log.tiles(), size), size, wanted.alongTheLog());
-        if (out.isEmpty()) {
+        if (out.isEmpty() || isStandardOutput(out.get())) {
             write(export, new Lines(cluster.out()));
             // System.out keeps its failures from the writer around it
             if (cluster.out().checkError() || System.out.checkError()) {
@@ -86,6 +86,15 @@ final class ExportCommand implements Callable<Integer> {
         long count = OutFile.write(out.get(), file -> write(export, file));
         done(out.get(), count, checkpoint);
         return ExitCode.OK;
+    }
+
+    /** The line that tells of the export would end up among its entries, or overwrite the first. */
+    private static boolean isStandardOutput(Path file) {
+        try {
+            return Files.isSameFile(file, Path.of("/dev/stdout"));
+        } catch (IOException notThere) {
+            return false;
+        }
     }
 
     /** Prints an export as it comes, which is in whole lines of UTF-8. */

@@ -36,6 +36,9 @@ final class LogOptions {
     @Option(names = "--unsigned", description = "check no signature: shows that entries, tiles and root agree, not who made them")
     private boolean unsigned;
 
+    /** A pipe gives its policy only once. */
+    private Optional<List<TrustPolicy>> piped = Optional.empty();
+
     /** Whether the options name a log that is not the cluster's. */
     boolean elsewhere() {
         return dir.isPresent() || url.isPresent();
@@ -192,7 +195,7 @@ final class LogOptions {
     /** Every version of the policy that is to hand, newest first. */
     List<TrustPolicy> policies(ClusterOptions cluster) {
         if (policy.isPresent()) {
-            return TrustPolicies.read(policy.get());
+            return piped.orElseGet(() -> read(policy.get()));
         }
         Path beside = cluster.home().resolve("trust");
         if (Files.isDirectory(beside)) {
@@ -200,5 +203,12 @@ final class LogOptions {
         }
         throw UserError.usage("there is no trust policy in " + beside
                 + ": give --policy FILE, got from people you trust, or --unsigned to look at no signature");
+    }
+
+    private List<TrustPolicy> read(Path place) {
+        boolean pipe = Files.exists(place) && !Files.isRegularFile(place) && !Files.isDirectory(place);
+        List<TrustPolicy> versions = TrustPolicies.read(place);
+        piped = pipe ? Optional.of(versions) : Optional.empty();
+        return versions;
     }
 }

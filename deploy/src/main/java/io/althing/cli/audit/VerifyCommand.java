@@ -111,7 +111,9 @@ final class VerifyCommand implements Callable<Integer> {
             say("  " + outcome.receipts() + " receipts and " + outcome.exported() + " exported entries checked");
         }
         outcome.faults().forEach(fault -> say("  " + fault));
-        return whole && outcome.faults().isEmpty();
+        boolean verified = whole && outcome.faults().isEmpty();
+        result.put("verified", verified);
+        return verified;
     }
 
     private boolean whole(Log log) {

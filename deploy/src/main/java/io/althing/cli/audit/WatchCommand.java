@@ -139,9 +139,18 @@ final class WatchCommand implements Callable<Integer> {
         @Override
         public void keep(byte[] checkpoint) {
             Failing.at("--state " + file, () -> {
-                new MonitorFile(file.toAbsolutePath()).keep(checkpoint);
+                new MonitorFile(behindLinks()).keep(checkpoint);
                 return checkpoint;
             });
+        }
+
+        /** A link may lead to the only place that outlasts a job, and to no file yet. The system has refused a loop in {@link #kept}. */
+        private Path behindLinks() throws IOException {
+            Path place = file.toAbsolutePath();
+            while (Files.isSymbolicLink(place)) {
+                place = place.resolveSibling(Files.readSymbolicLink(place));
+            }
+            return place;
         }
     }
 
