@@ -2,6 +2,7 @@ package io.althing.cli;
 
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
+import io.althing.client.WholePath;
 import io.althing.demo.Demo;
 import io.althing.demo.step.Console;
 import io.althing.files.Trees;
@@ -50,7 +51,7 @@ final class DemoCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         Console console = new Console(spec.commandLine().getOut());
         Path data = output.resolve("data");
-        ClusterFiles files = new ClusterFiles(data.toAbsolutePath().normalize(), UpCommand.ports(basePort));
+        ClusterFiles files = new ClusterFiles(WholePath.of(data), UpCommand.ports(basePort));
         List<Integer> taken = files.ports().taken();
         if (taken.isEmpty()) {
             clear(output);

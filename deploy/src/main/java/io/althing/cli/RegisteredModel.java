@@ -7,6 +7,7 @@ import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.Trouble;
 import io.althing.client.UserError;
+import io.althing.client.WholePath;
 import io.althing.codec.RecordJson;
 import io.althing.registry.IoSchema;
 import io.althing.registry.ModelName;
@@ -38,7 +39,7 @@ final class RegisteredModel {
     static JsonNode tried(ModelName model, VersionId version, Path file, Optional<JsonNode> declared,
             Optional<Path> examples) {
         try {
-            ModelSchema seen = ModelFile.tried(model, version, file,
+            ModelSchema seen = ModelFile.tried(model, version, WholePath.of(file),
                     declared.map(RegisteredModel::schema).orElse(ModelSchema.UNKNOWN), examples);
             return declared.orElseGet(() -> json(seen));
         } catch (ModelLoadException e) {

@@ -6,6 +6,7 @@ import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
+import io.althing.client.WholePath;
 import io.althing.demo.DigitsLife;
 import io.althing.files.Trees;
 import io.althing.local.Await;
@@ -30,9 +31,9 @@ import java.util.List;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine;
 
 /**
  * {@code althing train}: the nodes and agents of `up` in this process, with requests and commands against them, from start to end. The
@@ -55,7 +56,7 @@ final class TrainCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException, ConfigException {
         new NamedDirectory(data).refuse(name -> true, "give --data a new or empty directory, since it is removed");
-        ClusterFiles files = new ClusterFiles(data.toAbsolutePath().normalize(), Ports.free(REGIONS));
+        ClusterFiles files = new ClusterFiles(WholePath.of(data), Ports.free(REGIONS));
         files.prepare("training", UpCommand.policies());
         files.endpointsOf("training").write(files.endpoints());
         List<Thread> processes = new ArrayList<>();

@@ -4,6 +4,7 @@ import io.althing.client.Contexts;
 import io.althing.client.GitIgnore;
 import io.althing.client.Tokens;
 import io.althing.client.UserError;
+import io.althing.client.WholePath;
 import io.althing.demo.DigitsLife;
 import io.althing.demo.step.Console;
 import io.althing.local.ClusterFiles;
@@ -47,7 +48,7 @@ final class UpCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         PrintWriter out = spec.commandLine().getOut();
         Console console = new Console(out);
-        ClusterFiles files = new ClusterFiles(data.toAbsolutePath().normalize(), ports(basePort));
+        ClusterFiles files = new ClusterFiles(WholePath.of(data), ports(basePort));
         requireOwn(data);
         CountDownLatch stop = new CountDownLatch(1);
         try (LocalCluster cluster = LocalCluster.prepare("local", files, policies(), console::say)) {

@@ -78,7 +78,8 @@ final class VersionCommands {
         /** The model, the files in which it keeps weights, and what training showed, by the names the version gives them. */
         private SortedMap<String, ArtifactFile> files(Path file) {
             SortedMap<String, ArtifactFile> files = new TreeMap<>();
-            files.put(file.getFileName().toString(), ArtifactFile.of(file));
+            ArtifactFile model = ArtifactFile.of(file);
+            files.put(file.getFileName().toString(), model);
             if (format.equalsIgnoreCase(ONNX)) {
                 RegisteredModel.weights(file).forEach((name, weights) -> files.put(name, ArtifactFile.of(weights)));
             }

@@ -6,6 +6,8 @@ import io.althing.client.ArtifactFile;
 import io.althing.client.Endpoints;
 import io.althing.client.Tokens;
 import io.althing.local.ClusterHome;
+import io.althing.local.Ports;
+import io.althing.node.DataLock;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -72,5 +74,20 @@ class DotsBehindLinksTest {
 
         assertThat(us.asked).extracting(FakeRegion.Asked::authorization).containsOnly("Bearer right");
         assertThat(new ClusterHome(above.resolve("endpoints.json")).path()).isEqualTo(dir.resolve("srv"));
+    }
+
+    @Test
+    void up_goes_to_the_directory_that_it_has_checked() throws Exception {
+        Files.writeString(dir.resolve("cluster"), "mine");
+        String[] words = {"up", "--data=" + above.resolve("cluster"),
+                "--base-port=" + Ports.free(UpCommand.REGIONS).base()};
+        var said = new StringWriter();
+
+        DataLock running = DataLock.take(Files.createDirectory(dir.resolve("srv/cluster")), "");
+        try (running) {
+            Althing.commandLine(List.of(), words).setErr(new PrintWriter(said)).execute(words);
+        }
+
+        assertThat(said.toString()).contains("another process runs");
     }
 }

@@ -175,6 +175,21 @@ class RegisterTest {
     }
 
     @Test
+    void weights_are_found_beside_a_model_that_is_named_by_dots_behind_a_link() throws Exception {
+        Path logs = Files.createDirectories(directory.resolve("run/logs"));
+        try (var region = new FakeRegion("us-east")) {
+            for (String file : List.of("model.onnx", "model.onnx.data")) {
+                Path copy = Files.copy(MODELS.resolve("torch-weights-beside").resolve(file), logs.resolveSibling(file));
+                region.answer("PUT /v1/artifacts/" + ArtifactFile.of(copy).digest(), 201, "{}");
+            }
+            region.answer("POST /v1/models/m/versions", 201, "{}");
+            Path latest = Files.createSymbolicLink(directory.resolve("latest"), logs);
+
+            assertThat(register(region, latest.resolve("../model.onnx"))).as(told.toString()).isZero();
+        }
+    }
+
+    @Test
     void examples_that_are_none_are_refused_although_the_model_is_not_tried() throws Exception {
         Path junk = Files.writeString(directory.resolve("junk.json"), "{\"inputs\": [[NaN]]}");
         try (var region = new FakeRegion("us-east")) {
