@@ -12,6 +12,7 @@ import io.althing.client.TextTable;
 import io.althing.client.Trouble;
 import io.althing.client.UserError;
 import io.althing.client.WholePath;
+import io.althing.files.DurableFiles;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
 import java.io.IOException;
@@ -118,6 +119,7 @@ final class ArtifactCommands {
 
     private static void move(Arriving file) {
         try {
+            DurableFiles.inherit(file.to(), file.part());
             Files.move(file.part(), file.to(), StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             throw new UserError(ExitCode.USAGE, Trouble.with(file.to(), e), e);

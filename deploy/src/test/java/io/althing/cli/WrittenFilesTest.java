@@ -3,13 +3,17 @@ package io.althing.cli;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.client.ArtifactFile;
+import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -55,5 +59,26 @@ class WrittenFilesTest {
         assertThat(run("cluster", "trust", town.toString(), "--replace-log")).isEqualTo(ExitCode.OK);
         assertThat(said.toString()).contains("Do not restart a node between its new key and step 3",
                 "take audit.cosigner out");
+    }
+
+    @Test
+    void a_fetched_file_is_as_private_as_the_one_it_replaces(@TempDir Path work) throws IOException {
+        Path model = Files.writeString(work.resolve("model.onnx"), "older");
+        Files.setPosixFilePermissions(model, PosixFilePermissions.fromString("r--------"));
+        String digest = ArtifactFile.of(Files.writeString(work.resolve("original"), "newer")).digest();
+        try (var us = new FakeRegion("us-east")) {
+            us.answer("GET /v1/models/digits/versions/v1", 200,
+                    "{\"artifacts\": [{\"name\": \"model.onnx\", \"digest\": \"" + digest + "\"}]}")
+                    .answer("GET /v1/artifacts/" + digest, 200, "newer");
+            new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty())
+                    .write(work.resolve("endpoints.json"));
+
+            Althing.commandLine(List.of(), "artifact").setOut(new PrintWriter(new StringWriter())).execute("artifact",
+                    "get", "digits", "v1", work.toString(), "--token=secret",
+                    "--target=" + work.resolve("endpoints.json"));
+        }
+
+        assertThat(model).hasContent("newer");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(model))).isEqualTo("r--------");
     }
 }
