@@ -15,6 +15,7 @@ import io.althing.local.GlobalPolicyProposal;
 import io.althing.local.LocalCluster;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.StreamSupport;
 
 /** Agrees on policies; puts the digits models into a running cluster, brings v1 live and sends users. Doing it again changes nothing. */
@@ -45,17 +46,18 @@ public final class DigitsLife {
         console.say("training three versions of the model " + DemoContext.MODEL);
         DigitsModels models = DigitsModels.train(digits, SEED);
         ApiClient operator = cluster.client("operator");
-        operator.need(ApiRequest.post("/v1/models", RegisterVersions.model()).withKey("demo-model"));
-        models.all().forEach(version -> RegisterVersions.register(operator, version));
+        RegisterVersions.whatIsMissing(operator, models.all());
         for (TrainedVersion version : models.all()) {
             cluster.until(version.version() + " to be ready", PATIENCE, () -> operator
                     .need(ApiRequest.get("/v1/models/" + DemoContext.MODEL + "/versions/" + version.version())).json()
                     .path("ready").asBoolean());
         }
-        String rollout = Rollouts.start(operator, cluster.client("approver-1"), "v1", "the first version");
-        cluster.until("v1 to be live", PATIENCE,
-                () -> operator.need(ApiRequest.get("/v1/rollouts/" + rollout)).json()
-                        .path("rollout").path("state").asText().equals("succeeded") && confirmed(operator));
+        Optional<String> rollout = Rollouts.first(operator, cluster.client("approver-1"));
+        if (rollout.isPresent()) {
+            cluster.until("v1 to be live", PATIENCE,
+                    () -> operator.need(ApiRequest.get("/v1/rollouts/" + rollout.get())).json()
+                            .path("rollout").path("state").asText().equals("succeeded") && confirmed(operator));
+        }
         Traffic traffic = new Traffic(DemoContext.MODEL, Traffic.places(cluster), digits.heldOut(), plan);
         traffic.start();
         console.say("users are served; roll out v2 or v3 and watch");

@@ -2,13 +2,24 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.client.ApiClient;
+import io.althing.demo.digits.Digits;
+import io.althing.demo.digits.DigitsModels;
+import io.althing.demo.digits.TrainedVersion;
+import io.althing.demo.step.RegisterVersions;
+import io.althing.demo.step.Rollouts;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class UpCommandTest {
+    private static final String ROLLOUTS = "GET /v1/rollouts?model=digits";
+
     @Test
     void the_commands_it_suggests_name_the_cluster_unless_they_would_find_it_by_themselves() {
         assertThat(UpCommand.target(Path.of("althing-data"), false)).isEmpty();
@@ -20,5 +31,36 @@ class UpCommandTest {
     void a_shell_takes_a_directory_with_spaces_and_quotes_as_one_word() {
         assertThat(UpCommand.target(Path.of("/my data/it's"), false))
                 .isEqualTo(" --target '/my data/it'\\''s/endpoints.json'");
+    }
+
+    /** The registry has forgotten the idempotency keys by then. */
+    @Test
+    void the_demo_of_an_earlier_day_is_neither_registered_nor_rolled_out_again() throws IOException {
+        List<TrainedVersion> versions = DigitsModels.train(Digits.load(), 1).all();
+        try (var region = new FakeRegion("us-east")) {
+            region.answer("GET /v1/models/digits", 200, RegisterVersions.model().toString())
+                    .answer(ROLLOUTS, 200, "{\"items\": [{\"id\": \"R\", \"state\": \"succeeded\"}]}");
+            versions.forEach(each -> region.answer("GET /v1/models/digits/versions/" + each.version(), 200, "{}"));
+
+            RegisterVersions.whatIsMissing(client(region), versions);
+
+            assertThat(Rollouts.first(client(region), client(region))).isEmpty();
+            assertThat(region.asked).extracting(FakeRegion.Asked::line).allMatch(line -> line.startsWith("GET"));
+        }
+    }
+
+    @Test
+    void a_demo_that_was_stopped_before_its_approval_goes_on() throws IOException {
+        try (var region = new FakeRegion("us-east")) {
+            region.answer(ROLLOUTS, 200, "{\"items\": [{\"id\": \"R\", \"state\": \"awaiting-approval\"}]}")
+                    .answer("POST /v1/rollouts/R/approve", 200, "{}");
+
+            assertThat(Rollouts.first(client(region), client(region))).hasValue("R");
+            assertThat(region.asked).extracting(FakeRegion.Asked::line).contains("POST /v1/rollouts/R/approve");
+        }
+    }
+
+    private static ApiClient client(FakeRegion region) {
+        return new ApiClient(List.of(new ApiClient.Place(region.name, region.endpoint().api())), Optional.empty());
     }
 }

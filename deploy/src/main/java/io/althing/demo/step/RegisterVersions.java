@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
+import io.althing.client.ApiResponse;
 import io.althing.client.JsonNodes;
 import io.althing.demo.digits.TrainedVersion;
 import io.althing.registry.Region;
@@ -44,6 +45,18 @@ public final class RegisterVersions implements DemoStep {
     public static ObjectNode model() {
         return JsonNodes.object().put("model", DemoContext.MODEL).put("description", "handwritten digits, 8×8 pixels")
                 .put("owner", "ml-platform");
+    }
+
+    /** Creates the model and registers these versions, unless an earlier start did. Somebody else's model of that name is refused. */
+    public static void whatIsMissing(ApiClient operator, List<TrainedVersion> versions) {
+        String path = "/v1/models/" + DemoContext.MODEL;
+        ApiResponse there = operator.send(ApiRequest.get(path));
+        if (!there.ok() || !there.json().path("description").equals(model().path("description"))) {
+            operator.need(ApiRequest.post("/v1/models", model()).withKey("demo-model"));
+        }
+        versions.stream()
+                .filter(version -> !operator.send(ApiRequest.get(path + "/versions/" + version.version())).ok())
+                .forEach(version -> register(operator, version));
     }
 
     /** Registers a version with everything its training knows. */

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.JsonNodes;
+import io.althing.client.Listing;
 import io.althing.registry.Region;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** What the steps do with rollouts. */
@@ -15,6 +17,7 @@ public final class Rollouts {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Set<String> ENDED = Set.of("succeeded", "succeeded-partly", "recovered", "escalated",
             "aborted");
+    private static final Set<String> UNDER_WAY = Set.of("awaiting-approval", "running");
 
     private Rollouts() {}
 
@@ -28,6 +31,21 @@ public final class Rollouts {
         JsonNode rollout = operator.need(ApiRequest.post("/v1/rollouts",
                 JsonNodes.object().put("model", DemoContext.MODEL).put("version", version).put("reason", reason))
                 .withKey("demo-rollout-" + version)).json();
+        return approved(approver, rollout);
+    }
+
+    /** Starts v1, or goes on with that; empty if the model is past its first rollout, for then people have chosen what it serves. */
+    public static Optional<String> first(ApiClient operator, ApiClient approver) {
+        JsonNode earlier = Listing.all(operator, "/v1/rollouts?model=" + DemoContext.MODEL).path("items");
+        if (earlier.isEmpty()) {
+            return Optional.of(start(operator, approver, "v1", "the first version"));
+        }
+        return Optional.of(earlier.get(0))
+                .filter(only -> earlier.size() == 1 && UNDER_WAY.contains(only.path("state").asText()))
+                .map(only -> approved(approver, only));
+    }
+
+    private static String approved(ApiClient approver, JsonNode rollout) {
         String id = rollout.path("id").asText();
         if (rollout.path("state").asText().equals("awaiting-approval")) {
             approver.need(ApiRequest.post("/v1/rollouts/" + id + "/approve",
