@@ -26,7 +26,8 @@ final class Requirements {
         String odd = seen.incomparable() == 0
                 ? ""
                 : ", of which " + seen.incomparable() + " have a label that cannot be compared with the prediction";
+        String failed = seen.errors() > 0 && seen.errors() == seen.requests() ? ", all of which failed" : "";
         return new LocalState.Rehearsed(valid,
-                seen.requests() + " recorded requests" + odd + ": " + String.join("; ", words));
+                seen.requests() + " recorded requests" + failed + odd + ": " + String.join("; ", words));
     }
 }

@@ -17,9 +17,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param labelled requests with a label, but for those whose answer cannot be compared with it, which are {@code incomparable}; one without an
  *        answer was not answered rightly
  * @param right those answered as labelled
- * @param micros how long each answer took, ascending
+ * @param micros how long each answer and each slow failure took, ascending
  */
 public record Rehearsal(long requests, long errors, long labelled, long right, long incomparable,
         List<Long> micros) {
@@ -37,6 +37,7 @@ public record Rehearsal(long requests, long errors, long labelled, long right, l
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).disable(JsonWriteFeature.WRITE_NAN_AS_STRINGS)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
     private static final String LABEL = "label";
+    private static final long SECOND_MICROS = 1_000_000;
 
     /** Copies the list. */
     public Rehearsal {
@@ -44,11 +45,11 @@ public record Rehearsal(long requests, long errors, long labelled, long right, l
     }
 
     static Rehearsal of(LoadedModel model, Path recording, Duration patience) throws IOException {
-        long errors = 0;
         long labelled = 0;
         long right = 0;
         long incomparable = 0;
-        List<Long> micros = new ArrayList<>();
+        List<Long> answers = new ArrayList<>();
+        List<Long> failures = new ArrayList<>();
         try (BufferedReader lines = EditedText.reader(recording)) {
             int number = 0;
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -60,8 +61,7 @@ public record Rehearsal(long requests, long errors, long labelled, long right, l
                 Optional<String> label = label(Optional.ofNullable(recorded.remove(LABEL)), number);
                 Asked asked = ask(model, recorded, number, patience);
                 Optional<Optional<String>> answer = asked.answer();
-                micros.add(asked.nanos() / 1_000);
-                errors += answer.isEmpty() ? 1 : 0;
+                (answer.isPresent() ? answers : failures).add(asked.nanos() / 1_000);
                 Optional<LabelMatch> match = label.map(known -> answer
                         .map(predicted -> predicted.map(p -> LabelMatch.of(p, known)).orElse(LabelMatch.INCOMPARABLE))
                         .orElse(LabelMatch.WRONG));
@@ -74,8 +74,15 @@ public record Rehearsal(long requests, long errors, long labelled, long right, l
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException("the recorded requests are not UTF-8 text; save them in UTF-8", e);
         }
-        Collections.sort(micros);
-        return new Rehearsal(micros.size(), errors, labelled, right, incomparable, micros);
+        return new Rehearsal(answers.size() + failures.size(), failures.size(), labelled, right, incomparable,
+                latencies(answers, failures));
+    }
+
+    /** As in a step, a failure that comes sooner than the usual answer is no latency: it would make the version look fast. */
+    static List<Long> latencies(List<Long> answers, List<Long> failures) {
+        double usual = answers.stream().mapToLong(micros -> Math.min(micros, SECOND_MICROS)).average()
+                .orElse(SECOND_MICROS);
+        return Stream.concat(answers.stream(), failures.stream().filter(micros -> micros >= usual)).sorted().toList();
     }
 
     private static ObjectNode recorded(String line, int number) {
@@ -199,8 +206,11 @@ public record Rehearsal(long requests, long errors, long labelled, long right, l
         if (metric.equals("error_rate")) {
             return Optional.of(errors / (double) requests);
         }
+        if (micros.isEmpty()) {
+            return Optional.empty();
+        }
         double quantile = Integer.parseInt(metric.substring(metric.indexOf("_p") + 2)) / 100.0;
-        int place = (int) Math.min(requests - 1.0, Math.ceil(quantile * requests) - (quantile > 0 ? 1 : 0));
+        int place = (int) Math.min(micros.size() - 1.0, Math.ceil(quantile * micros.size()) - (quantile > 0 ? 1 : 0));
         return Optional.of(micros.get(place) / 1_000.0);
     }
 }

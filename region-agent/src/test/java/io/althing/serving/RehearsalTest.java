@@ -97,6 +97,25 @@ class RehearsalTest {
     }
 
     @Test
+    void a_version_that_fails_every_request_at_once_has_no_latency() throws IOException {
+        Rehearsal seen = rehearse(number -> {
+            throw new InferenceException(Fault.MODEL, "it fails");
+        }, (REQUEST.formatted("") + "\n").repeat(20), StandardCharsets.UTF_8);
+
+        assertThat(seen.figure("latency_p95")).isEmpty();
+        assertThat(seen.figure("error_rate")).contains(1.0);
+    }
+
+    @Test
+    void only_failures_that_come_sooner_than_the_usual_answer_and_within_a_second_are_no_latencies() {
+        assertThat(Rehearsal.latencies(List.of(60_000L, 40_000L), List.of(70_000L, 45_000L, 100L)))
+                .containsExactly(40_000L, 60_000L, 70_000L);
+        assertThat(Rehearsal.latencies(List.of(3_000_000L), List.of(100L, 2_000_000L)))
+                .containsExactly(2_000_000L, 3_000_000L);
+        assertThat(Rehearsal.latencies(List.of(), List.of(100L, 2_000_000L))).containsExactly(2_000_000L);
+    }
+
+    @Test
     void labels_of_another_kind_than_the_predictions_tell_no_accuracy() throws IOException {
         String right = (labelled("\"stays\"") + "\n").repeat(99);
 
