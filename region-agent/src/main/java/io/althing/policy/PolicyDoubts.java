@@ -48,6 +48,7 @@ public final class PolicyDoubts {
                         + " `rollout promote --reason`; shorten a deny window, or move an allow window");
         Stream<String> intervals = policies.stream().map(RegionPolicy::analysis).flatMap(PolicyDoubts::tooRare);
         return Stream.of(required, metrics, intervals, overrides, windows,
+                policies.stream().flatMap(PolicyDoubts::withoutCanary),
                 twice(file, "models", RegionPolicy.Selector::models),
                 twice(file, "tags", RegionPolicy.Selector::tags)).flatMap(Function.identity()).distinct().toList();
     }
@@ -62,6 +63,20 @@ public final class PolicyDoubts {
             closed = Windows.closed(windows, closed.get().until());
         }
         return false;
+    }
+
+    private static Stream<String> withoutCanary(RegionPolicy policy) {
+        if (policy.steps().size() > 1 || policy.monitoring().isPresent()) {
+            return Stream.empty();
+        }
+        Stream<String> slos = policy.analysis().metrics().stream().filter(rule -> rule.slo().isPresent())
+                .map(rule -> "the slo of " + rule.name());
+        return Stream
+                .of(slos, policy.signals().stream().map(signal -> "signals"),
+                        policy.testers().stream().map(tester -> "overrides"))
+                .flatMap(Function.identity())
+                .map(field -> field + " can have no effect, since the rollout ends as soon as everybody has the"
+                        + " version; add monitoring, or a step below 100");
     }
 
     private static Stream<String> beyondCap(MetricRule rule) {

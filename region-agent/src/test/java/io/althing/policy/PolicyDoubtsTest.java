@@ -61,6 +61,23 @@ class PolicyDoubtsTest {
                 + "{name: bought, kind: rate, bad: decrease, promoteWithin: {absolute: 0.02}}]}}")).hasSize(warnings);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            analysis: {metrics: [{name: error_rate, kind: rate, bad: increase, slo: 0.01}]} | the slo of error_rate
+            signals: {drift: pause} | signals
+            overrides: [{header: x-team, value: qa, arm: stable}] | overrides
+            """)
+    void a_field_that_needs_a_canary_gets_a_warning_where_there_is_none(String field, String name) {
+        for (String strategy : List.of("{allAtOnce: {}}", "{canary: {steps: [{setWeight: 100}]}}")) {
+            String spec = "{strategy: " + strategy;
+            assertThat(doubts(spec + ", " + field + "}")).singleElement().asString()
+                    .startsWith(name + " can have no effect");
+            assertThat(doubts(spec + ", monitoring: {holdback: 5, duration: 1h}, " + field + "}")).isEmpty();
+            assertThat(doubts(spec + "}")).isEmpty();
+        }
+        assertThat(doubts("{" + field + "}")).isEmpty();
+    }
+
     @Test
     void a_model_that_two_policies_name_gets_a_warning() {
         assertThat(doubts("{}" + further("{models: [fraud, churn]}") + further("{models: [fraud]}"))).singleElement()
