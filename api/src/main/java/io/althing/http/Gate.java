@@ -35,7 +35,11 @@ final class Gate {
 
     /** The other methods that are answered as GET is at this path. */
     static Set<HttpMethod> likeGet(String path) {
-        return path.equals(READY) ? Set.of(HttpMethod.HEAD, HttpMethod.OPTIONS) : Set.of(HttpMethod.HEAD);
+        return readiness(path) ? Set.of(HttpMethod.HEAD, HttpMethod.OPTIONS) : Set.of(HttpMethod.HEAD);
+    }
+
+    private static boolean readiness(String path) {
+        return path.equals(READY) || path.equals(READY + "/");
     }
 
     /** Lets the request through, or throws the problem it has. Most OPTIONS requests are answered here. */
@@ -56,7 +60,7 @@ final class Gate {
                 .orElseThrow(() -> Problems.noSuchPath(request.path()).asException());
         if (request.method().equals(HttpMethod.OPTIONS)) {
             context.response().putHeader("Allow", allowed(methods));
-            if (!path.equals(READY)) {
+            if (!readiness(path)) {
                 context.response().setStatusCode(204).end();
                 return;
             }

@@ -117,6 +117,7 @@ class NodeTest {
         assertThat(region.anyone().send("OPTIONS", "/readyz", BodyPublishers.noBody()).status()).isEqualTo(200);
         faulty.silence(Duration.ofSeconds(60));
         assertThat(region.anyone().send("OPTIONS", "/readyz", BodyPublishers.noBody()).status()).isEqualTo(503);
+        assertThat(region.anyone().send("OPTIONS", "/readyz/", BodyPublishers.noBody()).status()).isEqualTo(503);
     }
 
     @Test
