@@ -20,7 +20,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: Users did not recover after a rollback
+              summary: A rollback is not confirmed, or its users are not known to have recovered
               runbook: "deploy/monitoring/README.md#althingrolloutneedsperson"
       - {eval_time: 15m, alertname: AlthingRolledBack, exp_alerts: []}
   - name: users who do not recover in one region need a person, though the rollout goes on
@@ -33,7 +33,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: Users did not recover after a rollback
+              summary: A rollback is not confirmed, or its users are not known to have recovered
               runbook: "deploy/monitoring/README.md#althingrolloutneedsperson"
   - name: a canary that looks worse, and a version that fails
     interval: 15s
@@ -190,3 +190,60 @@ tests:
             exp_annotations:
               summary: eu-west is absent or on hold, and gets no new versions
               runbook: "deploy/monitoring/README.md#althingregiononhold"
+  - name: a canary that failed for 45 s and was rolled back calls nobody, unlike versions that go on failing
+    interval: 15s
+    input_series:
+      - {series: 'althing_gateway_errors_total{instance="a", model="digits", version="gone"}', values: '0 10 20 30x40'}
+      - {series: 'althing_gateway_requests_total{instance="a", model="digits", version="gone"}', values: '0 10 20 30x40'}
+      - {series: 'althing_traffic_weight{instance="a", model="digits", version="gone"}', values: '0.05x2 0x40'}
+      - {series: 'althing_gateway_errors_total{instance="a", model="digits", version="mirrored"}', values: '0+10x40'}
+      - {series: 'althing_gateway_requests_total{instance="a", model="digits", version="mirrored"}', values: '0+10x40'}
+      - {series: 'althing_traffic_weight{instance="a", model="digits", version="mirrored"}', values: '0x40'}
+      - {series: 'althing_gateway_errors_total{instance="a", model="rare", version="v1"}', values: '0 1x10 2x30'}
+      - {series: 'althing_gateway_requests_total{instance="a", model="rare", version="v1"}', values: '0 1x10 2x30'}
+      - {series: 'althing_traffic_weight{instance="a", model="rare", version="v1"}', values: '1x40'}
+    alert_rule_test:
+      - eval_time: 5m15s
+        alertname: AlthingVersionFails
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a, model: digits, version: mirrored}
+            exp_annotations:
+              summary: digits mirrored fails 100% of its requests at a
+              runbook: "deploy/monitoring/README.md#althingversionfails"
+          - exp_labels: {severity: critical, instance: a, model: rare, version: v1}
+            exp_annotations:
+              summary: rare v1 fails 100% of its requests at a
+              runbook: "deploy/monitoring/README.md#althingversionfails"
+  - name: an agent that its node refuses, and one that waits a minute for its node
+    interval: 15s
+    input_series:
+      - {series: 'althing_link_up{instance="a"}', values: '1 0x20'}
+      - {series: 'althing_link_up{instance="b"}', values: '1x8 0x4 1x10'}
+    alert_rule_test:
+      - {eval_time: 2m, alertname: AlthingAgentCutOff, exp_alerts: []}
+      - eval_time: 3m
+        alertname: AlthingAgentCutOff
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: The agent at a does not hear the registry, so no rollback reaches its users
+              runbook: "deploy/monitoring/README.md#althingagentcutoff"
+  - name: clusters that share a Prometheus have alerts of their own
+    interval: 15s
+    input_series:
+      - {series: 'althing_rollouts_total{state="escalated", instance="a", job="althing-node-staging"}', values: '0 1x20'}
+      - {series: 'althing_failed_recoveries_total{instance="a", job="althing-node-staging"}', values: '0 1x20'}
+      - {series: 'althing_failed_recoveries_total{instance="b", job="althing-node-production"}', values: '0x8 1x10'}
+      - {series: 'althing_failed_recoveries_total{instance="c", job="althing-node-production"}', values: '0x8 1x10'}
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: AlthingRolloutNeedsPerson
+        exp_alerts:
+          - exp_labels: {severity: critical, job: althing-node-staging}
+            exp_annotations:
+              summary: A rollback is not confirmed, or its users are not known to have recovered
+              runbook: "deploy/monitoring/README.md#althingrolloutneedsperson"
+          - exp_labels: {severity: critical, job: althing-node-production}
+            exp_annotations:
+              summary: A rollback is not confirmed, or its users are not known to have recovered
+              runbook: "deploy/monitoring/README.md#althingrolloutneedsperson"

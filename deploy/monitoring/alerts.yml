@@ -1,18 +1,19 @@
 # Prometheus rules for Althing; README.md beside this file says what to do about each. Every node counts all rollouts and rollbacks, hence the max.
+# Every alert keeps `job`, which tells clusters apart that share a Prometheus.
 groups:
   - name: althing
     rules:
       - alert: AlthingRolledBack
-        expr: max(increase(althing_rollbacks_total[10m])) > 0
+        expr: max by (job) (increase(althing_rollbacks_total[10m])) > 0
         labels: {severity: warning}
         annotations:
           summary: A model version was rolled back
           runbook: "deploy/monitoring/README.md#althingrolledback"
       - alert: AlthingRolloutNeedsPerson
-        expr: max(increase(althing_rollouts_total{state="escalated"}[10m])) > 0 or max(increase(althing_failed_recoveries_total[10m])) > 0
+        expr: max by (job) (increase(althing_rollouts_total{state="escalated"}[10m])) > 0 or max by (job) (increase(althing_failed_recoveries_total[10m])) > 0
         labels: {severity: critical}
         annotations:
-          summary: Users did not recover after a rollback
+          summary: A rollback is not confirmed, or its users are not known to have recovered
           runbook: "deploy/monitoring/README.md#althingrolloutneedsperson"
       - alert: AlthingCanaryLooksWorse
         expr: althing_log_wealth > 0.5 * althing_log_wealth_bound and althing_log_wealth_bound > 0
@@ -20,10 +21,14 @@ groups:
         annotations:
           summary: "The evidence against a canary at {{ $labels.instance }} is half-way to a rollback"
           runbook: "deploy/monitoring/README.md#althingcanarylooksworse"
+      # The ratio of a canary that was rolled back stays as it was for five minutes, hence the `unless`.
       - alert: AlthingVersionFails
         expr: >-
-          sum by (instance, model, version) (rate(althing_gateway_errors_total[5m]))
-          / sum by (instance, model, version) (rate(althing_gateway_requests_total[5m])) > 0.05
+          sum by (job, instance, model, version) (rate(althing_gateway_errors_total[5m]))
+          / sum by (job, instance, model, version) (rate(althing_gateway_requests_total[5m])) > 0.05
+          unless (
+            sum by (job, instance, model, version) (althing_traffic_weight) == 0
+            unless sum by (job, instance, model, version) (rate(althing_gateway_errors_total[2m])) > 0)
         for: 5m
         labels: {severity: critical}
         annotations:
@@ -31,8 +36,8 @@ groups:
           runbook: "deploy/monitoring/README.md#althingversionfails"
       - alert: AlthingModelRefusesCallers
         expr: >-
-          sum by (instance, model) (rate(althing_gateway_refused_total[5m]))
-          / sum by (instance, model) (rate(althing_gateway_refused_total[5m]) + rate(althing_gateway_requests_total[5m])) > 0.9
+          sum by (job, instance, model) (rate(althing_gateway_refused_total[5m]))
+          / sum by (job, instance, model) (rate(althing_gateway_refused_total[5m]) + rate(althing_gateway_requests_total[5m])) > 0.9
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -41,9 +46,9 @@ groups:
       # A model that was never loaded has no series of requests, hence the `or`.
       - alert: AlthingModelTurnsCallersAway
         expr: >-
-          sum by (instance, model) (rate(althing_gateway_turned_away_total[5m])) > (
-            sum by (instance, model) (rate(althing_gateway_requests_total[5m]) + rate(althing_gateway_refused_total[5m]))
-            or 0 * sum by (instance, model) (althing_gateway_turned_away_total))
+          sum by (job, instance, model) (rate(althing_gateway_turned_away_total[5m])) > (
+            sum by (job, instance, model) (rate(althing_gateway_requests_total[5m]) + rate(althing_gateway_refused_total[5m]))
+            or 0 * sum by (job, instance, model) (althing_gateway_turned_away_total))
         for: 5m
         labels: {severity: critical}
         annotations:
@@ -56,6 +61,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has not heard a leader with a quorum for {{ $value | humanizeDuration }}"
           runbook: "deploy/monitoring/README.md#althingnoquorum"
+      - alert: AlthingAgentCutOff
+        expr: althing_link_up == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The agent at {{ $labels.instance }} does not hear the registry, so no rollback reaches its users"
+          runbook: "deploy/monitoring/README.md#althingagentcutoff"
       - alert: AlthingNodeStopped
         expr: up{job=~"althing-.*"} == 0
         for: 30s
@@ -70,7 +82,7 @@ groups:
           summary: "The disk of {{ $labels.instance }} is nearly full"
           runbook: "deploy/monitoring/README.md#althingdisknearlyfull"
       - alert: AlthingRegionOnHold
-        expr: max by (name) (althing_region_on_hold) > 0
+        expr: max by (job, name) (althing_region_on_hold) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -97,13 +109,13 @@ groups:
           summary: "Too few regions cosign the audit log that {{ $labels.instance }} shows"
           runbook: "deploy/monitoring/README.md#althingauditlognotcosigned"
       - alert: AlthingWebhookRefused
-        expr: sum by (webhook) (increase(althing_webhook_refused_total[10m])) > 0
+        expr: sum by (job, webhook) (increase(althing_webhook_refused_total[10m])) > 0
         labels: {severity: warning}
         annotations:
           summary: "The receiver of webhook {{ $labels.webhook }} refused an event for good"
           runbook: "deploy/monitoring/README.md#althingwebhookrefused"
       - alert: AlthingWebhookBehind
-        expr: max by (webhook) (althing_webhook_behind_seconds) > 600
+        expr: max by (job, webhook) (althing_webhook_behind_seconds) > 600
         labels: {severity: warning}
         annotations:
           summary: "The receiver of webhook {{ $labels.webhook }} has taken nothing for {{ $value | humanizeDuration }}"
