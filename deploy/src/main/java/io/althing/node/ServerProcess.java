@@ -3,7 +3,9 @@ package io.althing.node;
 import io.althing.client.Trouble;
 import io.althing.raft.FatalError;
 import java.nio.file.AccessDeniedException;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -13,6 +15,7 @@ import org.slf4j.LoggerFactory;
 final class ServerProcess {
     private static final Logger LOG = LoggerFactory.getLogger(ServerProcess.class);
     private static final String LAUNCHER = "althing.launcher";
+    private static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
     private ServerProcess() {}
 
@@ -58,12 +61,21 @@ final class ServerProcess {
         return exit.reason;
     }
 
-    /** A process started by a launcher on this machine stops when the launcher is gone, however it went. */
+    /** A process started by a launcher on this machine stops when the launcher is gone, however and whenever it went. */
     private static void endWithLauncher(Stopping stopping) {
-        Optional.ofNullable(Long.getLong(LAUNCHER)).flatMap(ProcessHandle::of)
-                .ifPresent(launcher -> {
-                    var unused = launcher.onExit().thenRun(stopping::request);
-                });
+        Optional.ofNullable(Long.getLong(LAUNCHER))
+                .ifPresent(launcher -> Thread.ofPlatform().name("launcher").daemon().start(() -> {
+                    while (!isOrphanOf(launcher)) {
+                        LockSupport.parkNanos(LOOK_EVERY.toNanos());
+                    }
+                    LOG.info("process {}, which started this one, is gone", launcher);
+                    stopping.stopAndWait();
+                }));
+    }
+
+    /** A killed launcher counts as alive until somebody waits for it, in a container perhaps never; its children change their parent at once. */
+    private static boolean isOrphanOf(long launcher) {
+        return ProcessHandle.current().parent().filter(parent -> parent.pid() != launcher).isPresent();
     }
 
     private static void fence(String what, FatalError fatal, Exit exit, Stopping stopping) {
