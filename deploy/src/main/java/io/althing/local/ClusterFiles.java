@@ -7,6 +7,7 @@ import io.althing.client.Endpoints;
 import io.althing.client.GitIgnore;
 import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
+import io.althing.files.Trees;
 import io.althing.node.GenesisFiles;
 import io.althing.registry.Region;
 import io.althing.security.TokenFileFormat;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The files a cluster on one machine lives by. What exists already is kept: keys, tokens and data survive a restart; configuration
@@ -28,6 +30,7 @@ import java.util.stream.Collectors;
  * @param plaintext whether the nodes' APIs speak plain HTTP, for tools that know no authority but public ones
  */
 public record ClusterFiles(Path home, Ports ports, boolean plaintext) {
+    private static final String DRAFT = "genesis.draft";
     /** A cluster whose nodes speak TLS. */
     public ClusterFiles(Path home, Ports ports) {
         this(home, ports, false);
@@ -87,8 +90,7 @@ public record ClusterFiles(Path home, Ports ports, boolean plaintext) {
         Files.createDirectories(home);
         GitIgnore.all(home);
         if (!Files.exists(home.resolve("genesis.json"))) {
-            GenesisFiles.create(clusterId, "althing.io/" + clusterId, seeds())
-                    .write(home, ports.regions().stream().collect(Collectors.toMap(region -> region, this::api)));
+            drawKeys(clusterId);
         }
         Tokens tokens = new Principals(ports.regions()).draw(Tokens.read(tokens()));
         tokens.write(tokens());
@@ -109,9 +111,31 @@ public record ClusterFiles(Path home, Ports ports, boolean plaintext) {
             JsonNodes.writeAtomically(nodeConfig(region), JsonNodes.pretty(nodeConfigOf(region)) + "\n", false);
             JsonNodes.writeAtomically(agentConfig(region), JsonNodes.pretty(agentConfigOf(region)) + "\n", false);
             if (!Files.exists(policy(region))) {
-                Files.copy(policies.resolve(region + ".yaml"), policy(region));
+                JsonNodes.writeAtomically(policy(region), Files.readString(policies.resolve(region + ".yaml")), false);
             }
         }
+    }
+
+    /** Keys are never replaced, so they are moved into place only once the genesis that names them is written. */
+    private void drawKeys(String clusterId) throws IOException {
+        Path draft = home.resolve(DRAFT);
+        if (!Files.exists(draft.resolve("genesis.json"))) {
+            Trees.delete(draft);
+            GenesisFiles.create(clusterId, "althing.io/" + clusterId, seeds())
+                    .write(draft, ports.regions().stream().collect(Collectors.toMap(region -> region, this::api)));
+        }
+        for (String name : List.of("keys", "trust", "genesis.json")) {
+            if (Files.exists(draft.resolve(name))) {
+                Files.move(draft.resolve(name), home.resolve(name));
+            }
+        }
+        Trees.delete(draft);
+    }
+
+    /** Whether {@link #prepare} writes something of this name into the directory before the first {@code node.json}, or a temporary file for it. */
+    public static boolean isWrittenFirst(String name) {
+        return List.of(".gitignore", DRAFT, "keys", "trust", "ca").contains(name)
+                || Stream.of("genesis.json", "tokens.json", "token-digests.json").anyMatch(name::contains);
     }
 
     private List<String> seeds() {
