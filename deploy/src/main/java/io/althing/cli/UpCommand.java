@@ -1,6 +1,7 @@
 package io.althing.cli;
 
 import io.althing.client.Contexts;
+import io.althing.client.ExitCode;
 import io.althing.client.GitIgnore;
 import io.althing.client.Tokens;
 import io.althing.client.UserError;
@@ -17,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -50,26 +50,35 @@ final class UpCommand implements Callable<Integer> {
         Console console = new Console(out);
         ClusterFiles files = new ClusterFiles(WholePath.of(data), ports(basePort));
         requireOwn(data);
-        CountDownLatch stop = new CountDownLatch(1);
         try (LocalCluster cluster = LocalCluster.prepare("local", files, policies(), console::say)) {
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-                stop.countDown();
-                cluster.stop();
-            }, "stop"));
-            cluster.startNodes();
-            // agents have nothing to do before; on a small machine they would slow the nodes down
-            cluster.awaitNodes(PATIENCE);
-            cluster.startAgents();
-            cluster.awaitReady(PATIENCE);
-            DigitsLife.agree(cluster, policies());
-            cluster.awaitGateways(PATIENCE);
-            if (demo) {
-                DigitsLife.begin(cluster, console);
+            cluster.stopAtExit();
+            try {
+                start(cluster, console);
+            } catch (UserError e) {
+                if (cluster.stopping()) {
+                    // the signal has ended the processes, and decides the exit code
+                    return ExitCode.OK;
+                }
+                throw e;
             }
             welcome(cluster, files, out);
-            stop.await();
+            cluster.tellEnds(console::say);
+            Thread.sleep(Long.MAX_VALUE);
         }
         return 0;
+    }
+
+    private void start(LocalCluster cluster, Console console) throws IOException, InterruptedException {
+        cluster.startNodes();
+        // agents have nothing to do before; on a small machine they would slow the nodes down
+        cluster.awaitNodes(PATIENCE);
+        cluster.startAgents();
+        cluster.awaitReady(PATIENCE);
+        DigitsLife.agree(cluster, policies());
+        cluster.awaitGateways(PATIENCE);
+        if (demo) {
+            DigitsLife.begin(cluster, console);
+        }
     }
 
     /** The cluster replaces files there, and hides all from Git. Regions' policy files may be put there before the first start. */
@@ -77,8 +86,10 @@ final class UpCommand implements Callable<Integer> {
         var directory = new NamedDirectory(data);
         List<String> regions = REGIONS.stream().map(Region::value).toList();
         boolean used = regions.stream().anyMatch(region -> directory.has(region + "/node.json"));
-        if (!used && !GitIgnore.ignoresAll(data)) {
-            directory.refuse(name -> !regions.contains(name) && !List.of("lock", "lost+found").contains(name),
+        if (!used) {
+            boolean begun = GitIgnore.ignoresAll(data);
+            directory.refuse(name -> !regions.contains(name) && !List.of("lock", "lost+found").contains(name)
+                    && !(begun && ClusterFiles.isWrittenFirst(name)),
                     "`up` needs a directory of its own: give --data a new or empty one");
         }
     }

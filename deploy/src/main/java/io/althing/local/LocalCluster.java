@@ -5,6 +5,7 @@ import io.althing.client.ApiRequest;
 import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import io.althing.client.Tokens;
+import io.althing.client.Trouble;
 import io.althing.client.UserError;
 import io.althing.local.Processes.Running;
 import io.althing.node.ConfigException;
@@ -69,6 +70,7 @@ public final class LocalCluster implements AutoCloseable {
     private final HttpClient http;
     private final Map<Region, Running> nodes = new ConcurrentSkipListMap<>();
     private final Map<Region, Running> agents = new ConcurrentSkipListMap<>();
+    private volatile boolean stopping;
 
     private LocalCluster(String clusterId, ClusterFiles files, DataLock lock, Consumer<String> tell)
             throws IOException {
@@ -125,7 +127,7 @@ public final class LocalCluster implements AutoCloseable {
             throw new UserError(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new UserError(ExitCode.USAGE, "the cluster's files in " + files.home() + " cannot be written: "
-                    + e.getMessage(), e);
+                    + Trouble.with(e), e);
         }
     }
 
@@ -269,6 +271,28 @@ public final class LocalCluster implements AutoCloseable {
                 });
     }
 
+    /** Tells of each process started so far that ends before the cluster is stopped. */
+    public void tellEnds(Consumer<String> tell) {
+        Stream.concat(nodes.values().stream(), agents.values().stream()).forEach(child -> {
+            var unused = child.process().onExit().thenAccept(ended -> {
+                if (!stopping) {
+                    tell.accept("the " + child.name() + " ended with exit code " + ended.exitValue()
+                            + " and stays down until the cluster is started again; its log: " + child.log());
+                }
+            });
+        });
+    }
+
+    /** Gives the processes time to stop when this JVM is told to end; without this they are killed. */
+    public void stopAtExit() {
+        processes.atExit(this::stop);
+    }
+
+    /** Whether it is being stopped, or has been. */
+    public boolean stopping() {
+        return stopping;
+    }
+
     private static boolean answers(ApiClient client, String path) {
         try {
             return client.send(ApiRequest.get(path).within(Duration.ofSeconds(1))).ok();
@@ -284,6 +308,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Stops every process and relay; harmless if they are stopped. */
     public void stop() {
+        stopping = true;
         List<Running> all = Stream.concat(agents.values().stream(), nodes.values().stream()).toList();
         all.forEach(Running::terminate);
         try {

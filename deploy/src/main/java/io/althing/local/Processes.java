@@ -38,7 +38,8 @@ public final class Processes implements AutoCloseable {
     private static final int LAST_LINES = 8;
 
     private final List<Running> started = new CopyOnWriteArrayList<>();
-    private final Thread atExit = new Thread(this::killAll, "kill children");
+    private volatile Runnable ending = this::killAll;
+    private final Thread atExit = new Thread(() -> ending.run(), "end children");
 
     /** None yet. */
     public Processes() {
@@ -159,6 +160,11 @@ public final class Processes implements AutoCloseable {
                 : before.stream().map(Path::toString);
         return Stream.concat(first, Stream.of(System.getProperty("java.class.path")))
                 .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** When this JVM ends, does that in place of killing the children. */
+    void atExit(Runnable stop) {
+        ending = stop;
     }
 
     private void killAll() {

@@ -100,6 +100,15 @@ class OwnDirectoriesTest {
         UpCommand.requireOwn(dir);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"endpoints.json", "node.json"})
+    void up_leaves_another_cluster_or_machine_alone_that_is_hidden_from_git(String name) throws IOException {
+        GitIgnore.all(dir);
+        mine("genesis.json");
+        mine(name);
+        assertThatThrownBy(() -> UpCommand.requireOwn(dir)).hasMessageContainingAll(name, "--data");
+    }
+
     @Test
     void training_removes_no_directory_with_files_in_it() throws IOException {
         Path file = mine("train.csv");

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -66,7 +67,10 @@ class LocalClusterTest {
                             .ok());
 
             Processes.Running node = cluster.node(EU).orElseThrow();
+            var told = new CompletableFuture<String>();
+            cluster.tellEnds(told::complete);
             node.kill();
+            assertThat(told).succeedsWithin(PATIENCE).asString().contains("node of eu-west", "137", "node.log");
             wipe(files.region(EU).resolve("node"));
             cluster.startNode(EU);
             Processes.Running wiped = cluster.node(EU).orElseThrow();
