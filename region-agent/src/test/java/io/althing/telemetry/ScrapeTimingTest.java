@@ -89,7 +89,8 @@ class ScrapeTimingTest {
     @Test
     void scrapes_that_are_stored_during_a_check_count_whole() {
         var asked = new AtomicInteger();
-        stored = () -> Counts.ofScrapes(asked.incrementAndGet());
+        // with even growth, counts of different scrapes would have the same differences
+        stored = () -> Counts.ofScrapes(1 << asked.incrementAndGet());
         check();
         Counts seen = check();
         assertThat(seen.canary()).isPositive();
