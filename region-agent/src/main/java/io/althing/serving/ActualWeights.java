@@ -1,5 +1,6 @@
 package io.althing.serving;
 
+import io.althing.canary.Arm;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
 import java.util.Optional;
@@ -22,6 +23,17 @@ public record ActualWeights(ModelName model, long index, Optional<VersionId> sta
     /** The weight of the canary in basis points, 0 without one. */
     public int canaryWeight() {
         return canary.map(CanaryShare::weightBasisPoints).orElse(0);
+    }
+
+    /** The version that a request was meant for, if its arm has users and the other arm's version answered it. */
+    Optional<VersionId> passedOver(ArmKey answered) {
+        return canary.filter(share -> !share.mirrored() && answered.rollout().equals(Optional.of(share.rollout())))
+                .flatMap(share -> answered.arm().equals(Optional.of(Arm.CANARY))
+                        ? stable.filter(version -> share.live() > 0 && version.equals(answered.version()))
+                                .map(version -> share.version())
+                        : stable.filter(version -> share.live() < Bucketing.BUCKETS
+                                && share.version().equals(answered.version())))
+                .filter(version -> !version.equals(answered.version()));
     }
 
     ActualWeights with(RouteTarget target, long highest, Optional<String> why) {

@@ -3,6 +3,7 @@ package io.althing.serving;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -67,6 +68,11 @@ final class GuardedObserver implements TrafficObserver {
     @Override
     public void routed(ActualWeights actual) {
         tell(observer::routed, actual);
+    }
+
+    @Override
+    public Optional<ActualWeights> served(ModelName model) {
+        return observer.served(model);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.althing.canary.Arm;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
+import io.althing.web.Rarely;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.function.LongSupplier;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +19,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * {@code POST /v1/telemetry}: what a serving stack that is not this gateway saw of its requests, for the judge of the canary it splits
@@ -35,6 +38,7 @@ import java.util.function.Consumer;
  * policy gives them; those that come later are sent as feedback. During a rollout a request sent twice counts once.
  */
 final class TelemetryPage {
+    private static final Logger LOG = LoggerFactory.getLogger(TelemetryPage.class);
     private static final Set<String> FIELDS = Set.of("model", "observations");
     private static final Set<String> OBSERVED = Set.of("requestId", "unit", "version", "arm", "rollout", "failed",
             "millis", "ageMillis", "prediction", "values");
@@ -51,12 +55,14 @@ final class TelemetryPage {
     private final TrafficObserver observer;
     private final LongSupplier nanoClock;
     private final FeedbackAhead feedback;
+    private final Rarely rarely;
     /** When each side was named last. */
     private final Map<ArmKey, Long> arms = new ConcurrentHashMap<>();
 
     TelemetryPage(TrafficObserver observer, FeedbackSink sink, LongSupplier nanoClock) {
         this.observer = observer;
         this.nanoClock = nanoClock;
+        this.rarely = new Rarely(nanoClock);
         this.feedback = new FeedbackAhead(sink,
                 model -> arms.keySet().stream().anyMatch(key -> key.model().equals(model)), nanoClock);
     }
@@ -83,7 +89,7 @@ final class TelemetryPage {
         Set<ArmKey> named = new HashSet<>();
         new Reading(seen -> {
             if (named.size() <= MOST_ARMS) {
-                named.add(seen.key());
+                named.add(meant(seen.key()).orElse(seen.key()));
             }
         }).all(body);
         if (!hasRoom(named)) {
@@ -93,13 +99,32 @@ final class TelemetryPage {
         }
         List<ModelName> changed = named.stream().filter(key -> !arms.containsKey(key)).map(ArmKey::model).distinct()
                 .toList();
-        int taken = new Reading(seen -> {
+        int taken = new Reading(reported -> {
+            Seen seen = meant(reported.key()).map(key -> fallback(key, reported)).orElse(reported);
             arms.put(seen.key(), nanoClock.getAsLong());
             observer.arm(seen.key()).answered(seen.request());
             feedback.counted(seen.key().model(), seen.request());
         }).all(body);
         changed.forEach(this::forgetEarlier);
         Reply.json(request, 202, OipWriter.object(json -> json.writeNumberField("taken", taken)));
+    }
+
+    /** The side that failed, if the other arm's version answered in its place. */
+    private Optional<ArmKey> meant(ArmKey reported) {
+        return observer.served(reported.model()).flatMap(weights -> weights.passedOver(reported))
+                .map(version -> new ArmKey(reported.model(), version, reported.rollout(), reported.arm()));
+    }
+
+    private Seen fallback(ArmKey meant, Seen reported) {
+        if (rarely.says(meant.model() + " " + meant.armWord())) {
+            LOG.warn("the router reports answers of {} {} for the arm {}, which has {}: they count as failures of {}",
+                    meant.model(), reported.key().version(), meant.armWord(), meant.version(), meant.version());
+        }
+        Answered request = reported.request();
+        return new Seen(meant,
+                new Answered(request.requestId(), request.unit(), request.cause(), true, request.nanos(),
+                        request.servedBy(), Optional.empty(), request.name(),
+                        new Measures(request.measures().values(), Optional.empty()), request.part()));
     }
 
     /** Nothing else tells that a version has left another serving stack. */

@@ -28,6 +28,11 @@ public interface TrafficObserver {
     /** Both versions answered the same request; whether alike. */
     default void mirrored(ModelName model, RolloutId rollout, boolean alike) {}
 
+    /** How the model's traffic is divided, whoever divides it; empty if this observer does not know. */
+    default Optional<ActualWeights> served(ModelName model) {
+        return Optional.empty();
+    }
+
     /** Listens to the requests of one arm. */
     interface ArmObserver {
         /** A request was answered, just before its answer is sent; or soon after, where stable answered before a late candidate. */
@@ -124,6 +129,11 @@ public interface TrafficObserver {
             public void mirrored(ModelName model, RolloutId rollout, boolean alike) {
                 first.mirrored(model, rollout, alike);
                 other.mirrored(model, rollout, alike);
+            }
+
+            @Override
+            public Optional<ActualWeights> served(ModelName model) {
+                return first.served(model).or(() -> other.served(model));
             }
         };
     }

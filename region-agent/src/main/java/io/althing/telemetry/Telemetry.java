@@ -114,6 +114,11 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
         }
     }
 
+    @Override
+    public Optional<ActualWeights> served(ModelName model) {
+        return Optional.ofNullable(served.get(model));
+    }
+
     /** Who came in a rollout since the last call for it. */
     public Visits visits(ModelName model, RolloutId rollout) {
         return units(model, rollout).visits.check(visits(new Side(model, Optional.of(rollout), Arm.STABLE)),
