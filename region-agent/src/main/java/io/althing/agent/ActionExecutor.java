@@ -219,20 +219,20 @@ final class ActionExecutor {
         LocalState.Placed before = placed.get(model);
         lanes.add(AgentAction.ReadRouter.LANE);
         parts.background().execute(() -> {
-            Optional<ActualWeights> found = RouterReadings.read(parts.router(), model);
+            RouterReadings.Reading reading = RouterReadings.read(parts.router(), model);
             desk.inbox().post(() -> {
                 lanes.remove(AgentAction.ReadRouter.LANE);
-                found.ifPresent(served -> desk.troubles().over(RouterReadings.learning(model)));
+                reading.found().ifPresent(served -> desk.troubles().over(RouterReadings.learning(model)));
                 if (before != null && before.equals(placed.get(model))) {
-                    compare(before, found, parts.clock().now());
+                    compare(before, reading, parts.clock().now());
                 }
             });
         });
     }
 
-    private void compare(LocalState.Placed before, Optional<ActualWeights> found, AgentTime now) {
+    private void compare(LocalState.Placed before, RouterReadings.Reading reading, AgentTime now) {
         placed.put(before.actual().model(), before.read(now));
-        readings.strayed(before.actual(), found).ifPresent(other -> {
+        readings.strayed(before.actual(), reading).ifPresent(other -> {
             LOG.warn("the router serves another version of model {} than this agent placed; the target "
                     + "is applied again. Check whether the router restarted", other.model());
             place(other, now);

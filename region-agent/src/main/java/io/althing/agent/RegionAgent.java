@@ -274,7 +274,7 @@ public final class RegionAgent implements AutoCloseable {
                 local.placed().keySet().stream()
                         .collect(Collectors.toMap(model -> model, parts.observations()::requestsPerSecond)),
                 shown, policy.faults(),
-                Stream.of(troubles.all().stream(), doing.installations().unserved(), doing.readings().missing(),
+                Stream.of(troubles.all().stream(), doing.installations().unserved(), doing.readings().troubles(),
                         astray(local), lease.trouble(policy.good()).stream())
                         .flatMap(sentences -> sentences).toList(),
                 lease.shown(now), parts.signer().publicKey());

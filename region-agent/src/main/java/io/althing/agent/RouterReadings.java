@@ -9,7 +9,10 @@ import io.althing.serving.RouteTarget;
 import io.althing.serving.TrafficRouter;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,28 +25,57 @@ final class RouterReadings {
     /** Canaries that are gone from the router. That may be somebody's rollback, so they are not put back. */
     private final Map<ModelName, CanaryShare> gone = new HashMap<>();
 
+    /** Why the latest reading of a model failed, by the model's name. */
+    private final Map<String, Silence> silent = new TreeMap<>();
+
+    /** What the router serves of a model, or why it does not say. */
+    record Reading(Optional<ActualWeights> found, String failure) {}
+
+    private record Silence(String reason, boolean repeated) {}
+
     /** What fails if the router does not answer the agent's first question about a model, for people. */
     static String learning(ModelName model) {
         return "learning the traffic of model " + model;
     }
 
-    /** What the router serves; empty if it does not say. Any thread. */
-    static Optional<ActualWeights> read(TrafficRouter router, ModelName model) {
+    /** Any thread. */
+    static Reading read(TrafficRouter router, ModelName model) {
         try {
-            return Optional.of(router.actual(model));
+            return new Reading(Optional.of(router.actual(model)), "");
         } catch (RuntimeException e) {
             LOG.debug("the router does not say what it serves of model {}", model, e);
-            return Optional.empty();
+            return new Reading(Optional.empty(), Objects.requireNonNullElse(e.getMessage(), e.toString()));
         }
+    }
+
+    private void noteSilence(String model, Reading reading) {
+        Silence before = silent.remove(model);
+        boolean told = before != null && before.repeated();
+        if (reading.found().isPresent()) {
+            if (told) {
+                LOG.info("the router says again what it serves of model {}", model);
+            }
+            return;
+        }
+        silent.put(model, new Silence(reading.failure(), before != null));
+        if (before != null && !told) {
+            LOG.warn(silence(model, reading.failure()));
+        }
+    }
+
+    private static String silence(String models, String reason) {
+        return "the router does not say what it serves of " + models + ", so a wrong version would go unnoticed: "
+                + reason;
     }
 
     /**
      * Takes a reading in.
      *
-     * @param found empty if the router did not answer
-     * @return what it serves, if that has a stable version or a rollout's canary that the agent did not place
+     * @return what the router serves, if that has a stable version or a rollout's canary that the agent did not place
      */
-    Optional<ActualWeights> strayed(ActualWeights placed, Optional<ActualWeights> found) {
+    Optional<ActualWeights> strayed(ActualWeights placed, Reading latest) {
+        noteSilence(placed.model().value(), latest);
+        Optional<ActualWeights> found = latest.found();
         ActualWeights earlier = last.remove(placed.model());
         found.ifPresent(reading -> last.put(placed.model(), reading));
         Optional<ActualWeights> twice = found.filter(reading -> reading.equals(earlier));
@@ -107,8 +139,16 @@ final class RouterReadings {
         gone.remove(model);
     }
 
-    /** The canaries that are gone, a sentence each. */
-    Stream<String> missing() {
+    /** What is wrong with the router, a sentence each. */
+    Stream<String> troubles() {
+        List<Map.Entry<String, Silence>> unread = silent.entrySet().stream().filter(e -> e.getValue().repeated())
+                .toList();
+        String others = unread.size() > 1 ? " and " + (unread.size() - 1) + " more" : "";
+        return Stream.concat(missing(),
+                unread.stream().limit(1).map(first -> silence(first.getKey() + others, first.getValue().reason())));
+    }
+
+    private Stream<String> missing() {
         return gone.entrySet().stream().map(e -> "the router gives nobody " + e.getKey() + " " + e.getValue().version()
                 + ", which this agent placed. To send it again, restart the agent; to end its rollout: althing rollout abort "
                 + e.getValue().rollout()).sorted();

@@ -84,6 +84,19 @@ class GoneCanaryTest {
         assertThat(world.station(AP).status().troubles()).isEmpty();
     }
 
+    @Test
+    void a_router_that_ceases_to_say_what_it_serves_is_named_until_it_answers() {
+        world.under("strategy: {allAtOnce: {}}").serving();
+        world.station(AP).router.hangs(Set.of(DIGITS), () -> {});
+        world.passes(11_000);
+        assertThat(world.station(AP).status().troubles()).singleElement().asString()
+                .startsWith("the router does not say what it serves of digits");
+
+        world.station(AP).router.hangs(Set.of(), () -> {});
+        world.passes(6_000);
+        assertThat(world.station(AP).status().troubles()).isEmpty();
+    }
+
     private RolloutId switchedBack() {
         world.under("strategy: {blueGreen: {keep: 12s}}").serving();
         RolloutId id = world.rollout(V2, AP);
