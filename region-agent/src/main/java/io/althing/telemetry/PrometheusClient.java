@@ -27,8 +27,12 @@ import java.util.stream.Collectors;
 final class PrometheusClient {
     /** Proxies commonly refuse a request line above 8 KiB. */
     private static final int LONGEST_GET = 7_000;
-    /** {@code or vector(0)} also answers for a failed scrape. If its zero were taken for a restart, all earlier requests would count again. */
-    private static final Pattern STAND_IN = Pattern.compile("\\bvector\\s*\\(");
+    /**
+     * {@code or vector(0)} also answers for a failed scrape, as do VictoriaMetrics' {@code or 0} and {@code default 0}. If the zero were taken for a
+     * restart, all earlier requests would count again.
+     */
+    private static final Pattern STAND_IN = Pattern
+            .compile("(?i)\\bvector\\s*\\(|\\b(or|default)\\s+(on\\s*\\(\\s*\\)\\s*)?0");
 
     private final PrometheusSource.Settings settings;
     private final HttpClient http;

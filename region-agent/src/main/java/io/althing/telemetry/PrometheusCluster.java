@@ -20,7 +20,7 @@ public final class PrometheusCluster {
 
     /** Leaves other clusters' agents out of an expression that selects the gateway's meters; any other stays as it is. */
     static String only(String cluster, String expression) {
-        return expression.matches("althing_gateway_[^#]*}")
+        return expression.strip().matches("althing_gateway_[^#]*}")
                 ? "(" + expression + ") unless ignoring (model, version, " + PrometheusAnswer.EXPORTED_VERSION
                         + ", arm, le, " + LABEL + ") althing_agent_cluster{" + LABEL + "!=\"" + cluster + "\"}"
                 : expression;

@@ -78,11 +78,15 @@ class ScrapeTimingTest {
     }
 
     private void sumOrZero() {
+        sumOrZero("or vector(0)");
+    }
+
+    private void sumOrZero(String zero) {
         labels = "";
         var usual = PrometheusSource.Settings.ofGateway(server.address());
         source = new PrometheusSource(
-                new PrometheusSource.Settings(server.address(), "sum(" + usual.requests() + ") or vector(0)",
-                        "sum(" + usual.errors() + ") or vector(0)", usual.latency(), usual.timeout()),
+                new PrometheusSource.Settings(server.address(), "sum(" + usual.requests() + ") " + zero,
+                        "sum(" + usual.errors() + ") " + zero, usual.latency(), usual.timeout()),
                 http, InstantSource.system());
     }
 
@@ -133,9 +137,10 @@ class ScrapeTimingTest {
         assertThat(check(new Counts(3_000, 60, 2_000, 40))).isEqualTo(Counts.ofScrapes(1));
     }
 
-    @Test
-    void the_zero_that_an_expression_gives_for_a_failed_scrape_is_no_restart() {
-        sumOrZero();
+    @ParameterizedTest
+    @ValueSource(strings = {"or vector(0)", "or 0", "OR on() 0", "default 0"})
+    void the_zero_that_an_expression_gives_for_a_failed_scrape_is_no_restart(String zero) {
+        sumOrZero(zero);
         check(Counts.ofScrapes(100));
         check(new Counts(0, 0, 0, 0));
         assertThat(check(Counts.ofScrapes(102))).isEqualTo(Counts.ofScrapes(2));
@@ -147,6 +152,12 @@ class ScrapeTimingTest {
         check(new Counts(0, 0, 0, 0));
         assertThat(check(Counts.ofScrapes(100))).isEqualTo(Counts.ofScrapes(0));
         assertThat(check(Counts.ofScrapes(101))).isEqualTo(Counts.ofScrapes(1));
+    }
+
+    @Test
+    void an_expression_in_a_yaml_block_leaves_other_clusters_out() {
+        assertThat(PrometheusCluster.only("town", "althing_gateway_requests_total{arm=\"$arm\"}\n"))
+                .endsWith("althing_agent_cluster{althing_cluster!=\"town\"}");
     }
 
     @Test
