@@ -16,6 +16,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -73,7 +74,7 @@ final class TlsMaterial {
             X509ExtendedTrustManager trust = trust(authorities);
             trust.checkServerTrusted(chain, TLS_1_3);
             trust.checkClientTrusted(chain, TLS_1_3);
-            return new TlsMaterial(identity, active(leaf, authorities), OwnCertificate.keys(chain, key), trust);
+            return new TlsMaterial(identity, active(chain, authorities), OwnCertificate.keys(chain, key), trust);
         } catch (CertificateException e) {
             throw new IOException("certificate " + files.certificate() + (expired(e)
                     ? " has expired; issue a new one"
@@ -87,11 +88,17 @@ final class TlsMaterial {
         }
     }
 
-    private static ActiveCertificates active(X509Certificate leaf, List<X509Certificate> authorities) {
+    private static ActiveCertificates active(X509Certificate[] chain, List<X509Certificate> authorities) {
         Instant first = authorities.stream().map(a -> a.getNotAfter().toInstant()).min(Comparator.naturalOrder())
                 .orElseThrow();
-        return new ActiveCertificates(leaf.getSerialNumber().toString(16), leaf.getNotAfter().toInstant(),
-                authorities.size(), first);
+        return new ActiveCertificates(chain[0].getSerialNumber().toString(16), end(chain), authorities.size(), first);
+    }
+
+    /** The chain has passed its check, so it does not need an intermediate certificate that has ended already. */
+    private static Instant end(X509Certificate[] chain) {
+        Instant now = InstantSource.system().instant();
+        return Arrays.stream(chain).map(certificate -> certificate.getNotAfter().toInstant()).filter(now::isBefore)
+                .min(Comparator.naturalOrder()).orElse(now);
     }
 
     /** Whether the failure is, at its root, that a certificate's time is over. */
