@@ -175,7 +175,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, webhook: chat}
             exp_annotations:
-              summary: The receiver of webhook chat has taken nothing for 11m 0s
+              summary: The receiver of webhook chat is behind by 11m 0s
               runbook: "deploy/monitoring/README.md#althingwebhookbehind"
   - interval: 1m
     input_series:
@@ -247,3 +247,43 @@ tests:
             exp_annotations:
               summary: A rollback is not confirmed, or its users are not known to have recovered
               runbook: "deploy/monitoring/README.md#althingrolloutneedsperson"
+  - name: an authority that ends before the certificates of its nodes is told once
+    interval: 1h
+    input_series:
+      - {series: 'althing_certificate_authority_expiry_timestamp_seconds{instance="a", job="althing-node"}', values: '2595600x2'}
+      - {series: 'althing_certificate_authority_expiry_timestamp_seconds{instance="b", job="althing-node"}', values: '2595600x2'}
+    alert_rule_test:
+      - {eval_time: 0h, alertname: AlthingAuthorityEnds, exp_alerts: []}
+      - eval_time: 2h
+        alertname: AlthingAuthorityEnds
+        exp_alerts:
+          - exp_labels: {severity: warning, job: althing-node}
+            exp_annotations:
+              summary: An authority that the nodes trust ends within 30 days, or has ended
+              runbook: "deploy/monitoring/README.md#althingauthorityends"
+  - name: certificate files that stay unfit, and ones that are copied one by one
+    interval: 1m
+    input_series:
+      - {series: 'althing_certificate_unfit{instance="a"}', values: '1x6'}
+      - {series: 'althing_certificate_unfit{instance="b"}', values: '0x3 1x2'}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: AlthingCertificateUnfit
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: a cannot use its certificate files, and would not start with them
+              runbook: "deploy/monitoring/README.md#althingcertificateunfit"
+  - name: an agent whose disk takes no journal entry, and one that is scraped while it writes
+    interval: 15s
+    input_series:
+      - {series: 'althing_journal_unwritten{instance="a"}', values: '0 1 2x6'}
+      - {series: 'althing_journal_unwritten{instance="b"}', values: '0x7 1'}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: AlthingJournalUnwritten
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations:
+              summary: The agent at a cannot write to its disk
+              runbook: "deploy/monitoring/README.md#althingjournalunwritten"

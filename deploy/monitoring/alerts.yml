@@ -81,6 +81,13 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.instance }} is nearly full"
           runbook: "deploy/monitoring/README.md#althingdisknearlyfull"
+      - alert: AlthingJournalUnwritten
+        expr: althing_journal_unwritten > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The agent at {{ $labels.instance }} cannot write to its disk"
+          runbook: "deploy/monitoring/README.md#althingjournalunwritten"
       - alert: AlthingRegionOnHold
         expr: max by (job, name) (althing_region_on_hold) > 0
         for: 5m
@@ -101,6 +108,19 @@ groups:
         annotations:
           summary: "The certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}"
           runbook: "deploy/monitoring/README.md#althingcertificateends"
+      - alert: AlthingAuthorityEnds
+        expr: min by (job) (althing_certificate_authority_expiry_timestamp_seconds) - time() < 30 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: An authority that the nodes trust ends within 30 days, or has ended
+          runbook: "deploy/monitoring/README.md#althingauthorityends"
+      - alert: AlthingCertificateUnfit
+        expr: althing_certificate_unfit == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot use its certificate files, and would not start with them"
+          runbook: "deploy/monitoring/README.md#althingcertificateunfit"
       - alert: AlthingAuditLogNotCosigned
         expr: althing_checkpoint_quorum == 0
         for: 10m
@@ -118,5 +138,5 @@ groups:
         expr: max by (job, webhook) (althing_webhook_behind_seconds) > 600
         labels: {severity: warning}
         annotations:
-          summary: "The receiver of webhook {{ $labels.webhook }} has taken nothing for {{ $value | humanizeDuration }}"
+          summary: "The receiver of webhook {{ $labels.webhook }} is behind by {{ $value | humanizeDuration }}"
           runbook: "deploy/monitoring/README.md#althingwebhookbehind"
