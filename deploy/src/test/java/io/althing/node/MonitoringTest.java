@@ -44,6 +44,13 @@ class MonitoringTest {
         promtool("check", "rules", Files.writeString(directory.resolve("rules.yml"), rules).toString());
     }
 
+    @Test
+    void no_figure_takes_the_default_colours_of_grafana_which_turn_red_at_80() throws Exception {
+        JsonNode panels = JsonNodes.mapper().readTree(RULES.resolve("grafana/cluster.json").toFile()).path("panels");
+        assertThat(panels).filteredOn(panel -> panel.path("type").asText().equals("stat")).isNotEmpty()
+                .allSatisfy(panel -> assertThat(panel.at("/fieldConfig/defaults/thresholds/steps")).isNotEmpty());
+    }
+
     private static void promtool(String... arguments) throws Exception {
         List<String> command = new ArrayList<>(List.of(PROMTOOL.toString()));
         command.addAll(List.of(arguments));
