@@ -11,7 +11,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * An authority and node certificates for a cluster on one machine: made at the first start, renewed at a start shortly before they end.
+ * An authority and node certificates for a cluster on one machine: made at the first start, renewed at a start shortly before they end,
+ * or if the authority is lost.
  *
  * @param authority where the authority lives
  */
@@ -20,13 +21,14 @@ record DevelopmentCertificates(Path authority) {
 
     void prepare(String clusterId, ClusterFiles files) throws IOException {
         var sources = CertificateAuthority.Sources.system();
+        boolean newAuthority = !CertificateAuthority.canBeOpened(authority);
         CertificateAuthority issuer = CertificateAuthority.exists(authority)
                 ? CertificateAuthority.open(authority, sources)
                 : CertificateAuthority.create(authority, clusterId, CertificateAuthority.AUTHORITY_LIFE, sources);
         Instant soon = sources.clock().instant().plus(ENDS_SOON);
         for (Region region : files.ports().regions()) {
             NodeDirectory node = files.certificate(region);
-            if (!Files.exists(node.files().certificate())
+            if (newAuthority || !Files.exists(node.files().certificate())
                     || node.certificate().getNotAfter().toInstant().isBefore(soon)) {
                 issuer.issue(new NodeId(ClusterFiles.node(region)), region, CertificateAuthority.NODE_LIFE, node);
             }

@@ -2,6 +2,7 @@ package io.althing.local;
 
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
+import io.althing.client.ApiResponse;
 import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import io.althing.client.Tokens;
@@ -66,6 +67,7 @@ public final class LocalCluster implements AutoCloseable {
     private final RegionLinks links;
     private final RelayControl control;
     private final Await await;
+    private final Consumer<String> tell;
     private final Processes processes = new Processes();
     private final HttpClient http;
     private final Map<Region, Running> nodes = new ConcurrentSkipListMap<>();
@@ -76,6 +78,7 @@ public final class LocalCluster implements AutoCloseable {
             throws IOException {
         this.lock = lock;
         this.await = new Await(this::work, tell);
+        this.tell = tell;
         this.clusterId = clusterId;
         this.files = files;
         this.http = Http.client(CONNECTING, files.endpointsOf(clusterId).tls());
@@ -102,7 +105,7 @@ public final class LocalCluster implements AutoCloseable {
     /**
      * Writes the files and starts the relays; no process yet.
      *
-     * @param tell hears what is waited for when it takes long
+     * @param tell hears what is waited for when it takes long, and of nodes that were removed
      * @throws UserError if ports are taken, naming them, or another cluster runs on the files; nothing was started then
      */
     public static LocalCluster prepare(String clusterId, ClusterFiles files, Path policies, Consumer<String> tell) {
@@ -229,19 +232,31 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Returns when every region's node answers, with or without a leader. */
     public void awaitNodes(Duration patience) throws InterruptedException {
-        awaitNodes("to answer", "/healthz", patience);
-    }
-
-    /** Returns when every region's node is ready and knows a leader. */
-    public void awaitReady(Duration patience) throws InterruptedException {
-        awaitNodes("to be ready", "/readyz", patience);
-    }
-
-    private void awaitNodes(String what, String path, Duration patience) throws InterruptedException {
         for (Region region : regions()) {
             ApiClient client = client("").only(region.value());
-            until("the node of " + region + " " + what, patience, () -> answers(client, path));
+            until("the node of " + region + " to answer", patience, () -> answers(client, "/healthz"));
         }
+    }
+
+    /** Returns when every region's node is ready and knows a leader, or was removed from the cluster. */
+    public void awaitReady(Duration patience) throws InterruptedException {
+        ApiClient viewer = client("");
+        for (Region region : regions()) {
+            ApiClient client = viewer.only(region.value());
+            until("the node of " + region + " to be ready", patience,
+                    () -> answers(client, "/readyz") || tellsIfRemoved(viewer, region));
+        }
+    }
+
+    private boolean tellsIfRemoved(ApiClient viewer, Region region) {
+        boolean removed = files.others(region).stream()
+                .flatMap(other -> ask(viewer.only(other.value()), "/v1/cluster").stream()).map(ApiResponse::json)
+                .anyMatch(status -> status.path("leads").asBoolean()
+                        && !status.path("members").findValuesAsText("node").contains(ClusterFiles.node(region)));
+        if (removed) {
+            tell.accept("the node of " + region + " was removed from the cluster, so that region serves nothing");
+        }
+        return removed;
     }
 
     /** Returns when every gateway answers. */
@@ -294,10 +309,14 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     private static boolean answers(ApiClient client, String path) {
+        return ask(client, path).isPresent();
+    }
+
+    private static Optional<ApiResponse> ask(ApiClient client, String path) {
         try {
-            return client.send(ApiRequest.get(path).within(Duration.ofSeconds(1))).ok();
+            return Optional.of(client.send(ApiRequest.get(path).within(Duration.ofSeconds(1)))).filter(ApiResponse::ok);
         } catch (UserError e) {
-            return false;
+            return Optional.empty();
         }
     }
 

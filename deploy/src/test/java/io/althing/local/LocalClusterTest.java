@@ -11,13 +11,16 @@ import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.node.DataLock;
 import io.althing.node.ProcessExit;
+import io.althing.raft.transport.PemFiles;
 import io.althing.registry.Region;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -77,6 +80,47 @@ class LocalClusterTest {
             assertThat(wiped.exitCode(PATIENCE)).hasValue(ProcessExit.WIPED.code());
             assertThat(wiped.lastWords()).contains("under a new node id");
         }
+    }
+
+    @Test
+    void a_start_does_not_wait_for_a_node_that_was_removed() throws Exception {
+        List<String> told = new ArrayList<>();
+        try (LocalCluster cluster = LocalCluster.prepare("test", files, policies(), told::add)) {
+            cluster.startNodes();
+            cluster.awaitReady(PATIENCE);
+            ApiClient admin = cluster.client("admin").only(US.value());
+            cluster.node(EU).orElseThrow().kill();
+            cluster.await().until("eu-west-1 to be removed", PATIENCE, () -> removes(admin, "eu-west-1"));
+            cluster.startNode(EU);
+
+            cluster.awaitReady(PATIENCE);
+
+            assertThat(told).anyMatch(line -> line.contains("node of eu-west was removed"));
+        }
+    }
+
+    private static boolean removes(ApiClient admin, String node) {
+        try {
+            ApiResponse answer = admin.send(ApiRequest.delete("/v1/cluster/members/" + node).withKey("remove"));
+            return answer.ok() || answer.status() == 404;
+        } catch (UserError noLeaderYet) {
+            return false;
+        }
+    }
+
+    @Test
+    void nodes_get_new_certificates_if_the_authority_is_lost_and_keep_theirs_otherwise() throws Exception {
+        files.prepare("test", policies());
+        X509Certificate first = files.certificate(EU).certificate();
+        Files.delete(files.authority().resolve("authority.pem"));
+        files.prepare("test", policies());
+        assertThat(files.certificate(EU).certificate()).isEqualTo(first);
+
+        wipe(files.authority());
+        files.prepare("test", policies());
+
+        List<X509Certificate> trusted = PemFiles.certificates(files.authority().resolve("authorities.pem"));
+        assertThat(REGIONS).allMatch(region -> files.certificate(region).isOf(trusted));
     }
 
     @Test
