@@ -2,6 +2,7 @@ package io.althing.agent;
 
 import io.althing.registry.ModelName;
 import io.althing.serving.ActualWeights;
+import io.althing.serving.ArmOverride;
 import io.althing.serving.CanaryShare;
 import io.althing.serving.FenceStore;
 import io.althing.serving.RouteTarget;
@@ -23,6 +24,7 @@ final class FakeRouter implements TrafficRouter {
     private final Map<ModelName, FenceStore.Fence> fences = new HashMap<>();
     Set<ModelName> expected = Set.of();
     Optional<Set<ModelName>> awaited = Optional.empty();
+    List<ArmOverride> testers = List.of();
     private boolean broken;
     private boolean stuck;
     private Set<ModelName> hanging = Set.of();
@@ -55,6 +57,12 @@ final class FakeRouter implements TrafficRouter {
     @Override
     public void awaitOnly(Set<ModelName> models) {
         awaited = Optional.of(models);
+    }
+
+    @Override
+    public boolean place(ModelName model, List<ArmOverride> wanted) {
+        testers = wanted;
+        return true;
     }
 
     void breaks(boolean now) {

@@ -5,9 +5,11 @@ import static io.althing.agent.World.V1;
 import static io.althing.agent.World.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.canary.Arm;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.serving.ActualWeights;
+import io.althing.serving.ArmOverride;
 import io.althing.serving.CanaryShare;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -91,6 +93,23 @@ class GradualRollbackTest {
 
             assertThat(world.station(AP).router.history().stream().map(ActualWeights::canaryWeight)).contains(4_000,
                     3_500, 3_000);
+        }
+    }
+
+    @Test
+    void callers_who_asked_for_the_stable_version_never_get_one_on_its_way_out(@TempDir Path directory) {
+        try (World world = new World(directory)) {
+            world.minor().under("""
+                    strategy: {canary: {steps: [{setWeight: 30}, {pause: {duration: 60s}}, {setWeight: 100}]}}
+                    overrides: [{header: x-arm, value: new, arm: canary}, {header: x-arm, value: old, arm: stable}]
+                    rollback: {minor: {gradual: [25, 20, 15, 10, 0]}}""").serving();
+            FakeRouter router = world.station(AP).router;
+            RolloutId id = world.rollout(V3, AP);
+            world.until("on its way out", () -> world.part(id, AP).gradual() && world.weight(AP) == 1_500);
+            assertThat(router.testers).containsExactly(new ArmOverride("x-arm", "old", Arm.STABLE));
+            world.until("back", () -> world.serves(AP, V1));
+            world.passes(200);
+            assertThat(router.testers).isEmpty();
         }
     }
 

@@ -46,10 +46,12 @@ final class FindingPlan {
                 : tell(now, part, known.valid() ? Finding.VALID : Finding.INVALID, known.basis());
     }
 
+    /** Whoever asks for the stable version is also kept from a canary that leaves in steps. */
     private static List<AgentAction> testers(AgentPlan.Situation now, RegionView.Part part) {
+        boolean leaving = Descent.of(now, part.rollout().model()).isPresent();
         List<RegionPolicy.Tester> wanted = part.part().serves() && part.rollout().state().analysed()
                 ? part.policy().testers()
-                : List.of();
+                : part.policy().testers().stream().filter(tester -> leaving && !tester.canary()).toList();
         return now.local().testers().getOrDefault(part.rollout().model(), List.of()).equals(wanted)
                 ? List.of()
                 : List.of(new AgentAction.PlaceTesters(part.rollout().model(), wanted));
