@@ -1,5 +1,6 @@
 package io.althing.agent;
 
+import io.althing.agent.plan.AnalysisState;
 import io.althing.canary.CheckCounts;
 import io.althing.canary.ReferenceProfile;
 import io.althing.codec.RecordJson;
@@ -43,6 +44,14 @@ final class Outlook {
     private Optional<Blob> remembered = Optional.empty();
     private volatile AgentStatus.Outlook shown = new AgentStatus.Outlook(Optional.empty(),
             new CheckForest.Rank(0, 1, 0), Optional.empty());
+    /** How many checks there were, how many up to the last that has ended here, and how many up to the last that changed the standing. */
+    private long checks;
+    private volatile long ended;
+    private long awaited;
+    private Optional<Standing> standing = Optional.empty();
+
+    /** What decides whether a step may pass. */
+    private record Standing(int step, boolean enoughUsers, boolean sound, boolean proven) {}
 
     Outlook(RolloutAnalysis.Matter matter, Foresight foresight, Executor beside) {
         this.matter = matter;
@@ -58,6 +67,7 @@ final class Outlook {
      * @param profile what the model was trained on; asked for once, when there is something to compare
      */
     void check(Trace trace, List<Sighting> requests, Supplier<Optional<ReferenceProfile>> profile, Instant at) {
+        long number = ++checks;
         if (!looking.compareAndSet(false, true)) {
             return;
         }
@@ -72,9 +82,26 @@ final class Outlook {
             } catch (RuntimeException | Error e) {
                 LOG.warn("no outlook on rollout {} from this check: {}", matter.rollout(), e.toString());
             } finally {
+                ended = number;
                 looking.set(false);
             }
         });
+    }
+
+    /** What the analysis knows by the last check. */
+    void found(AnalysisState state) {
+        var now = Optional.of(new Standing(state.step(),
+                Math.min(state.stepCanary(), state.stepStable()) >= matter.policy().analysis().minSampleSize(),
+                state.finding().sound(), state.finding() == AnalysisState.Finding.PROMOTE));
+        if (!now.equals(standing)) {
+            standing = now;
+            awaited = checks;
+        }
+    }
+
+    /** Whether it lacks the check by which the step may pass. Later ones are not waited for: with a short interval one is always at work. */
+    boolean behind() {
+        return ended < awaited;
     }
 
     private void show(Trace trace) {

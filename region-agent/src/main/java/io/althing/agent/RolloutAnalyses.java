@@ -77,11 +77,16 @@ final class RolloutAnalyses {
     }
 
     Map<RolloutId, AnalysisState> states() {
-        return analyses.values().stream()
-                .map(analysis -> analysis.state(analysis.matter().policy().signals().isEmpty()
-                        ? Map.of()
-                        : Signals.of(analysis, outlook(analysis).shown())))
-                .collect(Collectors.toMap(AnalysisState::rollout, j -> j));
+        return analyses.values().stream().map(this::state).collect(Collectors.toMap(AnalysisState::rollout, j -> j));
+    }
+
+    private AnalysisState state(RolloutAnalysis analysis) {
+        if (analysis.matter().policy().signals().isEmpty()) {
+            return analysis.state();
+        }
+        // asked first: the outlook may catch up between the two questions
+        boolean behind = outlook(analysis).behind();
+        return analysis.state(Signals.of(analysis, outlook(analysis).shown()), behind);
     }
 
     Optional<RolloutAnalysis> find(RolloutId rollout) {
@@ -236,6 +241,7 @@ final class RolloutAnalyses {
             remember(analysis);
             outlook(analysis).check(analysis.trace(), observations.sightings(model, analysis.matter().rollout()),
                     () -> actual.canary().flatMap(share -> host.profile(model, share.version())), now.wall());
+            outlook(analysis).found(analysis.state());
         } catch (UncheckedIOException e) {
             LOG.warn("the metrics of rollout {} cannot be read now ({}); the next check includes them",
                     analysis.matter().rollout(), e.getMessage());

@@ -306,11 +306,11 @@ final class RolloutAnalysis {
     }
 
     AnalysisState state() {
-        return state(Map.of());
+        return state(Map.of(), false);
     }
 
     /** @param signals what else hints at harm, and why */
-    AnalysisState state(Map<Finding, String> signals) {
+    AnalysisState state(Map<Finding, String> signals, boolean signalsDue) {
         AnalysisState.Finding found = finding(false);
         Optional<Check.Totals> ofStep = last.filter(check -> current).map(Check::totals);
         return new AnalysisState(matter.model(), matter.rollout(), step, weight, time.since(), evidence, found,
@@ -326,7 +326,7 @@ final class RolloutAnalysis {
                 last.filter(check -> check.verdict() instanceof Verdict.Rollback back && !back.critical()).isPresent(),
                 MetricWords.figures(hindrances.lostFigures(), metrics(), mirrored),
                 !entered() || explored().isPresent() ? chosen : weight,
-                signals, finding(true),
+                signals, signalsDue, finding(true),
                 lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.visitors());
     }
 

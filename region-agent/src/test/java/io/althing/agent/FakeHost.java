@@ -24,6 +24,9 @@ final class FakeHost implements VersionHost {
     boolean upstream;
     /** Versions about which that server says nothing until {@link #answer}. */
     final Set<VersionId> slow = new HashSet<>();
+    /** Whether background tasks wait for {@link #catchUp}. */
+    boolean busy;
+    private final List<Runnable> waiting = new ArrayList<>();
     private final CompletableFuture<Void> answered = new CompletableFuture<>();
     private final List<CompletableFuture<Void>> tasks = new ArrayList<>();
     private volatile CompletableFuture<Void> waits = new CompletableFuture<>();
@@ -68,6 +71,10 @@ final class FakeHost implements VersionHost {
 
     /** Runs an agent's background task until it ends, or waits for a slow version. */
     void run(Runnable task) {
+        if (busy) {
+            waiting.add(task);
+            return;
+        }
         if (slow.isEmpty()) {
             task.run();
             return;
@@ -75,6 +82,13 @@ final class FakeHost implements VersionHost {
         waits = new CompletableFuture<>();
         tasks.add(CompletableFuture.runAsync(task, Thread::startVirtualThread));
         CompletableFuture.anyOf(waits, tasks.getLast()).join();
+    }
+
+    /** Runs the tasks that have waited so far. */
+    void catchUp() {
+        List<Runnable> due = List.copyOf(waiting);
+        waiting.clear();
+        due.forEach(Runnable::run);
     }
 
     /** The server answers what it was asked, and is slow no more. */

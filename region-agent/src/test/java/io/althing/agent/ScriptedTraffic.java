@@ -7,8 +7,10 @@ import io.althing.serving.ActualWeights;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.LabelCounts;
+import io.althing.telemetry.Sighting;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +32,8 @@ final class ScriptedTraffic implements Observations {
     final Set<VersionId> silent = new HashSet<>();
     /** Versions that answer every request with an error. */
     final Set<VersionId> failing = new HashSet<>();
+    /** What the next check sees of single requests. */
+    final List<Sighting> seen = new ArrayList<>();
     private final Map<String, Double> carried = new HashMap<>();
     private final Map<String, Queue<Due>> labels = new HashMap<>();
     private long window;
@@ -56,6 +60,13 @@ final class ScriptedTraffic implements Observations {
         double share = now.canaryWeight() / 10_000.0;
         return new ArmWindows(window("stable", requests * (1 - share), now.stable().orElseThrow()),
                 window("canary", requests * share, now.canary().orElseThrow().version()));
+    }
+
+    @Override
+    public List<Sighting> sightings(ModelName model, RolloutId rollout) {
+        List<Sighting> taken = List.copyOf(seen);
+        seen.clear();
+        return taken;
     }
 
     @Override

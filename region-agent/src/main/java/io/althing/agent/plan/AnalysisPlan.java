@@ -70,7 +70,8 @@ final class AnalysisPlan {
         boolean seen = let || convinces(part, state);
         RegionEvidence evidence = now.team().after(part.part().lastCheck(), state.evidence());
         boolean later = evidence.check() > part.part().lastCheck();
-        if (!news || !sound || !seen || !later || !paused(now, part, state) || now.held(part.rollout())) {
+        if (!news || !sound || !seen || !later || !paused(now, part, state) || now.held(part.rollout())
+                || FindingPlan.untold(part, state)) {
             return List.of();
         }
         return report(now, part, part.part().step(), evidence, promotable, state.figures());
@@ -177,6 +178,7 @@ final class AnalysisPlan {
     /** The version has all traffic and was compared with the one before for as long as the policy wants. */
     private static List<AgentAction> monitored(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
         boolean over = monitoringMayEnd(now, part) && state.finding() != AnalysisState.Finding.ROLLBACK
+                && !FindingPlan.untold(part, state)
                 && (!comparing(part) || watched(now, state) >= monitoringMillis(part));
         long check = Math.max(state.evidence().check(), part.part().lastCheck() + 1);
         return over

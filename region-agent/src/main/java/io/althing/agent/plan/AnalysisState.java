@@ -20,6 +20,7 @@ import java.util.Map;
  * @param figures what each metric shows, for people
  * @param chosen the weight the canary should have, where the agent chooses it; else that of the step
  * @param signals what else hints at harm, and why
+ * @param signalsDue whether the signals have yet to be worked out for the check that made the step look as it does
  * @param early what the last verdict would be if the policy gave the analysis more time
  * @param lasted how long the analysis of the rollout had taken at its last check
  * @param stepLasted how much of the analysis' time this step has had since the agent started
@@ -29,8 +30,9 @@ import java.util.Map;
  */
 public record AnalysisState(ModelName model, RolloutId rollout, int step, int weightBasisPoints, long since,
         RegionEvidence evidence, Finding finding, String words, long stepCanary, long stepStable,
-        boolean minor, String figures, int chosen, Map<io.althing.registry.Finding, String> signals, Finding early,
-        Duration lasted, Duration stepLasted, Duration watchedEarlier, Duration unseen, Visitors visitors) {
+        boolean minor, String figures, int chosen, Map<io.althing.registry.Finding, String> signals, boolean signalsDue,
+        Finding early, Duration lasted, Duration stepLasted, Duration watchedEarlier, Duration unseen,
+        Visitors visitors) {
     /** Characters; an audit entry repeats a region's reason several times. */
     private static final int LONGEST_BASIS = 1_000;
 
@@ -38,8 +40,8 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
     public AnalysisState(ModelName model, RolloutId rollout, int step, int weightBasisPoints, long since,
             RegionEvidence evidence, Finding finding, String words, long stepCanary, long stepStable) {
         this(model, rollout, step, weightBasisPoints, since, evidence, finding, words, stepCanary, stepStable, false,
-                "", weightBasisPoints, Map.of(), finding, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO,
-                Visitors.UNKNOWN);
+                "", weightBasisPoints, Map.of(), false, finding, Duration.ZERO, Duration.ZERO, Duration.ZERO,
+                Duration.ZERO, Visitors.UNKNOWN);
     }
 
     /** Whether any metric has evidence of a user, in whichever step. */
@@ -67,8 +69,8 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
     /** The same with more time. */
     AnalysisState extended() {
         return new AnalysisState(model, rollout, step, weightBasisPoints, since, evidence, early, words, stepCanary,
-                stepStable, minor, figures, chosen, signals, early, lasted, stepLasted, watchedEarlier, unseen,
-                visitors);
+                stepStable, minor, figures, chosen, signals, signalsDue, early, lasted, stepLasted, watchedEarlier,
+                unseen, visitors);
     }
 
     /** Only an agent whose gateway splits the traffic knows that there were none. */
@@ -85,7 +87,7 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
         DOUBTFUL;
 
         /** Whether a step may pass by it. */
-        boolean sound() {
+        public boolean sound() {
             return switch (this) {
                 case PROMOTE, CONTINUE, INCONCLUSIVE, NO_DATA -> true;
                 case ROLLBACK, INVALID, NONE, PARTIAL, DOUBTFUL -> false;

@@ -10,7 +10,9 @@ import io.althing.registry.Texts;
 import io.althing.registry.rules.RegionView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Trying a version before it gets traffic, placing testers, and telling of signals that the policy has a reaction to. */
 final class FindingPlan {
@@ -24,12 +26,21 @@ final class FindingPlan {
             actions.addAll(testers(now, part));
             Optional.ofNullable(now.local().analyses().get(part.rollout().id()))
                     .filter(state -> part.part().compares() && part.rollout().state().analysed())
-                    .ifPresent(state -> state.signals().entrySet().stream()
-                            .filter(signal -> part.policy().signals().stream()
-                                    .anyMatch(rule -> rule.signal() == signal.getKey()))
+                    .ifPresent(state -> signals(part, state)
                             .forEach(signal -> actions.addAll(tell(now, part, signal.getKey(), signal.getValue()))));
             return actions;
         });
+    }
+
+    private static Stream<Map.Entry<Finding, String>> signals(RegionView.Part part, AnalysisState state) {
+        return state.signals().entrySet().stream()
+                .filter(signal -> part.policy().signals().stream().anyMatch(rule -> rule.signal() == signal.getKey()));
+    }
+
+    /** Whether the registry may have yet to hear of a signal. It hears none once the region has promoted. */
+    static boolean untold(RegionView.Part part, AnalysisState state) {
+        return state.signalsDue()
+                || signals(part, state).anyMatch(signal -> !part.part().findings().contains(signal.getKey()));
     }
 
     private static List<AgentAction> rehearse(AgentPlan.Situation now, RegionView.Part part) {

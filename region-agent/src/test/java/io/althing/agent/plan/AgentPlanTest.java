@@ -152,7 +152,7 @@ class AgentPlanTest {
         judges(AnalysisState.Finding.INCONCLUSIVE, 1, 100);
         state.computeIfPresent(ROLLOUT, (id, s) -> new AnalysisState(s.model(), id, s.step(), s.weightBasisPoints(),
                 s.since(), s.evidence(), s.finding(), s.words(), s.stepCanary(), s.stepStable(), s.minor(),
-                "accuracy -4 points", s.chosen(), s.signals(), AnalysisState.Finding.CONTINUE,
+                "accuracy -4 points", s.chosen(), s.signals(), false, AnalysisState.Finding.CONTINUE,
                 Duration.ofMillis((long) (times * POLICY.analysis().maxDurationMillis())), Duration.ofSeconds(1),
                 Duration.ZERO, Duration.ZERO, AnalysisState.Visitors.UNKNOWN));
     }

@@ -1,0 +1,100 @@
+package io.althing.agent;
+
+import static io.althing.agent.World.AP;
+import static io.althing.agent.World.V2;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.canary.Arm;
+import io.althing.registry.Finding;
+import io.althing.registry.RegionRollout;
+import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
+import io.althing.serving.Measures;
+import io.althing.telemetry.Sighting;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class SignalBeforeStepTest {
+    private static final String NO_PAUSE = "strategy: {canary: {steps: [{setWeight: 50}, {setWeight: 100}]}}";
+
+    private final World world;
+
+    SignalBeforeStepTest(@TempDir Path directory) {
+        world = new World(directory);
+    }
+
+    @AfterEach
+    void close() {
+        world.close();
+    }
+
+    private RolloutId atHalf(String strategy) {
+        world.under(strategy + "\nsignals: {drift: pause}");
+        world.serving();
+        RolloutId id = world.rollout(V2);
+        world.until("at 50 %", () -> world.weight(AP) == 5_000);
+        world.passes(200);
+        versionsAnswerDifferently("first");
+        world.until("a first check, which shows where to look", world.station(AP).traffic.seen::isEmpty);
+        return id;
+    }
+
+    private void versionsAnswerDifferently(String users) {
+        for (int user = 0; user < 1_000; user++) {
+            Arm arm = user % 2 == 0 ? Arm.CANARY : Arm.STABLE;
+            var sight = new Measures.Sight("x", new double[0], OptionalDouble.empty());
+            world.station(AP).traffic.seen.add(new Sighting(users + user, arm, sight, Optional.of(arm.name())));
+        }
+    }
+
+    @Test
+    void a_step_without_a_pause_does_not_pass_at_the_check_that_shows_drift() {
+        RolloutId id = atHalf(NO_PAUSE);
+        FakeHost host = world.station(AP).host;
+        host.busy = true;
+        versionsAnswerDifferently("next");
+        world.passes(10_000);
+        host.catchUp();
+        world.passes(1_000);
+
+        assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);
+        assertThat(world.weight(AP)).isEqualTo(5_000);
+        host.busy = false;
+        host.catchUp();
+        world.resume(id);
+        world.until("promoted", () -> world.serves(AP, V2));
+    }
+
+    @Test
+    void a_step_passes_although_the_search_for_drift_never_rests() {
+        atHalf(NO_PAUSE);
+        FakeHost host = world.station(AP).host;
+        host.busy = true;
+
+        world.until("promoted", () -> {
+            world.passes(900);
+            host.catchUp();
+            return world.serves(AP, V2);
+        });
+    }
+
+    @Test
+    void drift_that_shows_while_the_rollout_is_paused_is_asked_about_before_the_monitoring_ends() {
+        RolloutId id = atHalf("strategy: {allAtOnce: {}}\nmonitoring: {holdback: 50, duration: 5s}");
+        world.pause(id);
+        versionsAnswerDifferently("next");
+        world.passes(10_000);
+        world.resume(id);
+        world.passes(1_000);
+
+        assertThat(world.part(id, AP).findings()).contains(Finding.DRIFT);
+        assertThat(world.part(id, AP).phase()).isEqualTo(RegionRollout.Phase.MONITORING);
+    }
+}
