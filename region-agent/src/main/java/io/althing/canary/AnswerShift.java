@@ -33,11 +33,21 @@ public final class AnswerShift {
 
     /** Takes in the answers of one check. */
     public void check(List<Answer> answers) {
+        if (learned == LEARNED) {
+            bet(answers);
+            return;
+        }
         answers.stream().filter(answer -> answer.arm() == Arm.STABLE).limit(LEARNED - learned).forEach(this::learn);
         if (learned == LEARNED) {
-            check(bySide, answers, unit -> 0.5);
-            check(byLot, answers, unit -> ((LongSet.hash(unit) >>> 11) + 1) * 0x1p-53);
+            // the first answers only show where to bet, and a step may pass by this very check
+            bet(answers.stream().filter(answer -> (LongSet.hash(answer.unit()) & 1) == 0).toList());
+            bet(answers.stream().filter(answer -> (LongSet.hash(answer.unit()) & 1) == 1).toList());
         }
+    }
+
+    private void bet(List<Answer> answers) {
+        check(bySide, answers, unit -> 0.5);
+        check(byLot, answers, unit -> ((LongSet.hash(unit) >>> 11) + 1) * 0x1p-53);
     }
 
     private void learn(Answer answer) {

@@ -40,17 +40,14 @@ class SignalBeforeStepTest {
         world.serving();
         RolloutId id = world.rollout(V2);
         world.until("at 50 %", () -> world.weight(AP) == 5_000);
-        world.passes(200);
-        versionsAnswerDifferently("first");
-        world.until("a first check, which shows where to look", world.station(AP).traffic.seen::isEmpty);
         return id;
     }
 
-    private void versionsAnswerDifferently(String users) {
+    private void versionsAnswerDifferently() {
         for (int user = 0; user < 1_000; user++) {
             Arm arm = user % 2 == 0 ? Arm.CANARY : Arm.STABLE;
             var sight = new Measures.Sight("x", new double[0], OptionalDouble.empty());
-            world.station(AP).traffic.seen.add(new Sighting(users + user, arm, sight, Optional.of(arm.name())));
+            world.station(AP).traffic.seen.add(new Sighting("u" + user, arm, sight, Optional.of(arm.name())));
         }
     }
 
@@ -59,7 +56,7 @@ class SignalBeforeStepTest {
         RolloutId id = atHalf(NO_PAUSE);
         FakeHost host = world.station(AP).host;
         host.busy = true;
-        versionsAnswerDifferently("next");
+        versionsAnswerDifferently();
         world.passes(10_000);
         host.catchUp();
         world.passes(1_000);
@@ -89,7 +86,7 @@ class SignalBeforeStepTest {
     void drift_that_shows_while_the_rollout_is_paused_is_asked_about_before_the_monitoring_ends() {
         RolloutId id = atHalf("strategy: {allAtOnce: {}}\nmonitoring: {holdback: 50, duration: 5s}");
         world.pause(id);
-        versionsAnswerDifferently("next");
+        versionsAnswerDifferently();
         world.passes(10_000);
         world.resume(id);
         world.passes(1_000);

@@ -39,6 +39,13 @@ class AnswerShiftTest {
     }
 
     @Test
+    void a_plain_shift_shows_at_the_first_check_since_a_step_may_pass_by_that_one() {
+        check(500, flags(0.1), 500, flags(0.9));
+
+        assertThat(shift.peak()).isGreaterThan(ALARM);
+    }
+
+    @Test
     void a_class_that_is_a_little_more_frequent_is_no_shift() {
         assertThat(shifted(flags(0.3), flags(0.4))).isFalse();
     }
