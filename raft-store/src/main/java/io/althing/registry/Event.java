@@ -179,7 +179,9 @@ public sealed interface Event {
         /** Pauses take twice as long. */
         SLOWED,
         /** The region may go on without further evidence. */
-        LET_GO
+        LET_GO,
+        /** The region has to pass its step again, and to report the finding again once the rollout goes on. */
+        POSTPONED
     }
 
     /**

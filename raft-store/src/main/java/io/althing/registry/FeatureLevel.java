@@ -107,7 +107,10 @@ public final class FeatureLevel {
      */
     public static final int GATES = 15;
 
-    private static final int OF_BUILD = Math.max(GATES, CommandRules.newest(Command.class));
+    /** From this level on, a signal that asks a person takes back a passed step while the rollout is paused. */
+    public static final int SIGNALS = 16;
+
+    private static final int OF_BUILD = Math.max(SIGNALS, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

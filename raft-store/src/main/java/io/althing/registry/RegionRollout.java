@@ -102,6 +102,18 @@ public record RegionRollout(RolloutId rollout, Region region, Phase phase, Optio
                 validated, findings, slow, gradual, recovery, why, index);
     }
 
+    /** Whether only the registry's gates stand between the region and its next step. */
+    public boolean stepPassed() {
+        return phase == Phase.CANARY && passed >= step;
+    }
+
+    /** The region has to pass its step again. */
+    public RegionRollout unpassed(long index) {
+        return new RegionRollout(rollout, region, phase, previous, step, weightBasisPoints, stepSince, step - 1, lifted,
+                outside, outsideUntil, promotable, lastCheck, policy, validated, findings, slow, gradual, recovery, why,
+                index);
+    }
+
     public RegionRollout lifted(int liftedStep, long index) {
         return new RegionRollout(rollout, region, phase, previous, step, weightBasisPoints, stepSince, passed,
                 Math.max(lifted, liftedStep), outside, outsideUntil, promotable, lastCheck, policy, validated, findings,

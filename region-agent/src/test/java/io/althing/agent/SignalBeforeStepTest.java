@@ -70,6 +70,24 @@ class SignalBeforeStepTest {
     }
 
     @Test
+    void drift_that_shows_while_a_passed_step_is_paused_is_asked_about_before_the_next_step() {
+        RolloutId id = atHalf("strategy: {canary: {steps: [{setWeight: 50}, {pause: {}}, {setWeight: 100}]}}");
+        world.until("a person decides", () -> world.part(id, AP).promotable());
+        world.pause(id);
+        versionsAnswerDifferently();
+        world.passes(10_000);
+        world.promote(id);
+        world.resume(id);
+        world.passes(5_000);
+
+        assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);
+        assertThat(world.part(id, AP).findings()).contains(Finding.DRIFT);
+        assertThat(world.weight(AP)).isEqualTo(5_000);
+        world.resume(id);
+        world.until("promoted", () -> world.serves(AP, V2));
+    }
+
+    @Test
     void a_step_passes_although_the_search_for_drift_never_rests() {
         atHalf(NO_PAUSE);
         FakeHost host = world.station(AP).host;

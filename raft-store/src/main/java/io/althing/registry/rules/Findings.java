@@ -122,11 +122,19 @@ final class Findings {
         return switch (reaction) {
             case NOTIFY -> found(asked, command, Event.FindingEffect.NONE).accepted();
             case SLOW -> found(asked, command, Event.FindingEffect.SLOWED).accepted();
-            case PAUSE -> pause(asked, place, command, Event.FindingEffect.NONE,
-                    what + "; an operator decides: althing rollout resume " + place.rollout().id()
-                            + ", or althing rollout abort " + place.rollout().id());
+            case PAUSE -> postponed(asked, place)
+                    ? found(asked, command, Event.FindingEffect.POSTPONED).accepted()
+                    : pause(asked, place, command, Event.FindingEffect.NONE,
+                            what + "; an operator decides: althing rollout resume " + place.rollout().id()
+                                    + ", or althing rollout abort " + place.rollout().id());
             case VOTE -> vote(asked, place, command);
         };
+    }
+
+    /** Whether the region would take its next step as soon as the rollout goes on, before it could ask. */
+    private static boolean postponed(DecisionContext asked, RolloutSteps.Place place) {
+        return asked.follows(FeatureLevel.SIGNALS) && place.rollout().state() == Rollout.State.PAUSED
+                && place.part().stepPassed();
     }
 
     /**

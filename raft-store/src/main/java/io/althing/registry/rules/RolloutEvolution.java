@@ -172,12 +172,15 @@ final class RolloutEvolution {
     }
 
     static void found(Draft draft, Event.FindingReported e, Applied at) {
-        part(draft, e.rollout(), e.region(), p -> p.found(e.finding(), at.index()));
+        if (e.effect() != Event.FindingEffect.POSTPONED) {
+            part(draft, e.rollout(), e.region(), p -> p.found(e.finding(), at.index()));
+        }
         part(draft, e.rollout(), e.region(), p -> switch (e.effect()) {
             case NONE -> p;
             case VALIDATED -> p.validated(at.index());
             case SLOWED -> p.slowed(at.index());
             case LET_GO -> p.passed(p.step(), true, p.lastCheck(), at.index());
+            case POSTPONED -> p.unpassed(at.index());
         });
         if (e.finding() == Finding.INVALID) {
             draft.get(Table.ROLLOUTS, e.rollout().value())

@@ -79,10 +79,17 @@ final class FindingPlan {
         };
     }
 
-    /** Tells the registry what was found until it knows. A paused rollout refuses a question to a person, and each refusal is an audit entry. */
+    /** A paused rollout refuses a question to a person, and each refusal is an audit entry. It does take a signal against a step that has passed. */
+    private static boolean refused(RegionView.Part part, Finding finding) {
+        boolean signal = part.policy().signals().stream().anyMatch(rule -> rule.signal() == finding);
+        return part.rollout().state() == Rollout.State.PAUSED && asksPerson(part.policy(), finding)
+                && !(signal && part.part().stepPassed());
+    }
+
+    /** Tells the registry what was found until it knows. */
     static List<AgentAction> tell(AgentPlan.Situation now, RegionView.Part part, Finding finding, String basis) {
         if ((part.part().findings().contains(finding) && !part.again().equals(Optional.of(finding)))
-                || (part.rollout().state() == Rollout.State.PAUSED && asksPerson(part.policy(), finding))) {
+                || refused(part, finding)) {
             return List.of();
         }
         String words = Texts.beginning(basis, MOST_WORDS);
