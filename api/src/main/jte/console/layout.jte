@@ -27,7 +27,7 @@
 @endif
 <main id="content" tabindex="-1">
 @if(frame.silent().isPresent())
-<p class="band" role="alert">This region has not heard the others for ${Words.duration(frame.silent().get())}. What you see may be old, and changes have to wait.</p>
+<p class="band" role="alert">This region has not heard the others for ${Words.duration(frame.silent().get())}. What you see may be old. For a rollback or another change, open the console of another region.</p>
 @endif
 ${content}
 </main>

@@ -170,28 +170,46 @@ async function send() {
   const answer = await fetch(post, {
     method: 'POST', headers: {'Content-Type': 'application/json', 'X-Requested-With': 'console', 'Idempotency-Key': request.key, 'If-Match': seen ? `"${seen}"` : '*'}, body, signal: AbortSignal.timeout(15_000),
   }).catch(() => undefined);
-  const said = await answer?.json().catch(() => ({}));
+  // a proxy's login page comes with 200, too
+  const said = await answer?.json().catch(() => undefined);
+  const done = answer?.ok && said;
   // the dialog may belong to another button by now
   if (sent !== request) return;
   ok.disabled = false;
   // 401 and 429 say nothing of an earlier try
-  if (answer?.status < 500 && ![401, 429].includes(answer.status)) sent = {};
-  // closing the dialog does not take the request back, so whoever did must still learn what went wrong
-  if (!dialog.open && (!answer?.ok || said.remaining?.length)) dialog.showModal();
-  if (answer?.ok && said.remaining?.length) {
-    ok.disabled = true;
-    dialog.querySelector('#ask-what').textContent = `${said.version} is rolled back in ${said.regions.join(', ')}.`;
-    fault.textContent = `It is still served in ${said.remaining.join(', ')}, for want of another good version. Roll one out, or serve nothing there: `
-      + `althing model stop ${post.split('/')[3]} --regions ${said.remaining.join(',')} --reason TEXT`;
-    dialog.querySelector('#ask-cancel').textContent = 'Close';
-    dialog.querySelector('#ask-cancel').focus();
-  } else if (answer?.ok) {
+  if (done || (answer?.status >= 400 && answer.status < 500 && ![401, 429].includes(answer.status))) sent = {};
+  // the node chooses the version if the button names none, and the page stands still behind the dialog
+  const chosen = post.endsWith('/rollback') && !JSON.parse(body).version;
+  if (done && !chosen && !said.remaining?.length) {
     dialog.close();
     document.querySelector('#live').textContent = `${pressed.textContent}: done`;
     if (starts) location.href = `/console/rollouts/${said.id}`; else await show();
-  } else {
-    fault.textContent = answer ? REFUSALS[answer.status] ?? said.detail ?? `The node answers ${answer.status}` : 'This node does not answer; try again, or in the console of another region';
+    return;
   }
+  // closing the dialog does not take the request back, so whoever did must still learn what came of it
+  if (!dialog.open) dialog.showModal();
+  if (done) rolledBack(said, post.split('/')[3], chosen); else fault.textContent = failure(answer, said);
+}
+
+function rolledBack({version, regions, remaining}, model, chosen) {
+  const what = `${version} is rolled back in ${regions.join(', ')}.${chosen ? ' If another version does harm, close this and press "Roll back" beside it.' : ''}`;
+  dialog.querySelector('#ask-ok').disabled = true;
+  dialog.querySelector('#ask-what').textContent = what;
+  if (remaining.length) {
+    dialog.querySelector('#ask-fault').textContent = `It is still served in ${remaining.join(', ')}, for want of another good version. Roll one out, or serve nothing there: `
+      + `althing model stop ${model} --regions ${remaining.join(',')} --reason TEXT`;
+  }
+  // screen readers say this with the button, since nothing else tells them of the new text
+  dialog.querySelector('#ask-cancel').setAttribute('aria-describedby', 'ask-what');
+  dialog.querySelector('#ask-cancel').textContent = 'Close';
+  dialog.querySelector('#ask-cancel').focus();
+}
+
+function failure(answer, said) {
+  if (!answer) return 'This node does not answer; try again, or in the console of another region';
+  if (answer.ok) return 'The answer is not one of this node, so this may not have been done. If a proxy wants you to sign in, do so in another tab; then press the button once more';
+  const words = REFUSALS[answer.status] ?? said?.detail ?? `The node answers ${answer.status}`;
+  return [503, 507].includes(answer.status) ? `${words}. If it cannot wait, open the console of another region` : words;
 }
 
 async function signOut(button) {
@@ -200,7 +218,7 @@ async function signOut(button) {
   const answer = await fetch('/console/signout', {
     method: 'POST', headers: {'Content-Type': 'application/json'}, signal: AbortSignal.timeout(PATIENCE),
   }).catch(() => undefined);
-  if (answer?.ok) { location.href = '/console/signin'; return; }
+  if (answer?.ok && answer.url.endsWith('/console/signin')) { location.href = '/console/signin'; return; }
   delete content.dataset.still;
   button.textContent = 'Sign out failed; try again';
 }
