@@ -12,7 +12,7 @@
 @for(var action : page.actions())
 <button type="button" class="${action.style()}" data-post="${action.path()}" data-field="${action.field()}" data-body="${action.body()}" data-seen="${page.seen(action)}" disabled="${!action.allowed()}" title="${action.allowed() ? "" : "you may not do this"}">${action.name()}</button>
 @endfor
-<button type="button" class="stop" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.back()}" data-what="Every region stops serving ${rollout.version().value()} at once and returns to the version it served before. ${rollout.version().value()} is quarantined." disabled="${!page.frame().operates()}">Emergency rollback</button>
+<button type="button" class="stop" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.recall().body(rollout.version())}" data-what="${page.recall().words(rollout.version())}" disabled="${!page.recall().allowed()}">Emergency rollback</button>
 </div>
 <section aria-labelledby="regions"><h2 id="regions">Regions</h2>@template.console.journey(journey = page.journey())
 @if(!page.shares().isEmpty())

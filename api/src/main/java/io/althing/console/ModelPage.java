@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * @param rates how often its rollouts and rollbacks succeeded lately
  * @param unread why the audit log could not be read, so that only the versions that are served are known; empty if it could
  */
-public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, boolean more,
+public record ModelPage(Frame frame, Recall recall, Model model, List<ModelVersion> versions, boolean more,
         List<Place> serving, String history, List<SuccessRate> rates, String unread) {
     private static final int HALF = 5_000;
     private static final List<String> COLORS = List.of("#0072b2", "#a85b00", "#00745a", "#a3457d", "#4a5fb0", "#b03a00",
@@ -48,7 +48,8 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
 
     static Optional<ModelPage> of(RegistryState state, ModelName name, Frame frame) {
         return state.get(Table.MODELS, name.value())
-                .map(model -> new ModelPage(frame.about(name), model, List.of(), false,
+                .map(model -> new ModelPage(frame.about(name), Recall.of(state, name, frame), model,
+                        List.of(), false,
                         state.all(Table.TARGETS, name + "/").stream()
                                 .map(target -> new Place(target, CanaryWords.share(state, target),
                                         Regions.lingering(state, target)))
@@ -115,11 +116,6 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
                 .orElse("");
     }
 
-    /** What a rollback of the version is asked for with. */
-    public String back(ModelVersion version) {
-        return "{\"version\":\"" + version.version() + "\"}";
-    }
-
     /** Where the version comes from, as far as somebody said. */
     public List<String> origin(ModelVersion version) {
         Lineage lineage = version.lineage();
@@ -136,15 +132,15 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
     private record Span(Instant from, Optional<VersionId> version) {}
 
     ModelPage with(List<ModelVersion> newest, boolean olderOnes) {
-        return new ModelPage(frame, model, newest, olderOnes, serving, history, rates, unread);
+        return new ModelPage(frame, recall, model, newest, olderOnes, serving, history, rates, unread);
     }
 
     ModelPage with(List<SuccessRate> lately) {
-        return new ModelPage(frame, model, versions, more, serving, history, lately, unread);
+        return new ModelPage(frame, recall, model, versions, more, serving, history, lately, unread);
     }
 
     ModelPage withoutLog(String why) {
-        return new ModelPage(frame, model, versions, more, serving, history, rates, why);
+        return new ModelPage(frame, recall, model, versions, more, serving, history, rates, why);
     }
 
     /** With a band for each region, from what its agent reported until it was removed, oldest first. */
@@ -163,7 +159,8 @@ public record ModelPage(Frame frame, Model model, List<ModelVersion> versions, b
                         .ifPresent(spans -> spans.add(new Span(dated.at(), Optional.empty())));
             }
         }
-        return new ModelPage(frame, model, versions, more, serving, regions.isEmpty() ? "" : bands(regions, now),
+        return new ModelPage(frame, recall, model, versions, more, serving,
+                regions.isEmpty() ? "" : bands(regions, now),
                 rates, unread);
     }
 

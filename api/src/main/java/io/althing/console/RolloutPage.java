@@ -21,8 +21,8 @@ import java.util.stream.Stream;
  *
  * @param approvable whether it waits for the approval of people with the reader's roles, and the reader has neither requested nor approved it
  */
-public record RolloutPage(Frame frame, Journey journey, boolean approvable, Promotion promotion, List<Figures> figures,
-        Optional<Ballot> ballot,
+public record RolloutPage(Frame frame, Recall recall, Journey journey, boolean approvable, Promotion promotion,
+        List<Figures> figures, Optional<Ballot> ballot,
         Optional<Difference> difference, List<Shares> shares, List<Happened> story) {
     /** Copies the lists. */
     public RolloutPage {
@@ -37,11 +37,6 @@ public record RolloutPage(Frame frame, Journey journey, boolean approvable, Prom
         public Ballot {
             votes = List.copyOf(votes);
         }
-    }
-
-    /** What a rollback of this rollout's version is asked for with. */
-    public String back() {
-        return "{\"version\":\"" + journey.rollout().version() + "\"}";
     }
 
     /** Buttons that make sense now, by what they are called in the API. */
@@ -91,6 +86,7 @@ public record RolloutPage(Frame frame, Journey journey, boolean approvable, Prom
     static Optional<RolloutPage> of(RegistryState state, RolloutId id, Frame frame) {
         Clock now = StepGates.clock(state, Instant.now());
         return state.get(Table.ROLLOUTS, id.value()).map(rollout -> new RolloutPage(frame.about(rollout.model()),
+                Recall.of(state, rollout.model(), frame),
                 Journey.of(state, rollout, now), rollout.state() == Rollout.State.AWAITING_APPROVAL
                         && frame.reaches(rollout)
                         && Approvals.wanted(state, rollout).stream().anyMatch(frame.actor()::has)
@@ -104,6 +100,7 @@ public record RolloutPage(Frame frame, Journey journey, boolean approvable, Prom
     }
 
     RolloutPage with(List<Figures> live, List<Shares> traffic, List<Happened> happened) {
-        return new RolloutPage(frame, journey, approvable, promotion, live, ballot, difference, traffic, happened);
+        return new RolloutPage(frame, recall, journey, approvable, promotion, live, ballot, difference, traffic,
+                happened);
     }
 }

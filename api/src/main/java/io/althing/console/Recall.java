@@ -1,0 +1,76 @@
+package io.althing.console;
+
+import io.althing.registry.Actor;
+import io.althing.registry.ModelName;
+import io.althing.registry.Region;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Table;
+import io.althing.registry.VersionId;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What the buttons that roll a model back do for the reader.
+ *
+ * @param regions those of the cluster to which the reader's roles are limited; empty for all
+ */
+public record Recall(boolean allowed, List<Region> regions) {
+    /** Copies the list. */
+    public Recall {
+        regions = List.copyOf(regions);
+    }
+
+    static Recall of(RegistryState state, ModelName model, Frame frame) {
+        Optional<Actor.Limits> limits = frame.actor().limits();
+        List<Region> named = limits.map(Actor.Limits::regions).orElse(List.of());
+        // a token outlives a region, and a rollback that names a removed one is refused
+        List<Region> present = named.stream().filter(region -> state.get(Table.REGIONS, region.value()).isPresent())
+                .toList();
+        return new Recall(frame.has(Actor.Role.OPERATOR) && limits.stream().allMatch(own -> own.include(model))
+                && (named.isEmpty() || !present.isEmpty()), present);
+    }
+
+    /** What a rollback of the newest version is asked for with. */
+    public String body() {
+        return json(Stream.empty());
+    }
+
+    /** What a rollback of the version is asked for with. */
+    public String body(VersionId version) {
+        return json(Stream.of("\"version\":\"" + version + "\""));
+    }
+
+    private String json(Stream<String> fields) {
+        Stream<String> where = regions.isEmpty()
+                ? Stream.empty()
+                : Stream.of("\"regions\":[\"" + names("\",\"") + "\"]");
+        return Stream.concat(fields, where).collect(Collectors.joining(",", "{", "}"));
+    }
+
+    /** What a person is told who is about to roll the newest version back. */
+    public String words() {
+        String newest = "The newest version that this model's users got";
+        return regions.isEmpty()
+                ? newest + " is taken back from all users at once and quarantined."
+                : limited(newest);
+    }
+
+    /** What a person is told who is about to roll the version back. */
+    public String words(VersionId version) {
+        return regions.isEmpty()
+                ? "Every region stops serving " + version + " at once and returns to the version it served before. "
+                        + version + " is quarantined."
+                : limited(version.value());
+    }
+
+    private String limited(String what) {
+        return what + " is taken back at once, but only in " + names(", ")
+                + ", where your roles hold. It is not quarantined, and other regions keep what they serve.";
+    }
+
+    private String names(String between) {
+        return regions.stream().map(Region::value).collect(Collectors.joining(between));
+    }
+}

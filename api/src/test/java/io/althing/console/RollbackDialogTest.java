@@ -1,0 +1,147 @@
+package io.althing.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.althing.http.Settings;
+import io.althing.registry.Command;
+import io.althing.registry.Region;
+import io.althing.registry.Sha256;
+import io.althing.registry.Table;
+import io.althing.registry.Town;
+import io.althing.registry.VersionId;
+import io.althing.resource.TestRegion;
+import io.althing.store.Consistency;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The buttons that take a version back. In a real browser, where one is installed. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class RollbackDialogTest {
+    private static final String CONFIRM = "document.querySelector('#ask-ok').click()";
+    private static final String FAULT = "document.querySelector('#ask[open] #ask-fault')?.textContent";
+    private static final String ANSWERED = FAULT + " !== ''";
+    private static final String MODEL = "/console/models/digits";
+    private static Chromium browser;
+    private TestRegion region;
+
+    @BeforeAll
+    static void startBrowser(@TempDir Path profile) throws Exception {
+        Optional<Path> program = Chromium.installed();
+        assumeTrue(program.isPresent(), "no Chromium on the PATH; apt-get install chromium to try the pages");
+        browser = new Chromium(program.orElseThrow(), profile);
+    }
+
+    @AfterAll
+    static void stopBrowser() throws Exception {
+        if (browser != null) {
+            browser.close();
+        }
+    }
+
+    @BeforeEach
+    void serveTwoVersions(@TempDir Path data) {
+        region = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0));
+        region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
+        Moves.agreeOnPoliciesThatAskForApproval(region);
+        List.of(Town.V1, Town.V2).forEach(version -> Moves.register(region, version));
+        Moves.rollOut(region, Town.V1, "[\"eu-west\"]", Town.EU, 4);
+        Moves.rollOut(region, Town.V2, "[\"ap-south\"]", Town.AP, 4);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        browser.open("about:blank");
+        region.close();
+    }
+
+    private void press(String token, String page, String button) throws Exception {
+        browser.open(region.base().resolve("/console/signin#" + token).toString());
+        browser.await("location.pathname === '/' && document.readyState === 'complete'");
+        browser.open(region.base().resolve(page).toString());
+        // the first of its name, since the newest version stands first
+        String found = "[...document.querySelectorAll('button')].find(b => b.textContent === '" + button + "')";
+        browser.await("document.readyState === 'complete' && " + found);
+        assertThat(browser.value(found + ".disabled").asBoolean()).as(button + " is disabled").isFalse();
+        browser.value(found + ".click()");
+        browser.type("#ask-words", "wrong answers");
+    }
+
+    /** Changes get the value of this expression, and their keys are noted. */
+    private static void changesGet(String answer) throws Exception {
+        browser.value("""
+                window.keys = [];
+                const plain = fetch;
+                window.fetch = async (to, how) => how.method === 'POST'
+                    ? (keys.push(how.headers['Idempotency-Key']), %s) : plain(to, how);
+                0""".formatted(answer));
+    }
+
+    private boolean serves(Region place, VersionId version) {
+        return region.store().read(new Consistency.Local(),
+                state -> state.get(Table.TARGETS, Table.key(Town.DIGITS, place))).join().value().orElseThrow()
+                .names(version);
+    }
+
+    @Test
+    void a_version_that_arrives_behind_the_dialog_and_is_taken_back_instead_is_named() throws Exception {
+        press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
+        var next = new VersionId("v3");
+        Moves.register(region, next);
+        Moves.rollOut(region, next, "[\"ap-south\"]", Town.AP, 0);
+        browser.value(CONFIRM);
+        browser.await("document.querySelector('#ask-cancel').textContent === 'Close' || !ask.open");
+        assertThat(browser.text()).contains("v3 is rolled back in ap-south. If another version does harm");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, Emergency rollback", "true, Roll back", "false, Emergency rollback"})
+    void an_operator_of_one_region_rolls_back_there(boolean ofModel, String button) throws Exception {
+        region.as(Town.ADMIN).put("/v1/tokens/" + Sha256.of("secret"),
+                "{\"holder\": \"eve\", \"roles\": [\"operator\"], \"regions\": [\"eu-west\"]}");
+        String rollout = Moves.rollOut(region, Town.V2, "[\"eu-west\"]", Town.EU, 0);
+        press("secret", ofModel ? MODEL : rollout, button);
+        assertThat(browser.value("document.querySelector('#ask-what').textContent").asText())
+                .contains("in eu-west", "not quarantined");
+        browser.value(CONFIRM);
+        browser.await("!ask.open || document.querySelector('#ask-cancel').textContent === 'Close' || " + FAULT);
+        assertThat(serves(Town.EU, Town.V2)).isFalse();
+        assertThat(serves(Town.AP, Town.V2)).isTrue();
+    }
+
+    @Test
+    void the_login_page_of_a_proxy_is_no_success() throws Exception {
+        press(Town.OPERATOR.id(), MODEL, "Roll back");
+        changesGet("new Response('<h1>Log in</h1>', {headers: {'Content-Type': 'text/html'}})");
+        for (int presses = 1; presses <= 2; presses++) {
+            browser.value(CONFIRM);
+            browser.await("keys.length === " + presses + " && " + ANSWERED);
+            assertThat(browser.text()).contains("may not have been done");
+        }
+        assertThat(browser.value("keys[0] === keys[1]").asBoolean()).as("it stays the same request").isTrue();
+
+        browser.press("Cancel");
+        browser.press("Sign out");
+        browser.await("document.body.innerText.includes('Sign out failed')");
+    }
+
+    @Test
+    void a_region_without_a_quorum_sends_the_person_to_another_one() throws Exception {
+        press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
+        changesGet("Response.json({detail: 'no leader is known'}, {status: 503})");
+        browser.value(CONFIRM);
+        browser.await(ANSWERED);
+        assertThat(browser.text()).contains("no leader is known", "console of another region");
+    }
+}
