@@ -146,7 +146,7 @@ public final class Routes {
     public void send(RoutingContext context, Judgement.Undecided undecided) {
         Problem problem = Problem.of("unavailable", 503, undecided.detail());
         denied(context, problem);
-        send(context, problem);
+        send(context, undecided.keyAwaited() ? problem.with("rule", "key-awaited") : problem);
     }
 
     /** Whether whoever opened a stream may still read it: its token may have expired, or been revoked, since. */

@@ -97,8 +97,14 @@ public interface Authenticator {
          *
          * @param detail the cause and the remedy
          * @param formerly who held the token when this node could last tell
+         * @param keyAwaited whether the node is about to read the key that signed the token
          */
-        record Undecided(String detail, Optional<Known> formerly) implements Judgement {
+        record Undecided(String detail, Optional<Known> formerly, boolean keyAwaited) implements Judgement {
+            /** For another cause than a missing key. */
+            public Undecided(String detail, Optional<Known> formerly) {
+                this(detail, formerly, false);
+            }
+
             /** The token may have been issued since this node was last up to date. */
             public static final Undecided UNKNOWN = new Undecided(
                     "this node does not know the token, which may be new: it has no quorum or still catches up;"

@@ -199,7 +199,7 @@ public final class OpenId implements Authenticator {
 
     private Judgement keyAwaited() {
         return new Judgement.Undecided("the key of " + settings.issuer()
-                + " that signed this token is not known here yet; try again in a few seconds", Optional.empty());
+                + " that signed this token is not known here yet; try again in a few seconds", Optional.empty(), true);
     }
 
     @Override

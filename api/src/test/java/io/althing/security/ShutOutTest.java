@@ -45,7 +45,7 @@ class ShutOutTest {
     private final AtomicInteger userinfo = new AtomicInteger(200);
 
     private static String bearer(ECKey key, String issuer, String who) throws Exception {
-        var token = new SignedJWT(new JWSHeader(JWSAlgorithm.ES256),
+        var token = new SignedJWT(new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(key.getKeyID()).build(),
                 new JWTClaimsSet.Builder().issuer(issuer).audience("althing").subject(who).claim("scope", "openid")
                         .claim("groups", List.of("sre"))
                         .expirationTime(Date.from(Instant.now().plus(Duration.ofDays(1)))).build());
@@ -89,6 +89,9 @@ class ShutOutTest {
             try (var region = TestRegion.withSignOn(data, openId)) {
                 String ada = bearer(key, issuer, "ada");
                 assertThat(create(region, ada, "in-time")).isEqualTo(201);
+                String ofNewKey = bearer(new ECKeyGenerator(Curve.P_256).keyID("new").generate(), issuer, "ada");
+                assertThat(region.anyone().with("Authorization", ofNewKey).get("/v1/models").body())
+                        .contains("\"rule\":\"key-awaited\"");
                 userinfo.set(503);
                 assertThat(create(region, bearer(key, issuer, "bob"), "in-an-outage")).isEqualTo(201);
 

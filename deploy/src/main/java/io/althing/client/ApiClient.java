@@ -182,6 +182,15 @@ public final class ApiClient {
      * @throws UserError if no region could be reached, or none told what came of a change
      */
     public ApiResponse send(ApiRequest call) {
+        long end = System.nanoTime() + ApiProblem.KEY_READ_WITHIN.toNanos();
+        ApiResponse answer = sendInTurn(call);
+        while (!answer.ok() && answer.problem().keyAwaited() && pause(end)) {
+            answer = sendInTurn(call);
+        }
+        return answer;
+    }
+
+    private ApiResponse sendInTurn(ApiRequest call) {
         Optional<ApiResponse> refused = Optional.empty();
         Optional<IOException> unanswered = Optional.empty();
         StringBuilder tried = new StringBuilder();

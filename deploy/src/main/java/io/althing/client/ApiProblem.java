@@ -1,6 +1,7 @@
 package io.althing.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
@@ -14,6 +15,8 @@ import java.util.Set;
 public record ApiProblem(int status, String type, String title, String detail, String field, String rule) {
     /** A proxy got no answer from its node; from 520 on these are Cloudflare's. */
     static final Set<Integer> NO_ANSWER = Set.of(502, 504, 520, 521, 522, 523, 524, 525, 526, 530);
+    /** A node reads an identity provider's keys at most every five seconds. */
+    static final Duration KEY_READ_WITHIN = Duration.ofSeconds(8);
     private static final String OUTCOME_UNKNOWN = "outcome-unknown";
 
     static ApiProblem of(int status, Optional<JsonNode> body) {
@@ -40,6 +43,11 @@ public record ApiProblem(int status, String type, String title, String detail, S
     /** Whether the region could not act because it reaches no majority; nothing was changed. */
     public boolean unavailable() {
         return status == 503;
+    }
+
+    /** Whether the node is about to read the identity provider's key that signed the token; nothing was changed. */
+    boolean keyAwaited() {
+        return unavailable() && rule.equals("key-awaited");
     }
 
     /** Whether a node or proxy is busy or out of order, which says nothing about what was asked. */
