@@ -274,6 +274,22 @@ tests:
             exp_annotations:
               summary: a cannot use its certificate files, and would not start with them
               runbook: "deploy/monitoring/README.md#althingcertificateunfit"
+  - name: an agent that cannot load a version, one that could after a while, and one that is cut off
+    interval: 1m
+    input_series:
+      - {series: 'althing_agent_troubles{instance="a"}', values: '1x5 2x6'}
+      - {series: 'althing_link_up{instance="a"}', values: '1x12'}
+      - {series: 'althing_agent_troubles{instance="b"}', values: '1x5 0 1x5'}
+      - {series: 'althing_agent_troubles{instance="c"}', values: '1x12'}
+      - {series: 'althing_link_up{instance="c"}', values: '0x12'}
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: AlthingAgentHasTroubles
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: Something keeps failing in the agent at a
+              runbook: "deploy/monitoring/README.md#althingagenthastroubles"
   - name: an agent whose disk takes no journal entry, and one that is scraped while it writes
     interval: 15s
     input_series:

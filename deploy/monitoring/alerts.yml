@@ -88,6 +88,13 @@ groups:
         annotations:
           summary: "The agent at {{ $labels.instance }} cannot write to its disk"
           runbook: "deploy/monitoring/README.md#althingjournalunwritten"
+      - alert: AlthingAgentHasTroubles
+        expr: althing_agent_troubles > 0 unless on (job, instance) althing_link_up == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Something keeps failing in the agent at {{ $labels.instance }}"
+          runbook: "deploy/monitoring/README.md#althingagenthastroubles"
       - alert: AlthingRegionOnHold
         expr: max by (job, name) (althing_region_on_hold) > 0
         for: 5m

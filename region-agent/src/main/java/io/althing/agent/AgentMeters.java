@@ -13,8 +13,8 @@ import java.util.function.ToDoubleFunction;
  * An agent's meters, read from its status whenever they are scraped: {@code althing_log_wealth} (nats; the evidence of harm
  * of the running analysis that has come the largest part of the way to its bound) and {@code althing_log_wealth_bound} beside it, {@code althing_link_up} (1 or 0),
  * {@code althing_counted_users} and {@code althing_counted_labels} (the least share of a canary's users, and of those whose labels are joined,
- * that an analysis counts; 1 is all), {@code althing_link_silent_seconds}, {@code althing_journal_waiting}, {@code althing_journal_age_seconds} and
- * {@code althing_journal_unwritten}.
+ * that an analysis counts; 1 is all), {@code althing_link_silent_seconds}, {@code althing_journal_waiting}, {@code althing_journal_age_seconds},
+ * {@code althing_journal_unwritten} and {@code althing_agent_troubles}.
  */
 public final class AgentMeters {
     private static final double MILLIS = 1_000;
@@ -41,6 +41,8 @@ public final class AgentMeters {
                 s -> s.journal().oldestWaitingMillis() / MILLIS);
         gauge(meters, status, "althing.journal.unwritten", "journal entries that are not on disk",
                 s -> s.journal().unwritten());
+        gauge(meters, status, "althing.agent.troubles", "things that fail now, as the agent's status lists them",
+                s -> s.troubles().size());
     }
 
     private static double last(AgentStatus status, ToDoubleFunction<AgentStatus.Point> of) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -55,6 +56,10 @@ class StatusPageTest {
         System.gc(); // a registry of meters holds weakly what it is not told to hold
         assertThat(meters.scrape()).contains("althing_link_up 1.0", "althing_log_wealth ",
                 "althing_log_wealth_bound 4.6", "althing_counted_users 1.0", "althing_counted_labels 1.0",
-                "althing_journal_age_seconds 0.0");
+                "althing_journal_age_seconds 0.0", "althing_agent_troubles 0.0");
+
+        world.station(World.AP).router.hangs(Set.of(World.DIGITS), () -> {});
+        world.passes(11_000);
+        assertThat(meters.scrape()).containsPattern("althing_agent_troubles [1-9]");
     }
 }
