@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,6 @@ import org.slf4j.LoggerFactory;
 public final class ArtifactCache {
     private static final Logger LOG = LoggerFactory.getLogger(ArtifactCache.class);
     private static final String UNFINISHED = ".part";
-    private static final String TOGETHER = "together";
 
     private final Path directory;
     private final ArtifactSource source;
@@ -61,8 +61,19 @@ public final class ArtifactCache {
                 Files.delete(file);
             }
         }
-        Trees.delete(directory.resolve(TOGETHER));
+        Path together = directory.resolve(VersionFiles.TOGETHER);
+        if (Files.exists(together) && !Files.isWritable(together)) {
+            throw new AccessDeniedException(together.toString());
+        }
+        clear(together);
         return new ArtifactCache(directory.toRealPath(), source);
+    }
+
+    private static void clear(Path tree) {
+        VersionFiles.clear(tree).ifPresent(e -> LOG.warn(
+                "some files in {} cannot be deleted ({}); if a model's server wrote them as another user, delete them"
+                        + " as that user, and keep it from writing there",
+                tree, e.toString()));
     }
 
     /**
@@ -101,7 +112,10 @@ public final class ArtifactCache {
      * @throws IOException if one is not to be had, or its name leads out of the directory; nothing stays behind
      */
     public Path together(SortedMap<String, Sha256> files) throws IOException {
-        Path home = directory.resolve(TOGETHER).resolve("" + homes.incrementAndGet());
+        Path home;
+        do {
+            home = directory.resolve(VersionFiles.TOGETHER).resolve("" + homes.incrementAndGet());
+        } while (Files.exists(home));
         Files.createDirectories(home);
         try {
             for (Map.Entry<String, Sha256> file : files.entrySet()) {
@@ -133,10 +147,10 @@ public final class ArtifactCache {
      * Removes a directory that {@link #together} laid out, and every artifact that no pin keeps, be it of an earlier run.
      *
      * @param pins the caller's own; closed by this
-     * @throws IOException if a file cannot be deleted
+     * @throws IOException if an artifact cannot be deleted
      */
     public synchronized void discard(Path together, List<Pin> pins) throws IOException {
-        Trees.delete(together);
+        clear(together);
         pins.forEach(Pin::close);
         for (Sha256 digest : all()) {
             boolean gone = delete(digest);

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Inputs of a model with the answers of the library that trained it. JSON: {@code {"inputs": …, "outputs": …}}, each an array with a row an
@@ -50,9 +51,10 @@ public final class Examples {
         this.schema = schema;
     }
 
-    /** The examples that were registered with a version; they lie beside its model. */
+    /** The examples that were registered with a version; they lie beside its model, or above that one's folder. */
     static Optional<Path> beside(Path model) {
-        return Optional.of(model.resolveSibling(NAME)).filter(Files::exists);
+        return Stream.of(model.resolveSibling(NAME), VersionFiles.home(model).resolve(NAME)).filter(Files::exists)
+                .findFirst();
     }
 
     /**

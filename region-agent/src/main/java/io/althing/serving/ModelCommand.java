@@ -73,16 +73,21 @@ public final class ModelCommand implements ModelRuntime {
     public LoadedModel load(ModelName model, VersionId version, Path artifact, ModelSchema declared)
             throws ModelLoadException {
         var wanted = new Hosting.Wanted(model, version, artifact.toAbsolutePath(), declared);
-        return new RestartedRelay(() -> start(wanted), model + " " + version, clock);
+        try {
+            Path directory = VersionFiles.common(wanted.artifact());
+            return new RestartedRelay(() -> start(wanted, directory), model + " " + version, clock);
+        } catch (IOException e) {
+            throw ModelLoadException.forNow(model, version, "its files cannot be read: " + e, e);
+        }
     }
 
-    private RestartedModel.Life<UpstreamRelay> start(Hosting.Wanted wanted) throws ModelLoadException {
+    private RestartedModel.Life<UpstreamRelay> start(Hosting.Wanted wanted, Path directory) throws ModelLoadException {
         UpstreamRuntime server;
         Process process;
         try {
             String port = "" + freePort();
             server = new UpstreamRuntime(URI.create(address.replace(PORT, port)), timeout);
-            process = new ProcessBuilder(words(wanted, port)).redirectErrorStream(true)
+            process = new ProcessBuilder(words(wanted, directory, port)).redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.INHERIT).start();
         } catch (IOException e) {
             throw new ModelLoadException(wanted.model(), wanted.version(),
@@ -111,9 +116,9 @@ public final class ModelCommand implements ModelRuntime {
         }
     }
 
-    private List<String> words(Hosting.Wanted wanted, String port) {
+    private List<String> words(Hosting.Wanted wanted, Path directory, String port) {
         Map<String, String> known = Map.of(PORT, port, "$model", wanted.model().value(), "$version",
-                wanted.version().value(), "$directory", wanted.artifact().resolveSibling("").toString(), "$file",
+                wanted.version().value(), "$directory", directory.toString(), "$file",
                 wanted.artifact().toString());
         return command.stream().map(word -> {
             String filled = word;

@@ -87,7 +87,7 @@ public final class ModelProcesses implements ModelRuntime {
         Path file = wanted.artifact();
         try {
             // a sandbox ends with the thread that started it, and this one stays
-            return starts.submit(() -> sandbox.start(List.of(file.resolveSibling(""), socket.resolveSibling("")),
+            return starts.submit(() -> sandbox.start(List.of(VersionFiles.home(file), socket.resolveSibling("")),
                     ModelServer.class.getName(),
                     List.of(wanted.model().value(), wanted.version().value(), file.toString(), socket.toString(),
                             "" + times, "" + ModelProcess.LONGEST_ANSWER, "" + patience.toMillis())))
