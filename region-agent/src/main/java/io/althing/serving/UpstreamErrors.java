@@ -5,17 +5,27 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.althing.registry.Texts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
 
 /** Finds the sentence in another server's error body: {@code error}, FastAPI's {@code detail}, or the text itself, shortened. */
 final class UpstreamErrors {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int LONGEST = 500;
+    private static final String TRACEBACK = "Traceback (most recent call last):";
 
     private UpstreamErrors() {}
 
     static String in(byte[] body) {
-        String text = sentence(body).strip();
+        String text = withoutTraceback(sentence(body)).strip();
         return text.isEmpty() ? "no reason given" : Texts.beginning(text, LONGEST);
+    }
+
+    /** Python names the exception after the paths and the code that led to it. MLServer answers 500 so, unless its {@code debug} is off. */
+    private static String withoutTraceback(String text) {
+        return text.startsWith(TRACEBACK)
+                ? text.substring(text.lastIndexOf(TRACEBACK)).lines().skip(1).dropWhile(line -> line.startsWith(" "))
+                        .limit(LONGEST).collect(Collectors.joining("\n"))
+                : text;
     }
 
     private static String sentence(byte[] body) {
