@@ -19,8 +19,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -228,10 +230,16 @@ public final class UpstreamRuntime implements ModelRuntime {
             IntConsumer status) throws IOException {
         Duration longest = patience.compareTo(timeout) < 0 ? patience : timeout;
         HttpRequest request = question.timeout(longest).setHeader("accept-encoding", "identity").build();
-        var answer = http.sendAsync(request, head -> {
-            status.accept(head.statusCode());
-            return new LimitedBody(room, head.headers().firstValueAsLong("content-length").orElse(0));
-        });
+        CompletableFuture<HttpResponse<byte[]>> answer;
+        try {
+            answer = http.sendAsync(request, head -> {
+                status.accept(head.statusCode());
+                return new LimitedBody(room, head.headers().firstValueAsLong("content-length").orElse(0));
+            });
+        } catch (RejectedExecutionException e) {
+            // this runtime was closed meanwhile, as when the server of a command ends
+            throw new IOException("closed", e);
+        }
         try {
             return answer.get(longest.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {

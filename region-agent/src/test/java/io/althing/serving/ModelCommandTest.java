@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpServer;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
+import io.althing.web.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -140,6 +142,18 @@ class ModelCommandTest {
         try (ModelCommand runtime = command("nowhere.ToBeFound")) {
             assertThatThrownBy(() -> runtime.load(PRICES, V1, directory.resolve("price.txt")))
                     .isInstanceOf(ModelLoadException.class).hasMessageContaining("it ended with exit code 1");
+        }
+    }
+
+    @Test
+    void a_question_at_the_end_of_its_server_fails_as_one_without_an_answer() {
+        URI nobody = URI.create("http://127.0.0.1:" + FreePorts.one());
+        for (int i = 0; i < 300; i++) {
+            var runtime = new UpstreamRuntime(nobody, Duration.ofSeconds(1));
+            var closing = CompletableFuture.runAsync(runtime::close);
+            do {
+                assertThatThrownBy(() -> runtime.ready(nobody)).isInstanceOf(IOException.class);
+            } while (!closing.isDone());
         }
     }
 
