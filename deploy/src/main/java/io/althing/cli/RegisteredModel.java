@@ -18,20 +18,68 @@ import io.althing.serving.ModelSchema;
 import io.althing.serving.TensorSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** A model's file before it is registered: whoever registers it learns at once what every region's agent would say later. */
 final class RegisteredModel {
+    private static final int MOST_FILES = 400;
+
     private RegisteredModel() {}
 
-    static SortedMap<String, Path> weights(Path file) {
+    /** The files of its weights, without those that it names outside its directory: its maker could name any file of this machine. */
+    static SortedMap<String, Path> weights(Path file, Consumer<String> warnings) {
         try {
-            return ModelFile.weights(file);
+            SortedMap<String, Path> own = new TreeMap<>();
+            ModelFile.weights(file).forEach((name, weights) -> {
+                if (Path.of(name).isAbsolute() || Path.of(name).normalize().startsWith("..")) {
+                    warnings.accept("warning: " + file + " names '" + name
+                            + "' for its weights, which leads out of its directory; that file is not sent");
+                } else {
+                    own.put(name, weights);
+                }
+            });
+            return own;
         } catch (IOException e) {
             throw new UserError(ExitCode.USAGE, Trouble.with(file, e), e);
+        }
+    }
+
+    /** The files in a directory and its folders, by their paths in it. Hidden ones, such as {@code .git} and {@code .env}, are left out. */
+    static SortedMap<String, Path> filesIn(Path directory) {
+        SortedMap<String, Path> files = new TreeMap<>();
+        collect(directory, "", files);
+        if (files.isEmpty()) {
+            throw UserError.usage(directory + " has no files; name the directory into which the model was saved");
+        }
+        if (files.size() > MOST_FILES) {
+            throw UserError.usage(directory + " has more than " + MOST_FILES
+                    + " files, the most that a version may have; leave out what its server does not read");
+        }
+        return files;
+    }
+
+    private static void collect(Path folder, String prefix, SortedMap<String, Path> files) {
+        try (DirectoryStream<Path> inside = Files.newDirectoryStream(folder, "[!.]*")) {
+            for (Path each : inside) {
+                if (Files.isDirectory(each, LinkOption.NOFOLLOW_LINKS)) {
+                    collect(each, prefix + each.getFileName() + "/", files);
+                } else if (Files.isSymbolicLink(each)) {
+                    throw UserError.usage(each + " is a symbolic link, which may lead to any file of this machine;"
+                            + " if it belongs to the model, copy the directory with `cp -rL` and register the copy");
+                } else {
+                    files.put(prefix + each.getFileName(), each);
+                }
+            }
+        } catch (IOException e) {
+            throw new UserError(ExitCode.USAGE, Trouble.withDirectory(folder, e), e);
         }
     }
 

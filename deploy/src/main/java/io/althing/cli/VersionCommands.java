@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -76,17 +77,29 @@ final class VersionCommands {
         private String description = "";
 
         /** The model, the files in which it keeps weights, and what training showed, by the names the version gives them. */
-        private SortedMap<String, ArtifactFile> files(Path file) {
+        private SortedMap<String, ArtifactFile> files(Path file, Consumer<String> warnings) {
             SortedMap<String, ArtifactFile> files = new TreeMap<>();
-            ArtifactFile model = ArtifactFile.of(file);
-            files.put(file.getFileName().toString(), model);
-            if (format.equalsIgnoreCase(ONNX)) {
-                RegisteredModel.weights(file).forEach((name, weights) -> files.put(name, ArtifactFile.of(weights)));
+            if (!Files.isDirectory(file)) {
+                ArtifactFile model = ArtifactFile.of(file);
+                files.put(file.getFileName().toString(), model);
+                if (format.equalsIgnoreCase(ONNX)) {
+                    RegisteredModel.weights(file, warnings)
+                            .forEach((name, weights) -> files.put(name, ArtifactFile.of(weights)));
+                }
+            } else if (tried()) {
+                throw UserError.usage(file + " is a directory; name the ONNX file in it. If another server runs the"
+                        + " model, give its --format, and all files of the directory are registered");
+            } else {
+                RegisteredModel.filesIn(file).forEach((name, part) -> files.put(name, ArtifactFile.of(part)));
             }
             profile.map(VersionCommands::checked)
                     .ifPresent(training -> files.put(ReferenceBlob.NAME, ArtifactFile.of(training)));
             examples.ifPresent(answers -> files.put(Examples.NAME, ArtifactFile.of(answers)));
             return files;
+        }
+
+        private boolean tried() {
+            return !untried && format.equalsIgnoreCase(ONNX);
         }
 
         private JsonNode lineage() {
@@ -103,7 +116,7 @@ final class VersionCommands {
 
         private JsonNode schema(ModelName model, VersionId version, Path file) {
             Optional<JsonNode> declared = schema.map(VersionCommands::json);
-            if (!untried && format.equalsIgnoreCase(ONNX)) {
+            if (tried()) {
                 return RegisteredModel.tried(model, version, file, declared, examples);
             }
             examples.ifPresent(VersionCommands::needExamples);
@@ -148,8 +161,9 @@ final class VersionCommands {
     @Command(description = "Store a model file in the first region that has a quorum and register it as a version; the other regions fetch it.")
     int register(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
             @Parameters(paramLabel = "VERSION") VersionId version,
-            @Parameters(paramLabel = "FILE", description = "the model, in ONNX form") Path file, @Mixin About about) {
-        SortedMap<String, ArtifactFile> files = about.files(file);
+            @Parameters(paramLabel = "FILE", description = "the model, in ONNX form; with another --format or --untried also a directory") Path file,
+            @Mixin About about) {
+        SortedMap<String, ArtifactFile> files = about.files(file, cluster::progress);
         JsonNode schema = about.schema(model, version, file);
         Optional.ofNullable(files.get(ReferenceBlob.NAME)).filter(given -> about.profile.isPresent())
                 .flatMap(profile -> neverCompared(profile.file(), schema)).ifPresent(cluster::progress);

@@ -252,4 +252,64 @@ class RegisterTest {
             assertThat(List.copyOf(region.asked).getLast().body()).contains("model.onnx.data", "scores");
         }
     }
+
+    @Test
+    void a_file_outside_the_model_s_directory_is_not_sent_as_its_weights() throws Exception {
+        // a name of the same length keeps the file whole
+        Path model = Files.writeString(Files.createDirectory(directory.resolve("downloads")).resolve("model.onnx"),
+                Files.readString(MODELS.resolve("torch-weights-beside/model.onnx"), StandardCharsets.ISO_8859_1)
+                        .replace("model.onnx.data", "../private.text"),
+                StandardCharsets.ISO_8859_1);
+        Files.writeString(directory.resolve("private.text"), "not for the registry");
+
+        assertThat(namesSent(model, "--untried")).containsExactly("model.onnx");
+        assertThat(told.toString()).contains("warning", "../private.text");
+    }
+
+    @Test
+    void a_model_of_mlflow_is_registered_with_the_files_of_its_directory() throws Exception {
+        Path model = directory.resolve(".models/iris");
+        for (String name : List.of("MLmodel", "model.pkl", "code/helper.py", ".env", ".git/config")) {
+            Files.createDirectories(model.resolve(name).resolveSibling(""));
+            Files.writeString(model.resolve(name), name);
+        }
+
+        assertThat(namesSent(model, "--format", "mlflow")).containsExactly("MLmodel", "code/helper.py", "model.pkl");
+    }
+
+    @Test
+    void a_directory_is_refused_before_anything_is_sent_if_it_is_empty_too_full_linked_or_to_be_tried()
+            throws Exception {
+        Path model = Files.createDirectory(directory.resolve("iris"));
+        try (var region = new FakeRegion("us-east")) {
+            assertThat(register(region, model)).isEqualTo(2);
+            assertThat(register(region, model, "--format", "mlflow")).isEqualTo(2);
+            for (int i = 0; i <= 400; i++) {
+                Files.createFile(model.resolve("part-" + i));
+            }
+            assertThat(register(region, model, "--format", "mlflow")).isEqualTo(2);
+            Files.createSymbolicLink(model.resolve("link"), directory.resolve("tokens.json"));
+            assertThat(register(region, model, "--format", "mlflow")).isEqualTo(2);
+
+            assertThat(told.toString()).contains("name the ONNX file in it", "has no files", "more than 400 files",
+                    "link is a symbolic link");
+            assertThat(region.asked).isEmpty();
+        }
+    }
+
+    /** The files of a version that a region gets, which would take any file of the test. */
+    private List<String> namesSent(Path model, String... options) throws Exception {
+        List<String> words = new ArrayList<>(List.of(options));
+        words.addAll(List.of("--io-schema", Files.writeString(directory.resolve("io.json"), "{}").toString()));
+        try (var region = new FakeRegion("us-east"); Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                region.answer("PUT /v1/artifacts/" + ArtifactFile.of(file).digest(), 201, "{}");
+            }
+            region.answer("POST /v1/models/m/versions", 201, "{}");
+
+            assertThat(register(region, model, words.toArray(String[]::new))).as(told.toString()).isZero();
+            return new ObjectMapper().readTree(List.copyOf(region.asked).getLast().body()).path("artifacts")
+                    .findValuesAsText("name");
+        }
+    }
 }
