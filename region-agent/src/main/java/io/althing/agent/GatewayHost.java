@@ -3,7 +3,6 @@ package io.althing.agent;
 import io.althing.serving.Rehearsal;
 import io.althing.canary.ReferenceProfile;
 import io.althing.codec.RecordJson;
-import io.althing.files.Trees;
 import io.althing.foresight.ReferenceBlob;
 import io.althing.registry.Artifact;
 import io.althing.registry.Blob;
@@ -91,7 +90,7 @@ final class GatewayHost implements VersionHost {
                 gateway.install(version.model(), version.version(), directory.resolve(model),
                         ModelSchema.of(version.ioSchema()));
             } catch (ModelLoadException | RuntimeException e) {
-                Trees.delete(directory);
+                ArtifactCache.clear(directory);
                 throw e;
             }
             loaded.put(key, new Loaded(directory, pins));

@@ -69,7 +69,8 @@ public final class ArtifactCache {
         return new ArtifactCache(directory.toRealPath(), source);
     }
 
-    private static void clear(Path tree) {
+    /** Removes what it can of a directory that {@link #together} laid out, and warns of the rest. */
+    public static void clear(Path tree) {
         VersionFiles.clear(tree).ifPresent(e -> LOG.warn(
                 "some files in {} cannot be deleted ({}); if a model's server wrote them as another user, delete them"
                         + " as that user, and keep it from writing there",
