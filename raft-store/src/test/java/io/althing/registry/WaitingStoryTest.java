@@ -201,7 +201,7 @@ class WaitingStoryTest {
         town.advance(id, Town.AP);
         town.confirmAll();
         town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.PauseRollout(id, "lunch"));
-        for (Finding finding : List.of(Finding.INCONCLUSIVE, Finding.DRIFT)) {
+        for (Finding finding : List.of(Finding.DRIFT, Finding.INCONCLUSIVE)) {
             var report = new Command.ReportFinding(id, Town.AP, finding, "so it is", Town.signed(Town.AP));
             assertThat(town.refused(Town.agent(Town.AP), report).detail()).contains("is paused")
                     .contains("once it goes on");
