@@ -123,7 +123,7 @@ final class Findings {
             case NOTIFY -> found(asked, command, Event.FindingEffect.NONE).accepted();
             case SLOW -> found(asked, command, Event.FindingEffect.SLOWED).accepted();
             case PAUSE -> postponed(asked, place)
-                    ? found(asked, command, Event.FindingEffect.POSTPONED).accepted()
+                    ? postpone(asked, command, what)
                     : pause(asked, place, command, Event.FindingEffect.NONE,
                             what + "; an operator decides: althing rollout resume " + place.rollout().id()
                                     + ", or althing rollout abort " + place.rollout().id());
@@ -135,6 +135,13 @@ final class Findings {
     private static boolean postponed(DecisionContext asked, RolloutSteps.Place place) {
         return asked.follows(FeatureLevel.SIGNALS) && place.rollout().state() == Rollout.State.PAUSED
                 && place.part().stepPassed();
+    }
+
+    /** The region asks again only about a signal that lasts, so the reason of the pause names it now. */
+    private static Outcome postpone(DecisionContext asked, Command.ReportFinding command, String what) {
+        Unfolding story = found(asked, command, Event.FindingEffect.POSTPONED);
+        story.add(RolloutSteps.paused(asked.state(), command.rollout(), what));
+        return story.accepted();
     }
 
     /**

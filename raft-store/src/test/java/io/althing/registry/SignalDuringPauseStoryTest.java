@@ -1,0 +1,39 @@
+package io.althing.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class SignalDuringPauseStoryTest {
+    private static RegionPolicy pausesOnAnomaly(RegionPolicy p) {
+        return new RegionPolicy(p.region(), p.owner(), p.strategy(), p.steps(), p.analysis(), p.gates(), p.rollback(),
+                p.partition(), p.accepts(), p.validation(), p.testers(), p.monitoring(), p.retention(),
+                List.of(new RegionPolicy.SignalRule(Finding.ANOMALY, RegionPolicy.Reaction.PAUSE)), p.selector(),
+                List.of());
+    }
+
+    @Test
+    void whoever_resumes_is_told_of_a_signal_that_may_be_over_by_then() {
+        Town town = Town.serving(SignalDuringPauseStoryTest::pausesOnAnomaly, g -> g);
+        RolloutId id = town.rollout(Town.V2);
+        town.advance(id, Town.AP);
+        town.confirmAll();
+        town.passed(id, Town.AP, true);
+        town.does(Town.OPERATOR, new Command.PauseRollout(id, "lunch"));
+        long seen = town.rollout(id).revision();
+
+        town.does(Town.agent(Town.AP),
+                new Command.ReportFinding(id, Town.AP, Finding.ANOMALY, "an unusual check", Town.signed(Town.AP)));
+
+        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.PAUSED);
+        assertThat(town.rollout(id).why()).contains("ap-south: anomaly: an unusual check", "lunch");
+        assertThat(town.part(id, Town.AP).stepPassed()).isFalse();
+        assertThat(town.asks(Town.OPERATOR, Optional.of(seen), new Command.ResumeRollout(id, "back")))
+                .isInstanceOf(Outcome.Rejected.class);
+    }
+}
