@@ -178,31 +178,69 @@ async function send() {
   ok.disabled = false;
   // 401 and 429 say nothing of an earlier try
   if (done || (answer?.status >= 400 && answer.status < 500 && ![401, 429].includes(answer.status))) sent = {};
-  // the node chooses the version if the button names none, and the page stands still behind the dialog
-  const chosen = post.endsWith('/rollback') && !JSON.parse(body).version;
-  if (done && !chosen && !said.remaining?.length) {
-    dialog.close();
-    document.querySelector('#live').textContent = `${pressed.textContent}: done`;
+  if (!done) {
+    reopen();
+    fault.textContent = failure(answer, said);
+  } else if (post.endsWith('/rollback')) {
+    await rolledBack(said, post.split('/')[3], !JSON.parse(body).version);
+  } else {
+    finish();
     if (starts) location.href = `/console/rollouts/${said.id}`; else await show();
-    return;
   }
-  // closing the dialog does not take the request back, so whoever did must still learn what came of it
-  if (!dialog.open) dialog.showModal();
-  if (done) rolledBack(said, post.split('/')[3], chosen); else fault.textContent = failure(answer, said);
 }
 
-function rolledBack({version, regions, remaining}, model, chosen) {
-  const what = `${version} is rolled back in ${regions.join(', ')}.${chosen ? ' If another version does harm, close this and press "Roll back" beside it.' : ''}`;
+// Closing the dialog does not take the request back, so whoever did must still learn what came of it.
+function reopen() {
+  if (!dialog.open) dialog.showModal();
+}
+
+function finish() {
+  dialog.close();
+  document.querySelector('#live').textContent = `${pressed.textContent}: done`;
+}
+
+// The page stands still behind the dialog, so the dialog names a version that the node chose, and regions that may still serve it.
+async function rolledBack({version, regions, remaining}, model, chosen) {
+  const [what, fault, close] = ['what', 'fault', 'cancel'].map(part => dialog.querySelector(`#ask-${part}`));
+  const request = sent;
+  const result = `${version} is rolled back in ${regions.join(', ')}.${chosen ? ' If another version does harm, close this and press "Roll back" beside it.' : ''}`;
+  const kept = remaining.length ? `It is still served in ${remaining.join(', ')}, for want of another good version. Roll one out, or serve nothing there: `
+    + `althing model stop ${model} --regions ${remaining.join(',')} --reason TEXT` : '';
+  const stays = chosen || kept;
+  if (stays) reopen();
   dialog.querySelector('#ask-ok').disabled = true;
-  dialog.querySelector('#ask-what').textContent = what;
-  if (remaining.length) {
-    dialog.querySelector('#ask-fault').textContent = `It is still served in ${remaining.join(', ')}, for want of another good version. Roll one out, or serve nothing there: `
-      + `althing model stop ${model} --regions ${remaining.join(',')} --reason TEXT`;
-  }
+  what.textContent = `${result} Waiting for the regions to confirm.`;
+  fault.textContent = kept;
   // screen readers say this with the button, since nothing else tells them of the new text
-  dialog.querySelector('#ask-cancel').setAttribute('aria-describedby', 'ask-what');
-  dialog.querySelector('#ask-cancel').textContent = 'Close';
-  dialog.querySelector('#ask-cancel').focus();
+  close.setAttribute('aria-describedby', 'ask-what');
+  close.textContent = 'Close';
+  close.focus();
+  const late = await unconfirmed(model, regions);
+  if (sent !== request) return;
+  what.textContent = result;
+  if (late?.length !== 0) {
+    reopen();
+    fault.textContent = (late
+      ? `Not confirmed yet by ${late.join(', ')}, where users may still get ${version}. The overview tells more. `
+      : `The regions' confirmations could not be read, so users may still get ${version}. Look at the model's page. `) + kept;
+  } else if (!stays) {
+    finish();
+    await show();
+  }
+}
+
+// Those of the regions that have not confirmed their target in time; undefined if the node does not say.
+async function unconfirmed(model, regions) {
+  const signal = AbortSignal.timeout(PATIENCE);
+  let late;
+  while (!signal.aborted) {
+    const serving = await fetch(`/v1/models/${model}/serving`, {headers: {'X-Requested-With': 'console'}, signal})
+      .then(answer => answer.json()).catch(() => undefined);
+    late = serving?.items?.filter(target => regions.includes(target.region) && !target.confirmed).map(target => target.region) ?? late;
+    if (late?.length === 0) break;
+    await new Promise(resolve => setTimeout(resolve, PAUSE / 2));
+  }
+  return late;
 }
 
 function failure(answer, said) {

@@ -161,6 +161,8 @@ class ConsoleTest {
         assertThat(browser.value("document.querySelector('#ask').open").asBoolean()).as("a reason is needed").isTrue();
         browser.type("#ask-words", "wrong answers reported");
         browser.value("document.querySelector('#ask-ok').click()");
+        browser.await("document.querySelector('#ask-fault').textContent.includes('Not confirmed yet by ap-south')");
+        browser.press("Close");
         browser.await("document.querySelector('h1 .state').textContent === 'rolling back'");
         assertThat(browser.text()).as("the region that had it has not answered yet").contains(
                 "not confirmed yet, may still serve v2; rolled back: wrong answers reported (by olga)");

@@ -42,6 +42,10 @@ final class Moves {
     static void moved(TestRegion region, String rollout, Region place, int step) {
         region.propose(Town.CONTROLLER,
                 new Command.AdvanceRegion(new RolloutId(rollout.replaceFirst(".*/", "")), place, step));
+        confirm(region, place);
+    }
+
+    static void confirm(TestRegion region, Region place) {
         ServingTarget target = region.store().read(new Consistency.Local(),
                 state -> state.get(Table.TARGETS, Table.key(Town.DIGITS, place))).join().value().orElseThrow();
         region.propose(Town.agent(place), new Command.ReportActual(Town.DIGITS, place, new ServingTarget.Actual(

@@ -120,6 +120,51 @@ class RollbackDialogTest {
         assertThat(serves(Town.AP, Town.V2)).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({"Emergency rollback", "Roll back"})
+    void a_region_that_does_not_confirm_the_rollback_is_named(String button) throws Exception {
+        Moves.rollOut(region, Town.V2, "[\"eu-west\"]", Town.EU, 0);
+        press(Town.OPERATOR.id(), MODEL, button);
+        browser.value(CONFIRM);
+        browser.await(FAULT + "?.includes('Not confirmed yet by eu-west, where users may still get v2')");
+        assertThat(browser.text()).contains("still served in ap-south");
+    }
+
+    @Test
+    void the_dialog_closes_once_the_regions_have_confirmed() throws Exception {
+        v2CanGoBackInAllRegions();
+        press(Town.OPERATOR.id(), MODEL, "Roll back");
+        browser.value(
+                """
+                        const plain = fetch;
+                        const waiting = new Promise(resolve => window.confirmed = resolve);
+                        window.fetch = async (to, how) => (to.endsWith('/serving') && await waiting, plain(to, {...how, signal: null}));
+                        0""");
+        browser.value(CONFIRM);
+        browser.await("ask.open && ask.innerText.includes('Waiting for')");
+        List.of(Town.AP, Town.EU).forEach(place -> Moves.confirm(region, place));
+        browser.value("confirmed()");
+        browser.await("!ask.open && live.textContent === 'Roll back: done'");
+    }
+
+    @Test
+    void confirmations_that_cannot_be_read_are_no_success() throws Exception {
+        v2CanGoBackInAllRegions();
+        press(Town.OPERATOR.id(), MODEL, "Roll back");
+        browser.value(
+                """
+                        const plain = fetch;
+                        window.fetch = async (to, how) => to.endsWith('/serving') ? Response.json({}, {status: 503}) : plain(to, how);
+                        0""");
+        browser.value(CONFIRM);
+        browser.await(FAULT + "?.includes('could not be read, so users may still get v2')");
+    }
+
+    private void v2CanGoBackInAllRegions() {
+        region.propose(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "not needed"));
+        Moves.rollOut(region, Town.V2, "[\"eu-west\"]", Town.EU, 0);
+    }
+
     @Test
     void the_login_page_of_a_proxy_is_no_success() throws Exception {
         press(Town.OPERATOR.id(), MODEL, "Roll back");
