@@ -69,7 +69,8 @@ public final class AnomalyWitness {
         }
         float[] point = new float[features];
         for (int i = 0; i < features; i++) {
-            point[i] = (float) request[i];
+            // adding 0 makes -0.0 a plain zero: the forest throws on points that differ only in that
+            point[i] = (float) request[i] + 0f;
         }
         return point;
     }

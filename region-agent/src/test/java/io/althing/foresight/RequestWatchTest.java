@@ -188,6 +188,23 @@ class RequestWatchTest {
     }
 
     @Test
+    void rows_that_differ_only_in_the_sign_of_a_zero_are_learned() {
+        var watch = new RequestWatch(Optional.empty(), 1, Instant.EPOCH);
+        for (int check = 0; check < 4; check++) {
+            List<Sighting> seen = new ArrayList<>();
+            for (int i = 0; i < 200; i++) {
+                double[] rounded = {Math.rint(random.nextGaussian()), Math.rint(random.nextGaussian())};
+                seen.add(new Sighting(check + "-" + i, Arm.STABLE,
+                        new Measures.Sight("x", rounded, OptionalDouble.empty())));
+            }
+            watch.check(seen, Instant.EPOCH);
+        }
+
+        assertThat(RequestWatch.restore(new RecordJson(), watch.snapshot(new RecordJson())).units())
+                .isEqualTo(watch.units());
+    }
+
+    @Test
     void a_row_with_a_missing_value_counts_by_its_other_values() {
         var watch = new RequestWatch(Optional.of(profile()), 1, Instant.EPOCH);
         List<Sighting> seen = new ArrayList<>();
