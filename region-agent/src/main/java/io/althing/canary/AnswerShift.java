@@ -33,13 +33,13 @@ public final class AnswerShift {
 
     /** Takes in the answers of one check. */
     public void check(List<Answer> answers) {
-        if (learned == LEARNED) {
+        if (learned == LEARNED && answers.size() < LEARNED) {
             bet(answers);
             return;
         }
         answers.stream().filter(answer -> answer.arm() == Arm.STABLE).limit(LEARNED - learned).forEach(this::learn);
         if (learned == LEARNED) {
-            // the first answers only show where to bet, and a step may pass by this very check
+            // earlier answers may not show where to bet, and all of a step's users may come in this check
             bet(answers.stream().filter(answer -> (LongSet.hash(answer.unit()) & 1) == 0).toList());
             bet(answers.stream().filter(answer -> (LongSet.hash(answer.unit()) & 1) == 1).toList());
         }

@@ -40,7 +40,7 @@ import java.util.zip.InflaterInputStream;
 /**
  * What a rollout's requests look like: whether the canary answers or scores otherwise than stable, whether its requests are more unusual than
  * stable's (a random cut forest), and whether features and scores have moved away from what training showed. Each by bets that may be read
- * after every check. Each unit counts once, until there were some 90,000. The forest learns from the first of stable's requests, about 128 KiB of them, and stays as it is
+ * after every check. Each unit counts once, until there were some 90,000; its answer counts again if it is drawn anew. The forest learns from the first of stable's requests, about 128 KiB of them, and stays as it is
  * then; so what is remembered is bounded, and {@link #snapshot} holds all of it. Not thread-safe.
  *
  * <p>A sketch of the reference profile named {@code INPUT[3]} is of the fourth number of input INPUT; one named {@code score} of the
@@ -112,10 +112,13 @@ public final class RequestWatch {
         List<AnswerShift.Answer> given = new ArrayList<>();
         for (Sighting sighting : sightings) {
             long unit = LongSet.hash(sighting.unit());
-            if (!units.contains(unit)) {
+            boolean first = !units.contains(unit);
+            if (first) {
                 units.add(unit);
                 seen++;
                 compare(sighting).ifPresent(learn::add);
+            }
+            if (first || sighting.drawnAnew()) {
                 sighting.prediction().ifPresent(
                         prediction -> given.add(new AnswerShift.Answer(sighting.arm(), sighting.unit(), prediction)));
             }

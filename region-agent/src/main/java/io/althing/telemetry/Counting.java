@@ -217,9 +217,11 @@ final class Counting implements TrafficObserver.ArmObserver {
 
     private void sighted(Answered request) {
         if (key.rollout().isPresent() && request.measures().sight().isPresent()) {
+            boolean drawnAnew = !request.unit().equals(request.requestId())
+                    && telemetry.units(key.model(), key.rollout().get()).drawnAnew(request.unit());
             telemetry.seen(key.model(), key.rollout().get())
                     .add(new Sighting(request.unit(), key.arm().orElseThrow(), request.measures().sight().get(),
-                            request.prediction()));
+                            request.prediction(), drawnAnew));
         }
     }
 }
