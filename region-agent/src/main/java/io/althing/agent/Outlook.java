@@ -43,7 +43,7 @@ final class Outlook {
     private volatile Optional<RequestWatch> watch = Optional.empty();
     private Optional<Blob> remembered = Optional.empty();
     private volatile AgentStatus.Outlook shown = new AgentStatus.Outlook(Optional.empty(),
-            new CheckForest.Rank(0, 1, 0), Optional.empty());
+            CheckForest.Rank.NONE, Optional.empty());
     /** How many checks there were, how many up to the last that has ended here, and how many up to the last that changed the standing. */
     private long checks;
     private volatile long ended;

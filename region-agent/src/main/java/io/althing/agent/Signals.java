@@ -23,6 +23,8 @@ final class Signals {
     private static final double STRONG = StrictMath.log(1_000);
     private static final int ENOUGH_CHECKS = 20;
     private static final double UNUSUAL = 2;
+    /** Where most checks have no error, one that has any looks unusual; so a check must also be beyond chance. */
+    private static final double DEVIATIONS = 3.5;
 
     private Signals() {}
 
@@ -54,7 +56,7 @@ final class Signals {
     }
 
     private static boolean unusual(CheckForest.Rank rank) {
-        return rank.checks() >= ENOUGH_CHECKS && rank.score() >= UNUSUAL && rank.share() * ENOUGH_CHECKS <= 1;
+        return rank.checks() >= ENOUGH_CHECKS && rank.score() >= UNUSUAL && rank.deviations() >= DEVIATIONS;
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * How unusual a check is among the earlier checks of its rollout: a random cut forest over the canary-minus-stable differences of all metrics
@@ -19,34 +20,13 @@ public final class CheckForest {
     private static final int SHINGLE = 4;
     private static final int TREES = 50;
     private static final int FEWEST = 16;
+    private static final float PARTS = 1_024;
 
     private final long seed;
     private final Deque<float[]> window = new ArrayDeque<>();
     private final List<Double> scores = new ArrayList<>();
-    private final Map<String, Usual> usual = new HashMap<>();
+    private final Map<String, UsualDifference> usual = new HashMap<>();
     private List<RandomCutForest> forest = List.of();
-
-    /** A metric's difference in the checks so far. Without taking it off, a steady one would seem to jump whenever the canary gets more users. */
-    private static final class Usual {
-        private double sum;
-        private double weights;
-
-        /** Takes in a check, and gives its distance from those before in units of its own error. */
-        double surprise(MetricCounts counts) {
-            double canary = counts.canary().n();
-            double stable = counts.stable().n();
-            if (canary == 0 || stable == 0) {
-                return 0;
-            }
-            double error = Features.error(counts.canary(), counts.stable());
-            double difference = Features.difference(counts.canary(), counts.stable()) * error;
-            double expected = weights == 0 ? difference : sum / weights;
-            double weight = canary * stable / (canary + stable);
-            sum += weight * difference;
-            weights += weight;
-            return (difference - expected) / error;
-        }
-    }
 
     /**
      * Where the newest check stands.
@@ -54,8 +34,12 @@ public final class CheckForest {
      * @param score about 1 for a usual check, more for others
      * @param share of the scored checks that were at least as unusual, itself included
      * @param checks how many were scored
+     * @param deviations the farthest that a metric was from its usual difference in the checks that the score is of, in standard deviations
      */
-    public record Rank(double score, double share, int checks) {}
+    public record Rank(double score, double share, int checks, double deviations) {
+        /** Before there are enough checks. */
+        public static final Rank NONE = new Rank(0, 1, 0, 0);
+    }
 
     /**
      * Nothing seen.
@@ -73,7 +57,7 @@ public final class CheckForest {
             window.removeFirst();
         }
         if (window.size() < SHINGLE || check.metrics().isEmpty()) {
-            return new Rank(0, 1, 0);
+            return Rank.NONE;
         }
         float[] point = joined();
         if (forest.isEmpty()) {
@@ -81,22 +65,25 @@ public final class CheckForest {
                     .outputAfter(FEWEST).parallelExecutionEnabled(false).build());
         }
         RandomCutForest trees = forest.get(0);
-        Rank rank = trees.isOutputReady() ? rank(trees.getAnomalyScore(point)) : new Rank(0, 1, 0);
+        Rank rank = trees.isOutputReady() ? rank(trees.getAnomalyScore(point), point) : Rank.NONE;
         trees.update(point);
         return rank;
     }
 
-    private Rank rank(double score) {
+    private Rank rank(double score, float[] point) {
         scores.add(score);
         long higher = scores.stream().filter(s -> s >= score).count();
-        return new Rank(score, higher / (double) scores.size(), scores.size());
+        return new Rank(score, higher / (double) scores.size(), scores.size(),
+                IntStream.range(0, point.length).mapToDouble(i -> Math.abs(point[i])).max().orElse(0));
     }
 
     private float[] differences(List<MetricCounts> metrics) {
         float[] differences = new float[metrics.size()];
         for (int m = 0; m < differences.length; m++) {
-            differences[m] = (float) usual.computeIfAbsent(metrics.get(m).metric(), name -> new Usual())
+            double surprise = usual.computeIfAbsent(metrics.get(m).metric(), name -> new UsualDifference())
                     .surprise(metrics.get(m));
+            // the forest throws on points that differ only in the sign of a zero
+            differences[m] = Math.round(surprise * PARTS) / PARTS;
         }
         return differences;
     }

@@ -73,7 +73,7 @@ final class Features {
     }
 
     /** The unit of {@link #difference}, for arms that both have counts. */
-    static double error(ArmCounts canary, ArmCounts stable) {
+    private static double error(ArmCounts canary, ArmCounts stable) {
         if (!canary.cells().isEmpty()) {
             return 1 / Math.sqrt((double) canary.n());
         }

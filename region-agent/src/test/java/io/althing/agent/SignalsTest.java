@@ -66,7 +66,7 @@ class SignalsTest {
         analysis.check(new ArmWindows(arm(10_000, 950_000), arm(errors, right)),
                 new AgentTime(1_000_000_000L, Instant.EPOCH.plusSeconds(1)));
         return Signals.of(analysis,
-                new AgentStatus.Outlook(Optional.empty(), new CheckForest.Rank(1, 1, 0), requests));
+                new AgentStatus.Outlook(Optional.empty(), CheckForest.Rank.NONE, requests));
     }
 
     @Test

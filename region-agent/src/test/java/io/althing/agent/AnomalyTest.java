@@ -1,0 +1,100 @@
+package io.althing.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.canary.ArmCounts;
+import io.althing.canary.CheckCounts;
+import io.althing.canary.MetricCounts;
+import io.althing.foresight.CheckForest;
+import io.althing.registry.Finding;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class AnomalyTest {
+    private static final int CHECKS = 120;
+    private static final int[] PERCENT = {1, 5, 25};
+
+    private final Random random = new Random(1);
+    private final RolloutAnalysis analysis = new RolloutAnalysis(
+            JudgedUsers.matter("{abTest: {}}", "{name: error_rate, kind: rate, bad: increase}", "30s"), 0);
+
+    @ParameterizedTest
+    @CsvSource({"100, 0.01", "100, 0.0005", "3000, 0.0005"})
+    void chance_raises_it_in_few_rollouts_even_if_most_checks_have_no_error(int users, double failing) {
+        long raised = IntStream.range(0, 20).filter(rollout -> first(check -> {
+            int canary = some(users, PERCENT[check * PERCENT.length / CHECKS] / 100.0);
+            return new MetricCounts("error_rate", errors(canary, failing), errors(users - canary, failing));
+        }) < CHECKS).count();
+
+        assertThat(raised).isLessThanOrEqualTo(2);
+    }
+
+    @Test
+    void a_canary_that_always_varies_more_than_chance_explains_raises_it_in_few_rollouts() {
+        long raised = IntStream.range(0, 20).filter(rollout -> first(check -> new MetricCounts("error_rate",
+                errors(1_500, 0.3 + 0.05 * random.nextGaussian()), errors(1_500, 0.3))) < CHECKS).count();
+
+        assertThat(raised).isLessThanOrEqualTo(2);
+    }
+
+    @Test
+    void errors_that_rise_in_the_canary_raise_it_at_once() {
+        assertThat(first(check -> new MetricCounts("error_rate", errors(1_500, check < 60 ? 0.01 : 0.05),
+                errors(1_500, 0.01)))).isEqualTo(60);
+    }
+
+    @Test
+    void a_dozen_errors_of_the_canary_raise_it_after_checks_without_any() {
+        assertThat(first(check -> new MetricCounts("error_rate", ArmCounts.rate(75, check < 60 ? 0 : 12),
+                ArmCounts.rate(75, 0)))).isEqualTo(60);
+    }
+
+    @Test
+    void a_first_error_just_before_many_does_not_hide_them() {
+        assertThat(first(check -> new MetricCounts("error_rate",
+                ArmCounts.rate(75, check < 45 ? 0 : check == 45 ? 1 : 25), ArmCounts.rate(75, 0)))).isEqualTo(46);
+    }
+
+    @Test
+    void purchases_that_cease_raise_it_even_if_few_users_buy() {
+        assertThat(first(check -> new MetricCounts("revenue", revenue(1_500, check < 60 ? 0.05 : 0),
+                revenue(1_500, 0.05)))).isEqualTo(60);
+    }
+
+    /** The first check that raises the signal; {@link #CHECKS} if none does. */
+    private int first(IntFunction<MetricCounts> counts) {
+        var forest = new CheckForest(1);
+        for (int check = 0; check < CHECKS; check++) {
+            CheckForest.Rank rank = forest.check(new CheckCounts(check + 1, 0, 0, List.of(counts.apply(check))));
+            if (Signals.of(analysis, new AgentStatus.Outlook(Optional.empty(), rank, Optional.empty()))
+                    .containsKey(Finding.ANOMALY)) {
+                return check;
+            }
+        }
+        return CHECKS;
+    }
+
+    private ArmCounts errors(int users, double failing) {
+        return ArmCounts.rate(users, some(users, failing));
+    }
+
+    private ArmCounts revenue(int users, double buying) {
+        int buyers = some(users, buying);
+        var nothing = new ArmCounts.CellCount(0, users - buyers);
+        return new ArmCounts(users, 0,
+                buyers == 0 ? List.of(nothing) : List.of(nothing, new ArmCounts.CellCount(40, buyers)));
+    }
+
+    private int some(int users, double share) {
+        return (int) random.doubles(users).filter(lot -> lot < share).count();
+    }
+}
