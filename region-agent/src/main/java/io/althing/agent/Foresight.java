@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,13 +34,15 @@ final class Foresight {
     private final RecordJson json;
     private final AgentFiles files;
     private final Executor background;
+    /** Whether a learning has yet to begin; it will read all that is kept by then. */
+    private final AtomicBoolean due = new AtomicBoolean();
     private volatile EarlyWarning warning = EarlyWarning.train(SETTINGS, List.of());
 
     Foresight(RecordJson json, AgentFiles files, Executor background) {
         this.json = json;
         this.files = files;
-        this.background = background;
-        background.execute(this::learn);
+        this.background = new Computing(background);
+        learnSoon();
     }
 
     EarlyWarning.Warning assess(Trace soFar) {
@@ -58,10 +61,17 @@ final class Foresight {
                     + "them", rollout,
                     e.getMessage());
         }
-        background.execute(this::learn);
+        learnSoon();
+    }
+
+    private void learnSoon() {
+        if (!due.getAndSet(true)) {
+            background.execute(this::learn);
+        }
     }
 
     private synchronized void learn() {
+        due.set(false);
         List<Trace> traces = new ArrayList<>();
         try {
             for (byte[] kept : files.traces()) {

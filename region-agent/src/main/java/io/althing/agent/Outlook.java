@@ -56,7 +56,7 @@ final class Outlook {
     Outlook(RolloutAnalysis.Matter matter, Foresight foresight, Executor beside) {
         this.matter = matter;
         this.foresight = foresight;
-        this.beside = beside;
+        this.beside = new Computing(beside);
     }
 
     /**

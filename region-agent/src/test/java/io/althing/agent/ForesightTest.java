@@ -15,11 +15,15 @@ import io.althing.registry.evidence.LogWealth;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.LabelCounts;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -70,6 +74,34 @@ class ForesightTest {
 
     private static ArmWindow errors(long errors) {
         return new ArmWindow(200, errors, List.of(), LabelCounts.NONE);
+    }
+
+    @Test
+    void learning_leaves_the_few_carriers_of_virtual_threads_to_loading_and_rollbacks() {
+        AgentFiles files = AgentFiles.onDisk(directory.resolve("policy.yaml"), directory);
+        var learners = new ConcurrentLinkedQueue<Thread>();
+        var watched = (AgentFiles) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[]{AgentFiles.class},
+                (proxy, method, arguments) -> {
+                    learners.add(Thread.currentThread());
+                    return method.invoke(files, arguments);
+                });
+        try (var background = Executors.newVirtualThreadPerTaskExecutor()) {
+            var unused = new Foresight(new RecordJson(), watched, background);
+        }
+        assertThat(learners).isNotEmpty().noneMatch(Thread::isVirtual);
+    }
+
+    @Test
+    void rollouts_that_end_before_the_learning_begins_are_learned_in_one_go() {
+        var background = new ArrayDeque<Runnable>();
+        var foresight = new Foresight(new RecordJson(), AgentFiles.onDisk(directory.resolve("policy.yaml"), directory),
+                background::add);
+        foresight.finished(ROLLOUT, TRACE);
+        assertThat(background).hasSize(1);
+        background.remove().run();
+        foresight.finished(new RolloutId("01JDQY6M4T3V8Z5K2N7P9R1WXB"), TRACE);
+        background.remove().run();
+        assertThat(foresight.assess(TRACE).advice()).startsWith("not trained: 2 of");
     }
 
     @Test
