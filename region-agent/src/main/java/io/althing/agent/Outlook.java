@@ -9,9 +9,12 @@ import io.althing.foresight.CheckForest;
 import io.althing.foresight.RequestWatch;
 import io.althing.foresight.Trace;
 import io.althing.registry.Blob;
+import io.althing.registry.Finding;
 import io.althing.telemetry.Sighting;
 import java.time.Instant;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -49,6 +52,7 @@ final class Outlook {
     private volatile long ended;
     private long awaited;
     private Optional<Standing> standing = Optional.empty();
+    private final Map<Finding, String> signals = new EnumMap<>(Finding.class);
 
     /** What decides whether a step may pass. */
     private record Standing(int step, boolean enoughUsers, boolean sound, boolean proven) {}
@@ -97,6 +101,12 @@ final class Outlook {
             standing = now;
             awaited = checks;
         }
+    }
+
+    /** The signals so far, in their first words. One that is over stays: a paused rollout hears of it only when it goes on. */
+    Map<Finding, String> signals(RolloutAnalysis analysis) {
+        Signals.of(analysis, shown).forEach(signals::putIfAbsent);
+        return new EnumMap<>(signals);
     }
 
     /** Whether it lacks the check by which the step may pass. Later ones are not waited for: with a short interval one is always at work. */

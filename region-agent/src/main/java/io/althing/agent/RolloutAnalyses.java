@@ -86,7 +86,7 @@ final class RolloutAnalyses {
         }
         // asked first: the outlook may catch up between the two questions
         boolean behind = outlook(analysis).behind();
-        return analysis.state(Signals.of(analysis, outlook(analysis).shown()), behind);
+        return analysis.state(outlook(analysis).signals(analysis), behind);
     }
 
     Optional<RolloutAnalysis> find(RolloutId rollout) {

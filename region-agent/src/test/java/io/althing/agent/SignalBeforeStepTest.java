@@ -12,6 +12,7 @@ import io.althing.registry.RolloutId;
 import io.althing.serving.Measures;
 import io.althing.telemetry.Sighting;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.AfterEach;
@@ -85,6 +86,71 @@ class SignalBeforeStepTest {
         assertThat(world.weight(AP)).isEqualTo(5_000);
         world.resume(id);
         world.until("promoted", () -> world.serves(AP, V2));
+    }
+
+    @Test
+    void a_signal_against_the_first_step_does_not_leave_the_analysis_without_a_result() {
+        World.REGIONS.forEach(region -> world.writePolicy(region, "ap-south", text -> text
+                .replace("ap-south", region.value())
+                .replaceAll(" promoteWithin: \\{[^}]*},", "")
+                .replace("maxDuration: 2m", "maxDuration: 10s\n    onInconclusive: rollback")
+                .replace("  gates:", "  signals: {drift: pause}\n  gates:")
+                .replaceFirst("(?s)steps:.*?(?=\n  analysis)",
+                        "steps: [{setWeight: 50}, {pause: {}}, {setWeight: 100}]")));
+        world.serving();
+        RolloutId id = world.rollout(V2);
+        world.passes(30_000);
+        assertThat(world.part(id, AP).stepPassed()).isTrue();
+        world.pause(id);
+        versionsAnswerDifferently();
+        world.passes(10_000);
+        world.resume(id);
+        world.passes(5_000);
+
+        assertThat(world.part(id, AP).findings()).containsExactly(Finding.DRIFT);
+        assertThat(world.weight(AP)).isEqualTo(5_000);
+    }
+
+    @Test
+    void an_anomaly_that_is_over_when_the_rollout_goes_on_is_asked_about() {
+        world.under("""
+                strategy: {canary: {steps: [{setWeight: 50}, {pause: {}}, {setWeight: 100}]}}
+                signals: {anomaly: pause}""").serving();
+        RolloutId id = world.rollout(V2);
+        world.passes(60_000);
+        assertThat(world.part(id, AP).findings()).isEmpty();
+        world.pause(id);
+        var usual = Map.copyOf(world.station(AP).accuracy);
+        world.station(AP).accuracy.put(World.V1, 0.3);
+        world.passes(1_000);
+        world.station(AP).accuracy.putAll(usual);
+        world.passes(20_000);
+        world.promote(id);
+        world.resume(id);
+        world.passes(10_000);
+
+        assertThat(world.part(id, AP).findings()).containsExactly(Finding.ANOMALY);
+        assertThat(world.weight(AP)).isEqualTo(5_000);
+    }
+
+    @Test
+    void going_on_without_a_result_waits_for_the_signals_of_its_check() {
+        World.REGIONS.forEach(region -> world.writePolicy(region, "ap-south", text -> text
+                .replace("ap-south", region.value()).replaceFirst("minSampleSize: \\d+", "minSampleSize: 1000000")
+                .replace("maxDuration: 2m", "maxDuration: 5s\n    onInconclusive: promote")
+                .replaceFirst("(?s)strategy:.*?(?=\n  analysis)", NO_PAUSE + "\n  signals: {drift: pause}")));
+        world.serving();
+        RolloutId id = world.rollout(V2);
+        world.until("at 50 %", () -> world.weight(AP) == 5_000);
+        FakeHost host = world.station(AP).host;
+        host.busy = true;
+        versionsAnswerDifferently();
+        world.passes(10_000);
+        host.catchUp();
+        world.passes(1_000);
+
+        assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);
+        assertThat(world.weight(AP)).isEqualTo(5_000);
     }
 
     @Test

@@ -102,9 +102,9 @@ final class AnalysisPlan {
                         || part.part().findings().contains(Finding.NO_DATA));
     }
 
-    /** Whether the analysis had its result. Where no metric has to be proven, a passed step is one. */
+    /** Whether the analysis had its result. Where no metric has to be proven, a passed step is one, even if a signal took the pass back. */
     private static boolean decided(RegionView.Part part) {
-        return part.part().promotable() || (part.part().passed() >= 0
+        return part.part().promotable() || (part.part().lastCheck() > 0
                 && Gating.metrics(part.policy()).stream().allMatch(rule -> rule.promoteWithin().isEmpty()));
     }
 
@@ -132,7 +132,8 @@ final class AnalysisPlan {
         boolean speaks = now.team().mayPass(part.rollout().id())
                 || (state.early() == AnalysisState.Finding.DOUBTFUL && mayDoubt)
                 || (lacks && (now.team().leads() || RollCallPlan.holdsUp(part, state)));
-        boolean waits = !noData && ((silent && !lacks) || state.idle());
+        boolean waits = (!noData && ((silent && !lacks) || state.idle()))
+                || (promotes(part.policy()) && FindingPlan.untold(part, state));
         return !over || !speaks || waits
                 ? Optional.empty()
                 : Optional.of(FindingPlan.tell(now, part, noData ? Finding.NO_DATA : Finding.INCONCLUSIVE,
