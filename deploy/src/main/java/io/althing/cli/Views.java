@@ -6,6 +6,7 @@ import io.althing.client.Narration;
 import io.althing.client.TextTable;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
@@ -13,6 +14,7 @@ import java.util.stream.StreamSupport;
 final class Views {
     /** Of a digest in a table. */
     static final int SHOWN_DIGITS = 12;
+    private static final Set<String> SIGNALS = Set.of("drift", "anomaly", "early-warning", "risk");
 
     private Views() {}
 
@@ -136,6 +138,14 @@ final class Views {
                     why);
         });
         table.print(out, "it has no regions");
+        json.path("parts").forEach(p -> {
+            String signals = StreamSupport.stream(p.path("findings").spliterator(), false).map(JsonNode::asText)
+                    .filter(SIGNALS::contains)
+                    .collect(Collectors.joining(", "));
+            if (!signals.isEmpty()) {
+                out.println("signals of " + text(p, "region") + ": " + signals);
+            }
+        });
     }
 
     /** @param none what to say if there are no periods */

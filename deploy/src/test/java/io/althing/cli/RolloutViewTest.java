@@ -1,0 +1,30 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class RolloutViewTest {
+    @Test
+    void whoever_decides_after_an_undecided_vote_sees_the_signal_that_opened_it() throws IOException {
+        JsonNode paused = new ObjectMapper().readTree("""
+                {"rollout": {"id": "R", "model": "digits", "version": "v2", "state": "paused"}, "parts": [
+                  {"region": "ap-south", "phase": "canary", "findings": ["valid", "drift", "early-warning"]},
+                  {"region": "eu-west", "phase": "canary", "findings": ["valid"]}]}""");
+        var out = new StringWriter();
+
+        Views.rollout(paused, new RolloutShares(paused.path("rollout"), List.of()), new PrintWriter(out));
+
+        assertThat(out.toString().lines().filter(line -> line.startsWith("signals")))
+                .containsExactly("signals of ap-south: drift, early-warning");
+    }
+}
