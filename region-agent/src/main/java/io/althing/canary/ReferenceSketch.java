@@ -9,7 +9,7 @@ import java.util.stream.LongStream;
 
 /**
  * What training showed of one quantity: an input feature, or a model's score. Ten cells of about equally many training values,
- * cut at values that occurred, and one cell each for what is smaller or larger than anything training showed.
+ * cut just above values that occurred, and one cell each for what is smaller or larger than anything training showed.
  *
  * @param name
  *            of the quantity
@@ -25,6 +25,7 @@ public record ReferenceSketch(String name, List<BigDecimal> edges, List<Long> co
     private static final double LARGEST = 1e60;
     /** Nothing smaller is told apart from zero, so that edges stay short numbers. */
     private static final double SMALLEST = 1e-60;
+    private static final double FINEST = 1e-30;
 
     /**
      * @throws IllegalArgumentException
@@ -58,10 +59,12 @@ public record ReferenceSketch(String name, List<BigDecimal> edges, List<Long> co
             throw new IllegalArgumentException("sketch " + name + ": needs finite training values, none beyond "
                     + LARGEST + ", at least " + FEWEST);
         }
+        double rounding = rounding(sorted);
         double[] edges = DoubleStream
-                .concat(DoubleStream.of(Math.min(Math.nextDown(sorted[0]), sorted[0] - SMALLEST),
-                        sorted[sorted.length - 1]),
-                        IntStream.range(1, CELLS).mapToDouble(c -> sorted[sorted.length * c / CELLS]))
+                .concat(DoubleStream.of(Math.min(Math.nextDown(sorted[0]), sorted[0] - Math.max(SMALLEST, rounding))),
+                        IntStream.rangeClosed(1, CELLS)
+                                .mapToDouble(c -> sorted[Math.min(sorted.length * c / CELLS, sorted.length - 1)])
+                                .map(value -> value + rounding))
                 .sorted().distinct().toArray();
         long[] counts = new long[edges.length + 1];
         for (double value : sorted) {
@@ -69,6 +72,13 @@ public record ReferenceSketch(String name, List<BigDecimal> edges, List<Long> co
         }
         return new ReferenceSketch(name, Arrays.stream(edges).mapToObj(BigDecimal::valueOf).toList(),
                 LongStream.of(counts).boxed().toList());
+    }
+
+    /** How far the values may lie from those in use, if a file holds fewer digits than a request: halfway to the next at most. */
+    private static double rounding(double[] sorted) {
+        double least = IntStream.range(1, sorted.length).mapToDouble(i -> sorted[i] - sorted[i - 1])
+                .filter(gap -> gap > 0).min().orElse(Math.abs(sorted[0]) / 100);
+        return least < FINEST ? 0 : Math.min(1, least) / 2;
     }
 
     /** The cell of a value. */

@@ -11,7 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -29,6 +31,9 @@ import picocli.CommandLine.Spec;
         "  althing version register MODEL VERSION model.onnx --io-schema io.json --reference-profile profile.json"})
 public final class CanaryProfile implements Callable<Integer> {
     private static final String SCORE = "score";
+    /** Of a larger table, each column is sampled; that costs power, and raises no more false alarms. */
+    private static final int MOST_NUMBERS = 4_000_000;
+    private static final int FEWEST_KEPT = 1_000;
     private static final Pattern QUANTITY = Pattern.compile("score|[^\\[\\]]+\\[(0|[1-9][0-9]*)\\]");
 
     @Parameters(paramLabel = "FILE", description = "numbers, one row a training example, the first line naming the columns")
@@ -43,16 +48,31 @@ public final class CanaryProfile implements Callable<Integer> {
         List<Integer> places = places(named);
         List<String> names = places.stream().map(place -> name(named, place)).toList();
         WrittenNumbers numbers = named.numbers(places);
-        List<double[]> rows = new ArrayList<>();
-        named.rows((line, fields) -> rows.add(places.stream()
-                .mapToDouble(place -> number(numbers, fields.get(place), line, name(named, place))).toArray()));
-        Blob profile = ReferenceBlob.write(new RecordJson(), profile(names, rows));
+        List<ColumnSample> columns = names.stream()
+                .map(name -> new ColumnSample(Math.max(FEWEST_KEPT, MOST_NUMBERS / names.size()))).toList();
+        var rows = new AtomicLong();
+        named.rows((line, fields) -> {
+            rows.incrementAndGet();
+            for (int c = 0; c < names.size(); c++) {
+                String field = fields.get(places.get(c));
+                if (!field.isEmpty() && !Recording.MISSING.contains(field)) {
+                    columns.get(c).add(number(numbers, field, line, names.get(c)));
+                }
+            }
+        });
+        Blob profile = ReferenceBlob.write(new RecordJson(), profile(names, columns));
         PrintWriter out = spec.commandLine().getOut();
         out.print(new String(profile.bytes(), StandardCharsets.UTF_8));
         out.flush();
         spec.commandLine().getErr()
-                .println(names.size() + " quantities of " + rows.size() + " examples; digest " + profile.digest()
+                .println(names.size() + " quantities of " + rows + " examples; digest " + profile.digest()
                         + leftOut(named, places));
+        long missing = rows.get() * names.size() - columns.stream().mapToLong(ColumnSample::seen).sum();
+        if (missing > 0) {
+            spec.commandLine().getErr().println(missing + " numbers are missing and were left out, as NaN is in a"
+                    + " request; if callers fill them in, do the same in the table");
+        }
+        countedFromOne(names).ifPresent(spec.commandLine().getErr()::println);
         named.doubt(numbers).ifPresent(spec.commandLine().getErr()::println);
         return 0;
     }
@@ -79,12 +99,17 @@ public final class CanaryProfile implements Callable<Integer> {
         return others.isEmpty() ? "" : "; left out, since they are named after no input: " + others;
     }
 
-    private ReferenceProfile profile(List<String> names, List<double[]> rows) {
+    private static Optional<String> countedFromOne(List<String> names) {
+        return names.stream().filter(name -> name.endsWith("[1]") && !names.contains(name.replace("[1]", "[0]")))
+                .findFirst().map(name -> "warning: the table has " + name + " but no " + name.replace("[1]", "[0]")
+                        + "; " + name + " is compared with the second number of a request");
+    }
+
+    private ReferenceProfile profile(List<String> names, List<ColumnSample> columns) {
         try {
             List<ReferenceSketch> sketches = new ArrayList<>();
             for (int c = 0; c < names.size(); c++) {
-                int column = c;
-                sketches.add(ReferenceSketch.of(names.get(c), rows.stream().mapToDouble(row -> row[column]).toArray()));
+                sketches.add(ReferenceSketch.of(names.get(c), columns.get(c).values()));
             }
             return ReferenceProfile.of(sketches);
         } catch (IllegalArgumentException e) {
@@ -93,13 +118,11 @@ public final class CanaryProfile implements Callable<Integer> {
     }
 
     private double number(WrittenNumbers numbers, String field, long line, String column) {
-        String where = table + ":" + line + ": " + column + " ";
         try {
-            return numbers.read(field)
-                    .orElseThrow(() -> UserError.usage(where + "must be a finite number, was '" + field
-                            + "'" + (field.isEmpty() ? "; leave out rows in which a number is missing" : "")));
+            return numbers.read(field).orElseThrow(() -> UserError
+                    .usage(table + ":" + line + ": " + column + " must be a finite number, was '" + field + "'"));
         } catch (WrittenNumbers.AmbiguousException e) {
-            throw UserError.usage(where + e.getMessage());
+            throw UserError.usage(table + ":" + line + ": " + column + " " + e.getMessage());
         }
     }
 }

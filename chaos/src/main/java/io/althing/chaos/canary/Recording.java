@@ -19,7 +19,7 @@ final class Recording {
     static final String HEADER = "check,unit,arm,metric,value";
     private static final List<String> COLUMNS = List.of(HEADER.split(",", -1));
     /** How R, pandas, databases and spreadsheets write a missing value. */
-    private static final Set<String> MISSING = Set.of("NA", "<NA>", "N/A", "#N/A", "NULL", "null", "\\N", "NaN", "nan",
+    static final Set<String> MISSING = Set.of("NA", "<NA>", "N/A", "#N/A", "NULL", "null", "\\N", "NaN", "nan",
             "None");
 
     private Recording() {}

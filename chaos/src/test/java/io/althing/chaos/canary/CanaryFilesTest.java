@@ -158,8 +158,7 @@ class CanaryFilesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             x[0]\\n1\\n\\nabc           | :4: x[0] must be a finite number, was 'abc'
-            x[0]\\nNaN                  | :2: x[0] must be a finite number, was 'NaN'
-            x[0],x[1]\\n1               | :2: x[1] must be a finite number, was ''; leave out rows
+            x[0]\\ninf                  | :2: x[0] must be a finite number, was 'inf'
             x[0]\\n1,5                  | :2: the number of fields is 2; the first line names 1. A number with a decimal comma
             x[0]\\n"1,500"              | :2: x[0] '1,500' may be 1500 or 1.500; write it without
             age\\n1                     | :1: a column is named 'age'; name it after the input and the place in it

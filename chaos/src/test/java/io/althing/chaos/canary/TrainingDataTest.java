@@ -1,0 +1,100 @@
+package io.althing.chaos.canary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.canary.ReferenceDrift;
+import io.althing.canary.ReferenceSketch;
+import io.althing.codec.RecordJson;
+import io.althing.foresight.ReferenceBlob;
+import io.althing.registry.Blob;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+/** What {@code canary profile} makes of training data as people have it. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class TrainingDataTest {
+    private static final double DRIFT = Math.log(1_000);
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private final StringWriter err = new StringWriter();
+
+    private List<ReferenceSketch> profile(String table) throws IOException {
+        var out = new StringWriter();
+        Path file = Files.writeString(directory.resolve("train.csv"), table);
+        assertThat(new CommandLine(new CanaryProfile()).setOut(new PrintWriter(out)).setErr(new PrintWriter(err))
+                .execute(file.toString())).as("%s", err).isZero();
+        return ReferenceBlob.read(new RecordJson(), Blob.of(out.toString().getBytes(StandardCharsets.UTF_8)))
+                .sketches();
+    }
+
+    private static double evidence(ReferenceSketch sketch, double... inTurn) {
+        var drift = new ReferenceDrift(sketch);
+        IntStream.range(0, 600).forEach(user -> drift.observe(inTurn[user % inTurn.length]));
+        return drift.evidence().toDouble();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"%.3f", "%.6f", "%.15g"})
+    void scaled_categories_that_were_saved_with_fewer_digits_have_not_moved(String digits) throws IOException {
+        double low = -0.04464163650698914;
+        double high = 0.05068011873981862;
+        double constant = 1 / 3.0;
+        String row = digits + "," + digits + "%n";
+        List<ReferenceSketch> sketches = profile(
+                "x[0],x[1]\n" + String.format(Locale.ROOT, row + row, low, constant, high, constant).repeat(100));
+
+        assertThat(evidence(sketches.getFirst(), low, high)).isLessThan(DRIFT);
+        assertThat(evidence(sketches.getLast(), constant)).isLessThan(DRIFT);
+        assertThat(evidence(sketches.getFirst(), low, high, high, high)).isGreaterThan(DRIFT);
+    }
+
+    @Test
+    void minus_one_in_place_of_an_amount_has_moved_however_far_apart_the_amounts_are() throws IOException {
+        ReferenceSketch amounts = profile("x[0]\n" + "0\n50\n".repeat(100)).getFirst();
+
+        assertThat(evidence(amounts, -1, 50)).isGreaterThan(DRIFT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "NA", "NaN", "nan", "NULL"})
+    void a_row_that_lacks_a_number_counts_with_its_others(String missing) throws IOException {
+        List<ReferenceSketch> sketches = profile("x[0],x[1]\n" + ("20," + missing + "\n50,3000\n").repeat(100));
+
+        assertThat(evidence(sketches.getFirst(), 20, 50)).isLessThan(DRIFT);
+        assertThat(sketches.getLast().n()).isEqualTo(100);
+        assertThat(err.toString()).contains("2 quantities of 200 examples", "100 numbers are missing");
+    }
+
+    @Test
+    void columns_that_are_numbered_from_one_are_warned_of() throws IOException {
+        profile("y[0],y[1],x[1],x[2]\n" + "1,2,3,4\n".repeat(20));
+
+        assertThat(err.toString()).contains("x[1] but no x[0]").doesNotContain("y[0]");
+    }
+
+    @Test
+    void of_a_long_sorted_column_a_fair_sample_is_kept() {
+        var column = new ColumnSample(1_000);
+        IntStream.range(0, 100_000).forEach(column::add);
+
+        assertThat(column.values()).hasSize(1_000);
+        assertThat(evidence(ReferenceSketch.of("x[0]", column.values()),
+                IntStream.range(0, 600).mapToDouble(i -> i * 166 + 80).toArray())).isLessThan(DRIFT);
+    }
+}
