@@ -45,6 +45,8 @@ final class Outlook {
     private final AtomicBoolean looking = new AtomicBoolean();
     private volatile Optional<RequestWatch> watch = Optional.empty();
     private Optional<Blob> remembered = Optional.empty();
+    /** Whether the watch has taken in requests that {@link #remembered} lacks. */
+    private volatile boolean news;
     private volatile AgentStatus.Outlook shown = new AgentStatus.Outlook(Optional.empty(),
             CheckForest.Rank.NONE, Optional.empty());
     /** How many checks there were, how many up to the last that has ended here, and how many up to the last that changed the standing. */
@@ -81,6 +83,7 @@ final class Outlook {
                     RequestWatch now = watch.orElseGet(() -> new RequestWatch(profile.get(), SEED, at));
                     now.check(requests, at);
                     watch = Optional.of(now);
+                    news = !requests.isEmpty() || news;
                 }
                 show(trace);
             } catch (RuntimeException | Error e) {
@@ -145,10 +148,16 @@ final class Outlook {
 
     /** What requests looked like, to be remembered, as of the last check that has ended. */
     Optional<Blob> remembered(RecordJson json) {
-        if (!looking.get()) {
+        if (!looking.get() && (news || remembered.isEmpty())) {
+            news = false;
             remembered = watch.map(now -> Blob.of(now.snapshot(json)));
         }
         return remembered;
+    }
+
+    /** Whether there is more to be remembered than at the last call. */
+    boolean hasNews() {
+        return !looking.get() && news;
     }
 
     /** As of the last check that has ended. */

@@ -10,6 +10,7 @@ import io.althing.canary.CheckCounts;
 import io.althing.canary.MetricCounts;
 import io.althing.codec.RecordJson;
 import io.althing.foresight.RequestWatch;
+import io.althing.registry.Finding;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
@@ -48,6 +49,8 @@ final class RolloutAnalyses {
     private final Map<RolloutId, RolloutAnalysis> analyses = new HashMap<>();
     private final Map<RolloutId, Outlook> outlooks = new HashMap<>();
     private final Map<RolloutId, Telemetry.Shares> counted = new HashMap<>();
+    /** What was stored at the last check, where the policy reacts to drift. */
+    private final Map<RolloutId, RolloutAnalysis.Memory> stored = new HashMap<>();
     /** The rollouts under a vote whose memories were looked for. */
     private Set<RolloutId> recalled = Set.of();
     private SharedAlpha alpha = new SharedAlpha(1);
@@ -200,6 +203,7 @@ final class RolloutAnalyses {
             troubles.attempt(
                     "checking rollout " + analysis.matter().rollout() + " of model " + analysis.matter().model(),
                     now, () -> {
+                        rememberRequests(analysis);
                         ActualWeights force = actual.apply(analysis.matter().model());
                         if (analysis.due(now) && runs(analysis, force) && atHand(analysis)) {
                             check(analysis, observations::ofRollout, force, now);
@@ -275,13 +279,31 @@ final class RolloutAnalyses {
     private void remember(RolloutAnalysis analysis) {
         RolloutAnalysis.Memory memory = analysis.memory(outlook(analysis).remembered(json),
                 observations.counted(analysis.matter().model(), analysis.matter().rollout()));
-        memories.keep(analysis.matter().rollout(), () -> json.write(RolloutAnalysis.Memory.class, memory));
+        keep(memory);
+        if (analysis.matter().policy().signals().stream().anyMatch(rule -> rule.signal() == Finding.DRIFT)) {
+            stored.put(memory.rollout(), memory);
+        }
+    }
+
+    /** A check is stored before its requests are compared. Its users count only once, so a restart must not lose what they showed. */
+    private void rememberRequests(RolloutAnalysis analysis) {
+        RolloutAnalysis.Memory last = stored.get(analysis.matter().rollout());
+        if (last != null && outlook(analysis).hasNews()) {
+            keep(new RolloutAnalysis.Memory(last.schema(), last.rollout(), last.analysis(), last.checks(),
+                    last.earlierChecks(), outlook(analysis).remembered(json), last.labels(), last.counted(),
+                    last.running(), last.at()));
+        }
+    }
+
+    private void keep(RolloutAnalysis.Memory memory) {
+        memories.keep(memory.rollout(), () -> json.write(RolloutAnalysis.Memory.class, memory));
     }
 
     void stop(AgentAction.StopAnalysis action) {
         RolloutAnalysis analysis = analyses.remove(action.rollout());
         outlooks.remove(action.rollout());
         counted.remove(action.rollout());
+        stored.remove(action.rollout());
         if (analysis != null) {
             foresight.finished(action.rollout(), analysis.trace());
         }

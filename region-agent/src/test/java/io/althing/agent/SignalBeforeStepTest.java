@@ -89,6 +89,21 @@ class SignalBeforeStepTest {
     }
 
     @Test
+    void drift_of_the_last_check_before_a_restart_is_asked_about() {
+        RolloutId id = atHalf(
+                "strategy: {canary: {steps: [{setWeight: 50}, {pause: {duration: 20s}}, {setWeight: 100}]}}");
+        world.pause(id);
+        versionsAnswerDifferently();
+        world.until("checked", () -> world.station(AP).traffic.seen.isEmpty());
+        world.passes(200);
+        world.station(AP).restart();
+        world.resume(id);
+        world.passes(5_000);
+
+        assertThat(world.part(id, AP).findings()).contains(Finding.DRIFT);
+    }
+
+    @Test
     void a_signal_against_the_first_step_does_not_leave_the_analysis_without_a_result() {
         World.REGIONS.forEach(region -> world.writePolicy(region, "ap-south", text -> text
                 .replace("ap-south", region.value())
