@@ -13,6 +13,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  * analyses. Calls may block on the disk; those that change a memory come one at a time, from any thread.
  */
 public interface AgentFiles {
-    /** The most finished rollouts kept on disk. Their ids ascend with time. */
+    /** The most finished rollouts kept on disk. */
     int TRACES = 500;
     /** The most that is read of them, in bytes: of one, and of all together. */
     long TRACE = 2 << 20;
@@ -126,9 +127,13 @@ public interface AgentFiles {
                 if (!Files.isDirectory(memory)) {
                     return List.of();
                 }
+                // a rollout's id is a hash, and says nothing of its time
+                Comparator<Path> byAge = Comparator.<Path>comparingLong(file -> file.toFile().lastModified())
+                        .thenComparing(Comparator.naturalOrder());
                 List<Path> all;
                 try (Stream<Path> files = Files.list(memory)) {
-                    all = files.filter(f -> f.getFileName().toString().matches("trace-.*\\.json")).sorted().toList();
+                    all = files.filter(f -> f.getFileName().toString().matches("trace-.*\\.json")).sorted(byAge)
+                            .toList();
                 }
                 List<byte[]> traces = new ArrayList<>();
                 long room = ALL_TRACES;
