@@ -7,7 +7,8 @@ import java.util.Optional;
 /**
  * How the versions have differed in one metric so far, by Mantel–Haenszel weights. Without taking it off, a steady difference would seem
  * to jump whenever the canary gets more users. Trouble of both versions may keep the odds ratio or the difference of the rates, so a check is held
- * against the one that fits it better. Of values, the high ones are counted: those above nine in ten of the stable version's.
+ * against the one that fits it better. Of values, the high ones are counted: those above nine in ten of the stable version's,
+ * or its highest if more share that.
  */
 final class UsualDifference {
     private static final double HIGH = 0.9;
@@ -30,13 +31,15 @@ final class UsualDifference {
 
         private static int edge(ArmCounts counts) {
             long below = 0;
+            int edge = 0;
             for (ArmCounts.CellCount cell : counts.cells()) {
-                below += cell.count();
-                if (below >= HIGH * counts.n()) {
-                    return cell.cell();
+                if (below >= HIGH * counts.n() || (below > 0 && below + cell.count() == counts.n())) {
+                    break;
                 }
+                below += cell.count();
+                edge = cell.cell();
             }
-            return 0;
+            return edge;
         }
 
         private static long above(ArmCounts counts, int edge) {

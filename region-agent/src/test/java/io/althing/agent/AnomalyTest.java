@@ -70,6 +70,12 @@ class AnomalyTest {
                 revenue(1_500, 0.05)))).isEqualTo(60);
     }
 
+    @Test
+    void ratings_that_fall_raise_it_even_if_many_users_give_the_highest() {
+        assertThat(first(check -> new MetricCounts("rating", revenue(1_500, check < 60 ? 0.4 : 0.1),
+                revenue(1_500, 0.4)))).isEqualTo(60);
+    }
+
     /** The first check that raises the signal; {@link #CHECKS} if none does. */
     private int first(IntFunction<MetricCounts> counts) {
         var forest = new CheckForest(1);
