@@ -207,7 +207,7 @@ public final class ApiClient {
                     order = places.stream().sorted(Comparator.comparing(other -> !other.equals(place))).toList();
                     return answer;
                 }
-                refused = refused.filter(earlier -> earlier.problem().outcomeUnknown()).or(() -> Optional.of(answer));
+                refused = Optional.of(refused.filter(earlier -> earlier.outweighs(answer)).orElse(answer));
             } catch (IOException e) {
                 // on a busy machine, a process that has just started needs longer for its first TLS handshake
                 if (turn == 0 && e instanceof HttpConnectTimeoutException) {

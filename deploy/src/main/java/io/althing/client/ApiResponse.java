@@ -82,6 +82,13 @@ public record ApiResponse(String region, int status, HttpHeaders headers, byte[]
         return toChange && lostNode ? problem.withUnknownOutcome() : problem;
     }
 
+    /** Whether this refusal counts rather than a later one: a change that may have been made goes first, then a key that is worth waiting for. */
+    boolean outweighs(ApiResponse later) {
+        return problem().keyAwaited()
+                ? !(toChange && later.problem().outcomeUnknown())
+                : problem().outcomeUnknown() && (toChange || !later.problem().keyAwaited());
+    }
+
     /** A proxy may give its default type to any text. */
     private Optional<JsonNode> document() {
         try {

@@ -1,9 +1,11 @@
 package io.althing.client;
 
 import io.althing.audit.EntryBundle;
+import io.althing.audit.HttpTiles;
 import io.althing.audit.Tile;
 import io.althing.audit.TileSource;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,10 +14,26 @@ import java.util.Optional;
  */
 record RegionTiles(TileSource files, ApiClient client, ApiClient.Place place) implements TileSource {
     private static final int NOT_FOUND = 404;
+    private static final int UNAVAILABLE = 503;
 
     @Override
     public Optional<byte[]> checkpoint() throws IOException {
-        return confirmed(files.checkpoint(), "checkpoint");
+        try {
+            return confirmed(files.checkpoint(), "checkpoint");
+        } catch (HttpTiles.ErrorAnswer e) {
+            boolean byNode = e.status() == UNAVAILABLE && e.headers().firstValue("Althing-Region").isPresent();
+            return Optional.of((byNode ? checkpointOnceKeyIsRead() : Optional.<byte[]>empty()).orElseThrow(() -> e));
+        }
+    }
+
+    /** Only the answer's body tells whether the node awaits an identity provider's key, and the client then waits. */
+    private Optional<byte[]> checkpointOnceKeyIsRead() {
+        try {
+            return Optional.of(client.asking(List.of(place)).send(ApiRequest.get("/audit/checkpoint")))
+                    .filter(ApiResponse::ok).map(ApiResponse::body);
+        } catch (UserError unreachable) {
+            return Optional.empty();
+        }
     }
 
     @Override
