@@ -3,6 +3,7 @@ package io.althing.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.audit.EntryBundle;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.Trouble;
@@ -23,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -38,17 +40,56 @@ final class RegisteredModel {
     static SortedMap<String, Path> weights(Path file, Consumer<String> warnings) {
         try {
             SortedMap<String, Path> own = new TreeMap<>();
-            ModelFile.weights(file).forEach((name, weights) -> {
+            for (Map.Entry<String, Path> each : ModelFile.weights(file).entrySet()) {
+                String name = each.getKey();
+                Path weights = each.getValue();
                 if (Path.of(name).isAbsolute() || Path.of(name).normalize().startsWith("..")) {
                     warnings.accept("warning: " + file + " names '" + name
                             + "' for its weights, which leads out of its directory; that file is not sent");
+                } else if (Files.isRegularFile(weights) && !belongs(weights.toRealPath(), name, file)) {
+                    throw UserError.usage(file + " names '" + name + "' for its weights, which is "
+                            + weights.toRealPath() + ", a hidden file or one outside its directory; nothing was sent."
+                            + " If it belongs to the model, copy it there in place of a link, under no hidden name");
                 } else {
                     own.put(name, weights);
                 }
-            });
+            }
             return own;
         } catch (IOException e) {
             throw new UserError(ExitCode.USAGE, Trouble.with(file, e), e);
+        }
+    }
+
+    /**
+     * Whether the weights lie with the model, or both are links into one cache. Links that came in an archive lead to a model in the archive, so a
+     * folder that holds it and any other file of this machine holds the links, too.
+     */
+    private static boolean belongs(Path weights, String name, Path model) throws IOException {
+        Path named = model.toAbsolutePath().resolveSibling("").toRealPath();
+        Path real = model.toRealPath();
+        Path cache = real;
+        while (!weights.startsWith(cache)) {
+            cache = cache.resolveSibling("");
+        }
+        return inSight(weights, named.resolve(model.getFileName())) || inSight(weights, real)
+                || (!named.startsWith(cache) && Files.exists(model.resolveSibling(name)));
+    }
+
+    /** Exporters name weights after their model, also after a hidden one. */
+    private static boolean inSight(Path weights, Path model) {
+        Path directory = model.resolveSibling("");
+        String path = "/" + directory.relativize(weights);
+        return weights.startsWith(directory)
+                && (!path.contains("/.") || path.equals("/" + model.getFileName() + ".data"));
+    }
+
+    /** Refuses files that the version's audit entry cannot name, before they are sent. */
+    static void requireRoom(ArrayNode artifacts) {
+        int bytes = artifacts.toString().getBytes(StandardCharsets.UTF_8).length;
+        if (bytes > EntryBundle.MAX_ENTRY_BYTES) {
+            throw new UserError(ExitCode.REFUSED, "the names and digests of these " + artifacts.size() + " files take "
+                    + bytes + " bytes, and a version's audit entry holds " + EntryBundle.MAX_ENTRY_BYTES
+                    + "; leave out what the model's server does not read, or shorten their paths");
         }
     }
 

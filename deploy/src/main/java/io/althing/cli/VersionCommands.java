@@ -171,6 +171,7 @@ final class VersionCommands {
         ArrayNode artifacts = body.putArray("artifacts");
         files.forEach((name, part) -> artifacts
                 .add(part.as(name, JSON_FILES.contains(name) ? "json" : about.format)));
+        RegisteredModel.requireRoom(artifacts);
         body.set("ioSchema", schema);
         body.set("lineage", about.lineage());
         body.set("metrics", JsonNodes.tree(about.metrics));

@@ -20,13 +20,18 @@ import java.util.function.Consumer;
 public record ArtifactFile(Path file, String digest, long size) {
     private static final int CHUNK = 1 << 20;
     private static final long LARGE = 16L << 20;
+    private static final long LARGEST = 4L << 30;
     private static final Set<Integer> NOT_ALLOWED = Set.of(401, 403);
     private static final int TENTHS = 10;
 
-    /** @throws UserError if the file cannot be read */
+    /** @throws UserError if the file cannot be read, or no node takes its size */
     public static ArtifactFile of(Path file) {
         if (Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
             throw UserError.usage(file + " is a pipe or a device, which cannot be read twice; save it as a file first");
+        }
+        if (file.toFile().length() > LARGEST) {
+            throw new UserError(ExitCode.REFUSED, file + " is larger than " + (LARGEST >> 30)
+                    + " GiB, the most that a node takes in one file; save it in smaller parts");
         }
         try (InputStream in = Files.newInputStream(file)) {
             var digest = new DigestInputStream(in, Sha256.begin());

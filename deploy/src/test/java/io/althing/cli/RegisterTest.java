@@ -162,7 +162,7 @@ class RegisterTest {
         try (var region = new FakeRegion("us-east")) {
             Path checkout = Files.createDirectory(directory.resolve("checkout"));
             for (String file : List.of("model.onnx", "model.onnx.data")) {
-                Path cached = Files.createDirectory(directory.resolve("cache-" + file)).resolve("content");
+                Path cached = Files.createDirectories(directory.resolve(".cache/of-" + file)).resolve("content");
                 Files.createSymbolicLink(checkout.resolve(file), Files.copy(exported.resolve(file), cached));
                 region.answer("PUT /v1/artifacts/" + ArtifactFile.of(cached).digest(), 201, "{}");
             }
