@@ -23,6 +23,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,13 +47,17 @@ final class RegisteredModel {
                 if (Path.of(name).isAbsolute() || Path.of(name).normalize().startsWith("..")) {
                     warnings.accept("warning: " + file + " names '" + name
                             + "' for its weights, which leads out of its directory; that file is not sent");
-                } else if (Files.isRegularFile(weights) && !belongs(weights.toRealPath(), name, file)) {
-                    throw UserError.usage(file + " names '" + name + "' for its weights, which is "
-                            + weights.toRealPath() + ", a hidden file or one outside its directory; nothing was sent."
-                            + " If it belongs to the model, copy it there in place of a link, under no hidden name");
-                } else {
-                    own.put(name, weights);
+                    continue;
                 }
+                if (Files.isRegularFile(weights) && !belongs(weights.toRealPath(), name, file)) {
+                    String named = file + " names '" + name + "' for its weights, which is " + weights.toRealPath();
+                    if (isPrivate(weights.toRealPath())) {
+                        throw UserError.usage(named + ", a hidden or private file; nothing was sent. If it belongs to"
+                                + " the model, copy it beside the model, under no hidden name");
+                    }
+                    warnings.accept("warning: " + named + ", outside its directory; that file is sent");
+                }
+                own.put(name, weights);
             }
             return own;
         } catch (IOException e) {
@@ -73,6 +78,11 @@ final class RegisteredModel {
         }
         return inSight(weights, named.resolve(model.getFileName())) || inSight(weights, real)
                 || (!named.startsWith(cache) && Files.exists(model.resolveSibling(name)));
+    }
+
+    private static boolean isPrivate(Path file) throws IOException {
+        return file.toString().contains("/.")
+                || !Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
     }
 
     /** Exporters name weights after their model, also after a hidden one. */

@@ -11,6 +11,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,11 +35,12 @@ class FilesNotSentTest {
     @ParameterizedTest
     @CsvSource({"model.onnx.data, model.onnx.data, ../private.txt", "sub/private.txt, sub, ..",
             "s/../secret.txt, s, .", ".ssh/id_ed25519, unused, .", "model.onnx.data, model.onnx.data, .ssh/id_ed25519"})
-    void a_model_gets_no_hidden_file_and_none_behind_a_link_for_its_weights(String name, String link, String target)
+    void a_model_gets_no_hidden_file_and_no_private_one_behind_a_link_for_its_weights(String name, String link,
+            String target)
             throws IOException {
         Path model = model("unpacked/model.onnx", name);
         for (String secret : List.of("private.txt", "secret.txt", "unpacked/.ssh/id_ed25519")) {
-            write(secret, "not for the registry");
+            secret(secret);
         }
         Files.createSymbolicLink(model.resolveSibling(link), Path.of(target));
 
@@ -49,7 +51,7 @@ class FilesNotSentTest {
     void a_model_that_is_a_link_within_its_archive_is_no_cache() throws IOException {
         Path real = model("unpacked/.blobs/real", "model.onnx.data");
         Path folder = Files.createDirectory(directory.resolve("unpacked/onnx"));
-        Files.createSymbolicLink(folder.resolve("model.onnx.data"), write("private.txt", "not for the registry"));
+        Files.createSymbolicLink(folder.resolve("model.onnx.data"), secret("private.txt"));
 
         assertThat(register(2, Files.createSymbolicLink(folder.resolve("model.onnx"), real))).contains("private.txt");
     }
@@ -78,6 +80,11 @@ class FilesNotSentTest {
     /** @param weights a name as long as the exported one, which keeps the file whole */
     private Path model(String name, String weights) throws IOException {
         return write(name, Files.readString(EXPORTED, StandardCharsets.ISO_8859_1).replace("model.onnx.data", weights));
+    }
+
+    private Path secret(String name) throws IOException {
+        return Files.setPosixFilePermissions(write(name, "not for the registry"),
+                PosixFilePermissions.fromString("rw-------"));
     }
 
     private Path write(String name, String text) throws IOException {

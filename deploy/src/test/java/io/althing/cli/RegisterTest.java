@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -172,6 +173,25 @@ class RegisterTest {
             assertThat(register(region, checkout.resolve("model.onnx"))).as(told.toString()).isZero();
             assertThat(register(region, latest)).as(told.toString()).isZero();
         }
+    }
+
+    @Test
+    void weights_that_are_linked_to_another_disk_are_sent_with_a_warning() throws Exception {
+        Path exported = MODELS.resolve("torch-weights-beside");
+        Path model = Files.copy(exported.resolve("model.onnx"),
+                Files.createDirectory(directory.resolve("run")).resolve("model.onnx"));
+        Path weights = Files.copy(exported.resolve("model.onnx.data"), directory.resolve("large"));
+        Files.setPosixFilePermissions(weights, PosixFilePermissions.fromString("rw-r--r--"));
+        Files.createSymbolicLink(model.resolveSibling("model.onnx.data"), weights);
+        try (var region = new FakeRegion("us-east")) {
+            for (Path file : List.of(model, weights)) {
+                region.answer("PUT /v1/artifacts/" + ArtifactFile.of(file).digest(), 201, "{}");
+            }
+            region.answer("POST /v1/models/m/versions", 201, "{}");
+
+            assertThat(register(region, model)).as(told.toString()).isZero();
+        }
+        assertThat(told.toString()).contains("large, outside its directory; that file is sent");
     }
 
     @Test
