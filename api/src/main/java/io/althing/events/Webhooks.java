@@ -38,6 +38,9 @@ public final class Webhooks implements AutoCloseable {
     /** So many entries that a receiver does not want may pass before the log says so; each note is a write. */
     private static final int UNNOTED = 1_000;
     private static final Duration SHORTEST = Duration.ofSeconds(1);
+    /** For so long after a quorum was asked, no other node can have begun to send. Far shorter than an election. */
+    private static final Duration SURE = Duration.ofMillis(200);
+    private static final Consistency QUORUM = new Consistency.Linearizable(Duration.ofSeconds(5));
 
     private final RegistryStore store;
     private final NodeId node;
@@ -82,6 +85,7 @@ public final class Webhooks implements AutoCloseable {
         private long toldIn;
         /** When the event happened that it has yet to take; after a failure without one, since when that lasts. */
         private volatile Optional<Instant> behind = Optional.empty();
+        private long quorumAskedAt = System.nanoTime() - SURE.toNanos();
         private final Counter refused;
 
         private Receiver(Webhook webhook, MeterRegistry meters) {
@@ -170,7 +174,7 @@ public final class Webhooks implements AutoCloseable {
         /** Tries until the receiver takes the letter or refuses it for good; false once the term is over. */
         private boolean settled(Letters.Letter letter, long term) throws InterruptedException {
             var retries = new Retries();
-            while (leadsIn(term)) {
+            while (surelyLeadsIn(term)) {
                 Instant begun = clock.instant();
                 Courier.Answer answer = courier.bring(webhook, letter);
                 switch (answer) {
@@ -193,6 +197,16 @@ public final class Webhooks implements AutoCloseable {
                 }
             }
             return false;
+        }
+
+        /** A node that wakes from a standstill takes itself for the leader at first; its letter would open an incident that the next leader has ended. */
+        private boolean surelyLeadsIn(long term) {
+            long now = System.nanoTime();
+            if (leadsIn(term) && now - quorumAskedAt >= SURE.toNanos()) {
+                store.read(QUORUM, state -> true).join();
+                quorumAskedAt = now;
+            }
+            return leadsIn(term);
         }
 
         private boolean passedOver(Letters.Letter letter, String why) {

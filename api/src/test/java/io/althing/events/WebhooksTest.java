@@ -8,11 +8,13 @@ import com.sun.net.httpserver.HttpServer;
 import io.althing.registry.Command;
 import io.althing.registry.ModelName;
 import io.althing.registry.Proposal;
+import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
 import io.althing.resource.TestRegion;
 import io.althing.store.Consistency;
 import io.althing.store.ForwardingStore;
+import io.althing.store.Read;
 import io.althing.store.Receipt;
 import io.althing.store.StoreStatus;
 import io.althing.web.SharedSecret;
@@ -39,6 +41,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
@@ -283,6 +286,42 @@ class WebhooksTest {
         try (var hooks = new Webhooks(List.of(hook("chat", address(), List.of(), SECRET, true)), store, TestRegion.NODE,
                 http, Clock.systemUTC(), meters)) {
             assertThat(told(1).getFirst().getJsonObject("data").getString("model")).isEqualTo("m2");
+        }
+    }
+
+    @Test
+    void a_leader_that_wakes_after_another_took_over_does_not_send_the_event_that_waited() throws Exception {
+        var term = new AtomicLong(1);
+        var believed = new AtomicLong(1);
+        var store = new ForwardingStore(region.store()) {
+            @Override
+            public StoreStatus status() {
+                StoreStatus s = super.status();
+                return new StoreStatus(s.node(), s.leader(), true, believed.get(), s.lastIndex(), s.appliedIndex(),
+                        s.leaderSilence(), s.auditSize(), s.chainDigest(), s.members(), s.levels(), s.fenced());
+            }
+
+            @Override
+            public <T> CompletableFuture<Read<T>> read(Consistency consistency, Function<RegistryState, T> query) {
+                if (consistency instanceof Consistency.Linearizable) {
+                    believed.set(term.get());
+                }
+                return super.read(consistency, query);
+            }
+        };
+        noteAllAsTold();
+        register(0, 1);
+        receiver.createContext("/hook", exchange -> {
+            if (term.getAndSet(3) == 1) {
+                noteAllAsTold();
+                register(1, 2);
+                refusals.set(1);
+            }
+            take(exchange);
+        });
+        try (var hooks = new Webhooks(List.of(hook("chat", address(), List.of(), SECRET, true)), store, TestRegion.NODE,
+                http, Clock.systemUTC(), meters)) {
+            assertThat(told(1).getFirst().getJsonObject("data").getString("model")).isEqualTo("m1");
         }
     }
 
