@@ -183,6 +183,8 @@ async function send() {
     fault.textContent = failure(answer, said);
   } else if (post.endsWith('/rollback')) {
     await rolledBack(said, post.split('/')[3], !JSON.parse(body).version);
+  } else if (post.endsWith('/abort')) {
+    await aborted(said);
   } else {
     finish();
     if (starts) location.href = `/console/rollouts/${said.id}`; else await show();
@@ -199,34 +201,65 @@ function finish() {
   document.querySelector('#live').textContent = `${pressed.textContent}: done`;
 }
 
+function leaveOnlyClose() {
+  const close = dialog.querySelector('#ask-cancel');
+  dialog.querySelector('#ask-ok').disabled = true;
+  // screen readers say this with the button, since nothing else tells them of the new text
+  close.setAttribute('aria-describedby', 'ask-what');
+  close.textContent = 'Close';
+  close.focus();
+}
+
 // The page stands still behind the dialog, so the dialog names a version that the node chose, and regions that may still serve it.
 async function rolledBack({version, regions, remaining}, model, chosen) {
-  const [what, fault, close] = ['what', 'fault', 'cancel'].map(part => dialog.querySelector(`#ask-${part}`));
+  const [what, fault] = ['what', 'fault'].map(part => dialog.querySelector(`#ask-${part}`));
   const request = sent;
   const result = `${version} is rolled back in ${regions.join(', ')}.${chosen ? ' If another version does harm, close this and press "Roll back" beside it.' : ''}`;
   const kept = remaining.length ? `It is still served in ${remaining.join(', ')}, for want of another good version. Roll one out, or serve nothing there: `
     + `althing model stop ${model} --regions ${remaining.join(',')} --reason TEXT` : '';
   const stays = chosen || kept;
   if (stays) reopen();
-  dialog.querySelector('#ask-ok').disabled = true;
   what.textContent = `${result} Waiting for the regions to confirm.`;
   fault.textContent = kept;
-  // screen readers say this with the button, since nothing else tells them of the new text
-  close.setAttribute('aria-describedby', 'ask-what');
-  close.textContent = 'Close';
-  close.focus();
+  leaveOnlyClose();
   const late = await unconfirmed(model, regions);
+  const doubts = late
+    ? (late.length ? `Not confirmed yet by ${late.join(', ')}, where users may still get ${version}. The overview tells more. ` : '') + await silentAgents(version)
+    : `The regions' confirmations could not be read, so users may still get ${version}. Look at the model's page. `;
   if (sent !== request) return;
   what.textContent = result;
-  if (late?.length !== 0) {
+  if (doubts) {
     reopen();
-    fault.textContent = (late
-      ? `Not confirmed yet by ${late.join(', ')}, where users may still get ${version}. The overview tells more. `
-      : `The regions' confirmations could not be read, so users may still get ${version}. Look at the model's page. `) + kept;
+    fault.textContent = doubts + kept;
   } else if (!stays) {
     finish();
     await show();
   }
+}
+
+// The rollout's page names the regions that have yet to confirm, but no agents.
+async function aborted({version}) {
+  const request = sent;
+  dialog.querySelector('#ask-what').textContent = 'The rollout is aborted.';
+  leaveOnlyClose();
+  const doubts = await silentAgents(version);
+  if (sent !== request) return;
+  if (doubts) {
+    reopen();
+    dialog.querySelector('#ask-fault').textContent = doubts;
+  } else {
+    finish();
+    await show();
+  }
+}
+
+// A region confirms without its silent agents. One of them may have the version even if its region left that long ago.
+async function silentAgents(version) {
+  const regions = await fetch('/v1/regions?consistency=local', {headers: {'X-Requested-With': 'console'}, signal: AbortSignal.timeout(PATIENCE)})
+    .then(answer => answer.json()).catch(() => undefined);
+  if (!regions?.items) return `This node does not say whether an agent is silent and may still serve ${version}. Look at the overview. `;
+  return regions.items.flatMap(({region, agents}) => agents.members.filter(member => member.silent)
+    .map(({report}) => `Agent ${report.name} of ${region} is silent, and may still serve ${version}: start it, or take it out of the load balancer. `)).join('');
 }
 
 // Those of the regions that have not confirmed their target in time; undefined if the node does not say.

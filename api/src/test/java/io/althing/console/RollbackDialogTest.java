@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.althing.http.Settings;
 import io.althing.registry.Command;
+import io.althing.registry.Papers;
 import io.althing.registry.Region;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
@@ -158,6 +159,23 @@ class RollbackDialogTest {
                         0""");
         browser.value(CONFIRM);
         browser.await(FAULT + "?.includes('could not be read, so users may still get v2')");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Roll back", "Abort"})
+    void a_silent_agent_is_named_although_its_region_confirms_without_it(String button) throws Exception {
+        region.propose(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "not needed"));
+        String rollout = Moves.rollOut(region, Town.V2, "[\"eu-west\"]", Town.EU, 0);
+        long joined = region.propose(Town.agent(Town.EU), Papers.rollCall(Town.EU, "eu-2", 0)).index();
+        region.propose(Town.agent(Town.EU), Papers.rollCall(Town.EU, "eu-1", 1));
+        region.propose(Town.agent(Town.EU), Papers.rollCall(Town.EU, "eu-1", 1, joined));
+        press(Town.OPERATOR.id(), button.equals("Abort") ? rollout : MODEL, button);
+        browser.value(CONFIRM);
+        browser.await("!ask.open || ask.querySelector('#ask-cancel').textContent === 'Close'");
+        List.of(Town.AP, Town.EU).forEach(place -> Moves.confirm(region, place));
+        browser.await("!ask.open || " + ANSWERED);
+        assertThat(browser.value(FAULT + " ?? 'closed'").asText())
+                .contains("Agent eu-2 of eu-west is silent, and may still serve v2").doesNotContain("eu-1");
     }
 
     private void v2CanGoBackInAllRegions() {

@@ -4,8 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.JsonNodes;
 import io.althing.client.Narration;
 import io.althing.client.TextTable;
+import io.althing.codec.RecordJson;
+import io.althing.registry.RegionAgents;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
@@ -187,6 +190,15 @@ final class Views {
         });
         table.print(out, "no regions");
         json.findValuesAsText("advice").forEach(out::println);
+        silentAgents(json, out);
+    }
+
+    /** A region confirms without its silent agents, so its confirmation says nothing of their users. */
+    static void silentAgents(JsonNode regions, PrintWriter out) {
+        StreamSupport.stream(regions.path("items").spliterator(), false).filter(region -> region.has("agents"))
+                .map(region -> region.path("agents").toString().getBytes(StandardCharsets.UTF_8))
+                .map(agents -> new RecordJson().read(RegionAgents.class, agents, RecordJson.Reading.TOLERANT))
+                .forEach(agents -> agents.advice().forEach(out::println));
     }
 
     private static String actual(JsonNode serving) {
