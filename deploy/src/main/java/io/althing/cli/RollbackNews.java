@@ -68,6 +68,9 @@ final class RollbackNews {
                 .forEach(target -> now.computeIfAbsent(versions(target), v -> new ArrayList<>())
                         .add(target.path("region").asText()));
         now.forEach((version, where) -> out.println("serving " + version + " now: " + String.join(", ", where)));
+        read("/v1/regions?consistency=local").filter(ApiResponse::ok).ifPresentOrElse(
+                all -> Views.silentAgents(all.json(), out),
+                () -> out.println("whether an agent is silent could not be read. To check: althing region list"));
         out.flush();
     }
 
@@ -92,7 +95,7 @@ final class RollbackNews {
         long start = System.nanoTime();
         Optional<List<JsonNode>> known = Optional.empty();
         while (true) {
-            Optional<ApiResponse> answer = serving();
+            Optional<ApiResponse> answer = read("/v1/models/" + model + "/serving");
             if (answer.filter(ApiResponse::ok).isPresent()) {
                 known = Optional
                         .of(StreamSupport.stream(answer.get().json().path("items").spliterator(), false).toList());
@@ -107,9 +110,9 @@ final class RollbackNews {
     }
 
     /** Empty if no node answers: the rollback is done all the same. */
-    private Optional<ApiResponse> serving() {
+    private Optional<ApiResponse> read(String path) {
         try {
-            return Optional.of(client.send(ApiRequest.get("/v1/models/" + model + "/serving")));
+            return Optional.of(client.send(ApiRequest.get(path)));
         } catch (UserError e) {
             return Optional.empty();
         }
