@@ -66,4 +66,42 @@ class RepeatedRollbackStoryTest {
         town.does(OPERATOR, abort);
         assertThat(town.refused(OPERATOR, abort).detail()).endsWith("Not confirmed yet by ap-south");
     }
+
+    private void anAgentOfEuFallsSilent() {
+        town.does(Town.agent(EU), Papers.rollCall(EU, "eu-2", 0));
+        long joined = town.state().get(Table.AGENTS, EU.value()).orElseThrow().members().getFirst().revision();
+        town.does(Town.agent(EU), Papers.rollCall(EU, "eu-1", 1));
+        town.does(Town.agent(EU), Papers.rollCall(EU, "eu-1", 1, joined));
+    }
+
+    @Test
+    void a_second_rollback_names_the_silent_agent_without_which_a_region_has_confirmed() {
+        town.live(V2);
+        town.does(OPERATOR, town.rollback(Optional.of(V2)));
+        anAgentOfEuFallsSilent();
+        town.confirmAll();
+        assertThat(again()).endsWith("Agent eu-2 of eu-west is silent and may still serve v2");
+    }
+
+    @Test
+    void a_second_abort_names_the_silent_agent() {
+        RolloutId id = town.rollout(V2);
+        town.advance(id, AP);
+        var abort = new Command.AbortRollout(id, "harm");
+        town.does(OPERATOR, abort);
+        anAgentOfEuFallsSilent();
+        town.confirmAll();
+        assertThat(town.refused(OPERATOR, abort).detail())
+                .endsWith("Agent eu-2 of eu-west is silent and may still serve v2");
+    }
+
+    @Test
+    void a_second_stop_names_the_silent_agent() {
+        var stop = new Command.StopServing(DIGITS, List.of(), "harm");
+        town.does(OPERATOR, stop);
+        anAgentOfEuFallsSilent();
+        town.confirmAll();
+        assertThat(town.refused(OPERATOR, stop).detail())
+                .endsWith("Agent eu-2 of eu-west is silent and may still serve digits");
+    }
 }

@@ -3,16 +3,19 @@ package io.althing.registry.rules;
 import io.althing.registry.AgentReport;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
+import io.althing.registry.FeatureLevel;
 import io.althing.registry.Outcome;
 import io.althing.registry.Region;
 import io.althing.registry.RegionAgents;
 import io.althing.registry.RegistryState;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Which of a region's named agents hold a lease, and which leads. The agents measure each other's silence by their own monotonic clocks; the
@@ -96,6 +99,17 @@ final class AgentLeases {
                 .flatMap(term -> asked.state().get(Table.AGENTS, region.value()).filter(agents -> agents.term() != term)
                         .map(agents -> DecisionContext.notNow("lease-lost", "the agents of " + region + " are in term "
                                 + agents.term() + ", not " + term + ": the leader has changed")));
+    }
+
+    /** What a refusal says of the silent agents where these targets are served: their regions confirm without them. */
+    static String silent(RegistryState state, List<ServingTarget> targets, String served) {
+        return FeatureLevel.agreed(state) < FeatureLevel.SIGNALS
+                ? ""
+                : targets.stream().map(ServingTarget::region)
+                        .flatMap(region -> of(state, region).members().stream().filter(RegionAgents.Member::silent)
+                                .map(member -> ". Agent " + member.report().name() + " of " + region
+                                        + " is silent and may still serve " + served))
+                        .limit(MOST_AGENTS).collect(Collectors.joining());
     }
 
     private static RegionAgents of(RegistryState state, Region region) {

@@ -76,7 +76,8 @@ final class Rollbacks {
                 .map(ServingTarget::region).toList();
         return (late.isEmpty() ? "" : ". Not confirmed yet by " + RolloutEnd.late(late)) + (unable.isEmpty()
                 ? ""
-                : ". To serve nothing there: " + StopServing.command(late.getFirst().model(), unable));
+                : ". To serve nothing there: " + StopServing.command(late.getFirst().model(), unable))
+                + AgentLeases.silent(state, targets, version.value());
     }
 
     private static String abortedBy(DecisionContext asked, String reason) {

@@ -59,9 +59,11 @@ final class StopServing {
     }
 
     private static String unconfirmed(DecisionContext asked, Command.StopServing command) {
-        List<ServingTarget> late = EmergencyRollback
-                .in(asked.state().all(Table.TARGETS, command.model() + "/"), command.regions()).stream()
+        List<ServingTarget> targets = EmergencyRollback.in(asked.state().all(Table.TARGETS, command.model() + "/"),
+                command.regions());
+        List<ServingTarget> late = targets.stream()
                 .filter(t -> asked.follows(FeatureLevel.SERVED_BEFORE) && !t.confirmed()).toList();
-        return late.isEmpty() ? "" : ". Not confirmed yet by " + RolloutEnd.late(late);
+        return (late.isEmpty() ? "" : ". Not confirmed yet by " + RolloutEnd.late(late))
+                + AgentLeases.silent(asked.state(), targets, command.model().value());
     }
 }
