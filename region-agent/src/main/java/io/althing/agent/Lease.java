@@ -8,6 +8,7 @@ import io.althing.policy.PolicyFile;
 import io.althing.registry.rules.RegionView;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,7 +73,14 @@ final class Lease {
     }
 
     /** What a person should put right. */
-    Optional<String> trouble(Optional<PolicyFile.Result.ForRegion> policy) {
+    Stream<String> troubles(Optional<PolicyFile.Result.ForRegion> policy) {
+        Optional<String> namesake = team.filter(Team::hasNamesake).flatMap(Team::name)
+                .map(given -> "another agent is named "
+                        + given + ", too: if one of them falls silent, nobody is told. Give each its own `name`");
+        return Stream.concat(namesake.stream(), trouble(policy).stream());
+    }
+
+    private Optional<String> trouble(Optional<PolicyFile.Result.ForRegion> policy) {
         return team.filter(seen -> !seen.agents().members().isEmpty()).flatMap(seen -> named()
                 ? policy.filter(own -> !seen.counts(own.file().digest())).map(
                         own -> "its policy file is not proposed, since another agent's counts; give all agents the same file")

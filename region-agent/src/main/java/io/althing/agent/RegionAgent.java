@@ -275,7 +275,7 @@ public final class RegionAgent implements AutoCloseable {
                         .collect(Collectors.toMap(model -> model, parts.observations()::requestsPerSecond)),
                 shown, policy.faults(),
                 Stream.of(troubles.all().stream(), doing.installations().unserved(), doing.readings().troubles(),
-                        astray(local), lease.trouble(policy.good()).stream())
+                        astray(local), lease.troubles(policy.good()))
                         .flatMap(sentences -> sentences).toList(),
                 lease.shown(now), parts.signer().publicKey());
     }

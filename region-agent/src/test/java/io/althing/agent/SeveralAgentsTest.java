@@ -2,6 +2,7 @@ package io.althing.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.Command;
 import io.althing.registry.Region;
 import io.althing.registry.RegionAgents;
 import io.althing.registry.Rollout;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -166,6 +168,69 @@ class SeveralAgentsTest {
         assertThat(confirmed()).isFalse();
         b.router.breaks(false);
         world.until("it is confirmed", this::confirmed);
+    }
+
+    /** The standby misses the rollback of the stable version, and returns while it cannot load the way back. */
+    private World.Station backWithTheVersion() throws IOException {
+        World.Station b = standby(new FakeRouter());
+        reaches(canary(World.V2, World.AP), Rollout.State.SUCCEEDED);
+        b.down = true;
+        assertThat(world.asks(World.ADMIN, Optional.empty(),
+                new Command.RollbackModel(World.DIGITS, Optional.of(World.V2), Optional.empty(), List.of(), "harm")))
+                .isTrue();
+        world.until("it is confirmed", this::confirmed);
+        world.passes(60_000);
+        b.host.upstream = true;
+        world.away.add(World.V1);
+        b.down = false;
+        world.passes(10_000);
+        assertThat(b.router.actual(World.DIGITS).stable()).contains(World.V2);
+        return b;
+    }
+
+    @Test
+    void an_agent_that_returns_is_named_until_it_has_left_the_version_that_was_rolled_back() throws IOException {
+        World.Station b = backWithTheVersion();
+        assertThat(agents().advice()).singleElement().asString().contains("agent b of ap-south");
+
+        world.away.clear();
+        world.until("b is back", () -> living().contains("b"));
+        assertThat(b.router.actual(World.DIGITS).stable()).contains(World.V1);
+    }
+
+    @Test
+    void it_joins_once_the_region_is_known_not_to_serve_the_way_back() throws IOException {
+        backWithTheVersion();
+        world.until("b is back", () -> living().contains("b"));
+        assertThat(world.read(state -> state.get(Table.TARGETS, Table.key(World.DIGITS, World.AP))).orElseThrow()
+                .fault()).isPresent();
+    }
+
+    @Test
+    void it_joins_and_leads_when_the_region_has_work_and_the_leader_is_gone() throws IOException {
+        backWithTheVersion();
+        a.down = true;
+        world.rollout(World.V3, World.AP);
+        world.passes(20_000);
+        assertThat(living()).containsExactly("b");
+    }
+
+    @Test
+    void two_running_agents_of_one_name_say_so() throws IOException {
+        World.Station twin = world.second(World.AP, new FakeRouter()).named("a");
+        world.passes(3_000);
+        assertThat(List.of(a, twin)).allSatisfy(agent -> assertThat(agent.status().troubles()).singleElement()
+                .asString().contains("another agent is named a, too"));
+    }
+
+    @Test
+    void an_agent_that_replaces_one_of_its_name_has_no_trouble() throws IOException {
+        world.passes(3_000);
+        a.down = true;
+        World.Station next = world.second(World.AP, new FakeRouter()).named("a");
+        world.passes(3_000);
+        assertThat(living()).containsExactly("a", "a");
+        assertThat(next.status().troubles()).isEmpty();
     }
 
     private boolean confirmed() {

@@ -119,6 +119,7 @@ public final class World implements AutoCloseable {
         boolean down;
         /** The agent's own policy file, once it has a name. */
         Optional<Path> file = Optional.empty();
+        private Optional<String> called = Optional.empty();
         private Optional<Users> users = Optional.empty();
 
         Station(Region region, String name, FakeRouter router, FakeLink link) {
@@ -145,7 +146,7 @@ public final class World implements AutoCloseable {
         private RegionAgent agent() {
             var settings = AgentSettings
                     .of(region, file.orElse(policyPath(region)), directory.resolve("memory-" + region + name))
-                    .named(file.map(own -> name));
+                    .named(called);
             var fresh = new RegionAgent(settings,
                     new AgentParts(link, router, host, users.map(Users::observed).orElse(traffic), journal,
                             signer(region), codecs.json(), () -> new AgentTime(nanos, wall), host::run));
@@ -166,6 +167,11 @@ public final class World implements AutoCloseable {
 
         /** Restarts the agent with its name and a copy of the region's policy file. */
         Station named() throws IOException {
+            return named(name);
+        }
+
+        Station named(String as) throws IOException {
+            called = Optional.of(as);
             file = Optional.of(Files.copy(policyPath(region), directory.resolve(region + name + ".yaml")));
             restart();
             return this;

@@ -7,6 +7,7 @@ import io.althing.registry.RegionAgents;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.rules.RegionView;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +28,22 @@ public final class RollCallPlan {
         boolean current = now.local().contact().allowsForward(now.now())
                 && now.view().index() >= now.local().contact().written();
         return now.each(now.team().name().filter(name -> current).stream().toList(), name -> "roll calls",
-                name -> tell(now, report(now, name)));
+                name -> staysSilent(now) ? List.of() : tell(now, report(now, name)));
+    }
+
+    /** People are told of a silent agent, so it is back only once it has left what the region left without it, unless a leader may be needed. */
+    private static boolean staysSilent(AgentPlan.Situation now) {
+        return now.team().self().filter(RegionAgents.Member::silent).isPresent()
+                && now.team().agents().leader().isPresent() && !busy(now.view())
+                && now.view().targets().stream().anyMatch(target -> behind(now, target));
+    }
+
+    /** A fault names the region. A paused rollout's target cannot be reached without a lease. */
+    private static boolean behind(AgentPlan.Situation now, ServingTarget target) {
+        return target.fault().isEmpty()
+                && now.local().actual(target.model()).stable().filter(version -> !target.names(version)).isPresent()
+                && now.view().rollouts().stream().map(RegionView.Part::rollout)
+                        .noneMatch(rollout -> rollout.model().equals(target.model()) && rollout.state().analysed());
     }
 
     private static List<AgentAction> tell(AgentPlan.Situation now, AgentReport report) {

@@ -45,6 +45,14 @@ public record Team(Optional<String> name, String journal, RegionAgents agents) {
         return agents.policy().map(file::equals).orElse(alone());
     }
 
+    /** Whether another agent of this name has answered the same roll call as this one, which one that was replaced does not. */
+    public boolean hasNamesake() {
+        return self().filter(self -> !self.silent() && self.call() == agents.call())
+                .filter(self -> others().anyMatch(other -> !other.silent() && other.call() == self.call()
+                        && other.report().name().equals(self.report().name())))
+                .isPresent();
+    }
+
     boolean alone() {
         return name.isEmpty();
     }
