@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * What training showed of one quantity: an input feature, or a model's score. Ten cells of about equally many training values,
+ * What training showed of one quantity: an input feature, or a model's score. Up to ten cells of about equally many training values,
  * cut just above values that occurred, and one cell each for what is smaller or larger than anything training showed.
  *
  * @param name
@@ -26,6 +26,10 @@ public record ReferenceSketch(String name, List<BigDecimal> edges, List<Long> co
     /** Nothing smaller is told apart from zero, so that edges stay short numbers. */
     private static final double SMALLEST = 1e-60;
     private static final double FINEST = 1e-30;
+    /** Values that differ by less than this share may be one and the same in an FP32 input. */
+    private static final double NOISE = 1e-6;
+    /** The share of a value that may be lost if two of its digits are written. */
+    private static final double TWO_DIGITS = 0.05;
 
     /**
      * @throws IllegalArgumentException
@@ -59,13 +63,13 @@ public record ReferenceSketch(String name, List<BigDecimal> edges, List<Long> co
             throw new IllegalArgumentException("sketch " + name + ": needs finite training values, none beyond "
                     + LARGEST + ", at least " + FEWEST);
         }
-        double rounding = rounding(sorted);
-        double[] edges = DoubleStream
-                .concat(DoubleStream.of(Math.min(Math.nextDown(sorted[0]), sorted[0] - Math.max(SMALLEST, rounding))),
+        double[] cuts = DoubleStream
+                .concat(DoubleStream.of(below(sorted)),
                         IntStream.rangeClosed(1, CELLS)
-                                .mapToDouble(c -> sorted[Math.min(sorted.length * c / CELLS, sorted.length - 1)])
-                                .map(value -> value + rounding))
+                                .mapToDouble(
+                                        c -> above(sorted, Math.min(sorted.length * c / CELLS, sorted.length - 1))))
                 .sorted().distinct().toArray();
+        double[] edges = firm(cuts, sorted);
         long[] counts = new long[edges.length + 1];
         for (double value : sorted) {
             counts[cell(edges, value)]++;
@@ -74,11 +78,50 @@ public record ReferenceSketch(String name, List<BigDecimal> edges, List<Long> co
                 LongStream.of(counts).boxed().toList());
     }
 
-    /** How far the values may lie from those in use, if a file holds fewer digits than a request: halfway to the next at most. */
-    private static double rounding(double[] sorted) {
-        double least = IntStream.range(1, sorted.length).mapToDouble(i -> sorted[i] - sorted[i - 1])
-                .filter(gap -> gap > 0).min().orElse(Math.abs(sorted[0]) / 100);
-        return least < FINEST ? 0 : Math.min(1, least) / 2;
+    /** Without the inner edges across which rounding moves more values than chance does, as it does probabilities near 1. */
+    private static double[] firm(double[] edges, double[] values) {
+        long[] crossing = new long[edges.length];
+        for (double value : values) {
+            int exact = cell(edges, value);
+            int rounded = cell(edges, (float) value);
+            if (exact != rounded || (exact < edges.length && value > edges[exact])) {
+                crossing[Math.min(exact, rounded)]++;
+            }
+        }
+        double chance = Math.sqrt((double) values.length / CELLS);
+        double[] kept = IntStream.range(0, edges.length)
+                .filter(i -> i == 0 || i == edges.length - 1 || crossing[i] <= chance).mapToDouble(i -> edges[i])
+                .toArray();
+        return kept.length == edges.length ? edges : firm(kept, values);
+    }
+
+    private static double above(double[] sorted, int at) {
+        int next = next(sorted, at, 1);
+        return sorted[next - 1] + rounding(sorted, next - 1, next < sorted.length ? next : next(sorted, next - 1, -1));
+    }
+
+    private static double below(double[] sorted) {
+        return Math.min(Math.nextDown(sorted[0]),
+                sorted[0] - Math.max(SMALLEST, rounding(sorted, 0, next(sorted, 0, 1))));
+    }
+
+    /** How far a value may lie from the one in use, if a file holds fewer digits than a request: halfway to its neighbour at most. */
+    private static double rounding(double[] sorted, int at, int neighbour) {
+        double size = Math.abs(sorted[at]);
+        double gap = neighbour >= 0 && neighbour < sorted.length
+                ? Math.abs(sorted[neighbour] - sorted[at])
+                : size / 100;
+        return gap < FINEST ? 0 : Math.min(gap / 2, Math.max(0.5, size * TWO_DIGITS));
+    }
+
+    /** The place of the nearest value in this direction that differs by more than noise; beyond the array if there is none. */
+    private static int next(double[] sorted, int from, int direction) {
+        double noise = Math.max(FINEST, Math.abs(sorted[from]) * NOISE);
+        int at = from;
+        while (at >= 0 && at < sorted.length && Math.abs(sorted[at] - sorted[from]) <= noise) {
+            at += direction;
+        }
+        return at;
     }
 
     /** The cell of a value. */

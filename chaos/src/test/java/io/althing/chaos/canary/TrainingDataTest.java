@@ -15,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -43,6 +45,11 @@ class TrainingDataTest {
                 .sketches();
     }
 
+    private ReferenceSketch column(String digits, double[] values) throws IOException {
+        return profile(DoubleStream.of(values).mapToObj(value -> String.format(Locale.ROOT, digits + "%n", value))
+                .collect(Collectors.joining("", "x[0]\n", ""))).getFirst();
+    }
+
     private static double evidence(ReferenceSketch sketch, double... inTurn) {
         var drift = new ReferenceDrift(sketch);
         IntStream.range(0, 600).forEach(user -> drift.observe(inTurn[user % inTurn.length]));
@@ -62,6 +69,45 @@ class TrainingDataTest {
         assertThat(evidence(sketches.getFirst(), low, high)).isLessThan(DRIFT);
         assertThat(evidence(sketches.getLast(), constant)).isLessThan(DRIFT);
         assertThat(evidence(sketches.getFirst(), low, high, high, high)).isGreaterThan(DRIFT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"%.6g", "%.4g", "%.3e"})
+    void a_frequent_value_among_others_has_not_moved_by_being_saved_with_its_first_digits(String digits)
+            throws IOException {
+        double filledIn = 0.10203449;
+        double[] ages = IntStream.range(0, 600).mapToDouble(i -> i % 3 == 0 ? filledIn : Math.pow(i / 300.0 - 1, 3))
+                .toArray();
+
+        assertThat(evidence(column(digits, ages), ages)).isLessThan(DRIFT);
+    }
+
+    @Test
+    void a_cap_that_was_saved_with_six_digits_has_not_moved() throws IOException {
+        double[] prices = IntStream.range(0, 600).mapToDouble(i -> Math.min(3_000.0 * i, 1_234_564)).toArray();
+
+        assertThat(evidence(column("%.6g", prices), prices)).isLessThan(DRIFT);
+    }
+
+    @Test
+    void computed_values_that_differ_in_their_last_digits_are_one_in_an_input_of_32_bits() throws IOException {
+        double[] discounts = IntStream.range(0, 600)
+                .mapToDouble(i -> List.of(0.1, 0.3, 0.1 + 0.2, 0.7 - 0.4).get(i % 4)).toArray();
+
+        assertThat(evidence(column("%s", discounts), 0.1f, 0.3f, 0.3f, 0.3f)).isLessThan(DRIFT);
+        assertThat(evidence(column("%s", discounts), 0.1f, 0.3f)).isGreaterThan(DRIFT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"%s", "%.6f", "%.4f"})
+    void probabilities_that_the_file_or_an_output_of_32_bits_rounds_to_one_have_not_moved(String digits)
+            throws IOException {
+        double[] sure = IntStream.range(0, 600).mapToDouble(i -> 1 / (1 + Math.exp(30 - i / 10.0))).toArray();
+
+        assertThat(evidence(column(digits, sure), DoubleStream.of(sure).map(p -> (float) p).toArray()))
+                .isLessThan(DRIFT);
+        assertThat(evidence(column(digits, sure), sure)).isLessThan(DRIFT);
+        assertThat(evidence(column(digits, sure), 1e-9, 0.5)).isGreaterThan(DRIFT);
     }
 
     @Test
