@@ -145,19 +145,6 @@ final class VersionCommands {
         }
     }
 
-    /** A warning if the profile names inputs that the model does not have. */
-    private static Optional<String> neverCompared(Path profile, JsonNode schema) {
-        List<String> inputs = schema.path("inputs").findValuesAsText("name");
-        List<String> unknown = json(profile).path("sketches").findValuesAsText("name").stream()
-                .filter(quantity -> !quantity.equals("score")).map(quantity -> quantity.replaceFirst("\\[\\d+]$", ""))
-                .distinct().filter(input -> !inputs.contains(input)).toList();
-        return unknown.isEmpty() || inputs.isEmpty()
-                ? Optional.empty()
-                : Optional.of("warning: the reference profile names " + String.join(", ", unknown)
-                        + ", but the model reads " + String.join(", ", inputs) + ", so no drift will be found there;"
-                        + " name the table's columns after the model's input, such as " + inputs.getFirst() + "[0]");
-    }
-
     @Command(description = "Store a model file in the first region that has a quorum and register it as a version; the other regions fetch it.")
     int register(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
             @Parameters(paramLabel = "VERSION") VersionId version,
@@ -166,7 +153,8 @@ final class VersionCommands {
         SortedMap<String, ArtifactFile> files = about.files(file, cluster::progress);
         JsonNode schema = about.schema(model, version, file);
         Optional.ofNullable(files.get(ReferenceBlob.NAME)).filter(given -> about.profile.isPresent())
-                .flatMap(profile -> neverCompared(profile.file(), schema)).ifPresent(cluster::progress);
+                .map(profile -> json(profile.file()).path("sketches").findValuesAsText("name"))
+                .ifPresent(columns -> UncomparedColumns.warnings(columns, schema).forEach(cluster::progress));
         ObjectNode body = JsonNodes.object().put("version", version.value()).put("description", about.description);
         ArrayNode artifacts = body.putArray("artifacts");
         files.forEach((name, part) -> artifacts

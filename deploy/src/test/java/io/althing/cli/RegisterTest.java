@@ -23,10 +23,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code althing version register} with files as exporters write them. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -257,6 +260,38 @@ class RegisterTest {
             register(region, model, "--reference-profile", profile.toString());
         }
         assertThat(told.toString()).contains("the reference profile names x, but the model reads X,", "such as X[0]");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            x:FP32:-1,2                | label:INT64:-1 | x[1] score | score: the model's first output, label, holds no fractions
+            x:FP32:-1,2                | y:FP32:-1      | x[1] x[2] x[3] | x[2], x[3]: x ends with x[1]
+            age:FP32:-1,1 n:INT64:-1,1 | y:FP32:-1      | age[0] n[0] | n[0]: only a request's first input is compared, and the model's first is age
+            x:FP32:-1,20,15            | y:FP32:-1      | x[0] score | x[0], score: the model's first input, x, has more than 256 numbers
+            words:BYTES:-1             | y:FP32:-1      | score | score: the model's first input, words, holds texts
+            x:FP32:-1,256              | y:FP16:-1,3    | x[255] score |
+            x:FP32:-1,-1,2             | y:FP64:-1      | x[9] score |
+            x:FP32:3                   | y:FP32:1       | x[2] |
+            """)
+    void columns_of_a_profile_that_no_agent_compares_are_named(String inputs, String outputs, String columns,
+            @Nullable String warning) throws Exception {
+        double[] values = IntStream.range(0, 50).asDoubleStream().toArray();
+        Path profile = Files.write(directory.resolve("profile.json"), ReferenceBlob.write(new RecordJson(),
+                ReferenceProfile.of(Stream.of(columns.split(" ")).map(c -> ReferenceSketch.of(c, values)).toList()))
+                .bytes());
+        Path schema = Files.writeString(directory.resolve("io.json"),
+                "{\"inputs\": %s, \"outputs\": %s}".formatted(tensors(inputs), tensors(outputs)));
+        try (var region = new FakeRegion("us-east")) {
+            register(region, MODELS.resolve("sklearn-default/model.onnx"), "--untried", "--io-schema",
+                    schema.toString(), "--reference-profile", profile.toString());
+        }
+        assertThat(told.toString().lines().filter(line -> line.startsWith("warning"))).containsExactlyElementsOf(
+                Stream.ofNullable(warning).map("warning: no drift will be found in "::concat).toList());
+    }
+
+    private static List<String> tensors(String brief) {
+        return Stream.of(brief.split(" ")).map(tensor -> tensor.replaceFirst("(.*):(.*):(.*)",
+                "{\"name\": \"$1\", \"datatype\": \"$2\", \"shape\": [$3]}")).toList();
     }
 
     @Test
