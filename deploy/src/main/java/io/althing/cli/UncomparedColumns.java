@@ -2,6 +2,7 @@ package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.foresight.RequestWatch;
+import io.althing.serving.Measures;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,8 +12,6 @@ import java.util.stream.IntStream;
 
 /** The columns of a reference profile that no agent will compare with requests, as far as the version's schema tells. */
 final class UncomparedColumns {
-    /** A gateway looks at no longer rows. */
-    private static final int MOST_FEATURES = 256;
     private static final int MOST_NAMED = 5;
 
     private UncomparedColumns() {}
@@ -53,9 +52,9 @@ final class UncomparedColumns {
         if (input.path("datatype").asText().equals("BYTES")) {
             return Optional.of("the model's first input, " + name + ", holds texts");
         }
-        if (fewest > MOST_FEATURES) {
+        if (fewest > Measures.MOST_FEATURES) {
             return Optional
-                    .of("the model's first input, " + name + ", has more than " + MOST_FEATURES + " numbers");
+                    .of("the model's first input, " + name + ", has more than " + Measures.MOST_FEATURES + " numbers");
         }
         if (column.equals(RequestWatch.SCORE)) {
             return output.path("datatype").asText("FP32").matches("(FP|BF).*")

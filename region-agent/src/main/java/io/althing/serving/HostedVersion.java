@@ -339,7 +339,7 @@ final class HostedVersion {
         try {
             return new Outcome.Answer(OipWriter.response(model, version, request, outputs, own),
                     Prediction.of(question.inputs(), outputs, loaded.schema()),
-                    Measures.sight(question.inputs(), outputs));
+                    Measures.sight(question.inputs(), outputs, loaded.schema()));
         } catch (IOException e) {
             throw new InferenceException(e instanceof AnswerRoom.Full ? Fault.BUSY : Fault.MODEL,
                     String.valueOf(e.getMessage()), e);
@@ -349,7 +349,7 @@ final class HostedVersion {
     private Outcome relayed(UpstreamRelay.Answer answer, InferRequest question) throws InferenceException {
         check.require(question, answer.outputs());
         return new Outcome.Answer(answer.message(), Prediction.of(question.inputs(), answer.outputs(), loaded.schema()),
-                Measures.sight(question.inputs(), answer.outputs()));
+                Measures.sight(question.inputs(), answer.outputs(), loaded.schema()));
     }
 
     /** For a request of which this gateway understands the outline only. */

@@ -15,7 +15,7 @@ public record Measures(Map<String, Double> values, Optional<Sight> sight) {
     /** Nothing. */
     public static final Measures NONE = new Measures(Map.of(), Optional.empty());
     /** Longer rows are not looked at. */
-    static final int MOST_FEATURES = 256;
+    public static final int MOST_FEATURES = 256;
 
     /** Takes a copy of the map. */
     public Measures {
@@ -34,11 +34,24 @@ public record Measures(Map<String, Double> values, Optional<Sight> sight) {
         static final Sight UNSEEN = new Sight("", new double[0], OptionalDouble.empty());
     }
 
-    static Optional<Sight> sight(List<Tensor> inputs, List<Tensor> outputs) {
-        if (inputs.isEmpty() || inputs.getFirst().size() > MOST_FEATURES || inputs.getFirst().size() == 0) {
+    static Optional<Sight> sight(List<Tensor> inputs, List<Tensor> outputs, ModelSchema schema) {
+        return first(inputs, schema.inputs()).flatMap(first -> sight(first, first(outputs, schema.outputs())));
+    }
+
+    /** The first by the model's order, since callers may choose another; by theirs if the model declares none. */
+    private static Optional<Tensor> first(List<Tensor> tensors, List<TensorSpec> declared) {
+        for (Tensor tensor : tensors) {
+            if (declared.isEmpty() || tensor.name().equals(declared.getFirst().name())) {
+                return Optional.of(tensor);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Sight> sight(Tensor first, Optional<Tensor> output) {
+        if (first.size() > MOST_FEATURES || first.size() == 0) {
             return Optional.empty();
         }
-        Tensor first = inputs.getFirst();
         if (first instanceof Tensor.Texts || (first.shape().length > 1 && first.shape()[0] != 1)) {
             return Optional.empty();
         }
@@ -47,7 +60,7 @@ public record Measures(Map<String, Double> values, Optional<Sight> sight) {
             features[i] = number(first, i);
         }
         return Optional.of(new Sight(first.name(), features,
-                outputs.isEmpty() ? OptionalDouble.empty() : score(outputs.getFirst())));
+                output.map(Measures::score).orElseGet(OptionalDouble::empty)));
     }
 
     private static OptionalDouble score(Tensor output) {
