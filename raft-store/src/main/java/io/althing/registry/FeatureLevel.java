@@ -107,7 +107,10 @@ public final class FeatureLevel {
      */
     public static final int GATES = 15;
 
-    /** From this level on, a signal that asks a person takes back a passed step while the rollout is paused. */
+    /**
+     * From this level on, a signal that asks a person takes back a passed step while the rollout is paused. A refused rollback, abort or stop
+     * names silent agents.
+     */
     public static final int SIGNALS = 16;
 
     private static final int OF_BUILD = Math.max(SIGNALS, CommandRules.newest(Command.class));
