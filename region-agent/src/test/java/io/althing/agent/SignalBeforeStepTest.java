@@ -52,20 +52,24 @@ class SignalBeforeStepTest {
         }
     }
 
-    @Test
-    void a_step_without_a_pause_does_not_pass_at_the_check_that_shows_drift() {
-        RolloutId id = atHalf(NO_PAUSE);
+    private void driftIsWorkedOutLate() {
         FakeHost host = world.station(AP).host;
         host.busy = true;
         versionsAnswerDifferently();
         world.passes(10_000);
         host.catchUp();
         world.passes(1_000);
+    }
+
+    @Test
+    void a_step_without_a_pause_does_not_pass_at_the_check_that_shows_drift() {
+        RolloutId id = atHalf(NO_PAUSE);
+        driftIsWorkedOutLate();
 
         assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);
         assertThat(world.weight(AP)).isEqualTo(5_000);
-        host.busy = false;
-        host.catchUp();
+        world.station(AP).host.busy = false;
+        world.station(AP).host.catchUp();
         world.resume(id);
         world.until("promoted", () -> world.serves(AP, V2));
     }
@@ -157,12 +161,7 @@ class SignalBeforeStepTest {
         world.serving();
         RolloutId id = world.rollout(V2);
         world.until("at 50 %", () -> world.weight(AP) == 5_000);
-        FakeHost host = world.station(AP).host;
-        host.busy = true;
-        versionsAnswerDifferently();
-        world.passes(10_000);
-        host.catchUp();
-        world.passes(1_000);
+        driftIsWorkedOutLate();
 
         assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);
         assertThat(world.weight(AP)).isEqualTo(5_000);
