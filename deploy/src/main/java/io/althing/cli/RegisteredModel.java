@@ -30,10 +30,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** A model's file before it is registered: whoever registers it learns at once what every region's agent would say later. */
 final class RegisteredModel {
     private static final int MOST_FILES = 400;
+    private static final Pattern SECRET = Pattern
+            .compile("tokens\\.json|id_(rsa|ecdsa|ed25519)|.*\\.(token|key|pem|p12)");
 
     private RegisteredModel() {}
 
@@ -125,6 +128,10 @@ final class RegisteredModel {
                 } else if (Files.isSymbolicLink(each)) {
                     throw UserError.usage(each + " is a symbolic link, which may lead to any file of this machine;"
                             + " if it belongs to the model, copy the directory with `cp -rL` and register the copy");
+                } else if (isSecret(each)) {
+                    throw UserError.usage(each + " looks like a key or a token, and a version's files cannot be taken"
+                            + " back; nothing was sent. Name the model's own directory, or, if the file belongs to the"
+                            + " model, let everybody read it (chmod a+r)");
                 } else {
                     files.put(prefix + each.getFileName(), each);
                 }
@@ -132,6 +139,12 @@ final class RegisteredModel {
         } catch (IOException e) {
             throw new UserError(ExitCode.USAGE, Trouble.withDirectory(folder, e), e);
         }
+    }
+
+    /** The mode alone says little: some libraries save weights for their owner only. */
+    private static boolean isSecret(Path file) throws IOException {
+        return SECRET.matcher(file.getFileName().toString()).matches()
+                && !Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
     }
 
     /** What the version is registered to read and write: what was declared, if the model agrees, or what the model says. */

@@ -16,8 +16,8 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -350,6 +350,23 @@ class RegisterTest {
                     "link is a symbolic link");
             assertThat(region.asked).isEmpty();
         }
+    }
+
+    @Test
+    void a_directory_with_a_cluster_s_tokens_is_not_sent_but_a_tokenizer_of_that_name_is() throws Exception {
+        Path work = Files.createDirectory(directory.resolve("work"));
+        Path tokens = Files.writeString(work.resolve("tokens.json"), "{}");
+        Path weights = Files.writeString(work.resolve("model.safetensors"), "weights");
+        Files.setPosixFilePermissions(tokens, PosixFilePermissions.fromString("rw-------"));
+        Files.setPosixFilePermissions(weights, PosixFilePermissions.fromString("rw-------"));
+        try (var region = new FakeRegion("us-east")) {
+            assertThat(register(region, work, "--format", "mlflow")).isEqualTo(2);
+            assertThat(told.toString()).contains("tokens.json looks like a key or a token");
+            assertThat(region.asked).isEmpty();
+        }
+
+        Files.setPosixFilePermissions(tokens, PosixFilePermissions.fromString("rw-r--r--"));
+        assertThat(namesSent(work, "--format", "mlflow")).containsExactly("model.safetensors", "tokens.json");
     }
 
     /** The files of a version that a region gets, which would take any file of the test. */
