@@ -65,14 +65,15 @@ final class ModelCommands {
             @Option(names = "--regions", split = ",", paramLabel = "REGION,…", description = "only these (default: every region)") List<String> regions)
             throws InterruptedException {
         ObjectNode body = JsonNodes.object().put("reason", reason);
-        Optional.ofNullable(regions).orElse(List.of()).forEach(body.withArray("regions")::add);
+        List<String> asked = Optional.ofNullable(regions).orElse(List.of());
+        asked.forEach(body.withArray("regions")::add);
         ApiRequest call = ApiRequest.post("/v1/models/" + model + "/stop", body).withKey(UUID.randomUUID().toString());
         ApiClient client = cluster.client("operator").connectedFirst();
         JsonNode stopped = client.need(call).json();
         int exit = cluster.print(stopped,
                 (json, out) -> out.println(model + " is no longer served in " + Views.join(json.path("regions"))
                         + "; audit entry " + Views.text(json, "auditIndex")));
-        new RollbackNews(client, model.value()).printLate(stopped, cluster.toPerson());
+        new RollbackNews(client, model.value()).printLateToStop(asked, cluster.toPerson());
         return exit;
     }
 }

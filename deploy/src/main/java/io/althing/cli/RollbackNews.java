@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -46,9 +46,20 @@ final class RollbackNews {
 
     /** Waits a little for the regions' word, names those that do not give it, and tells what the others serve. */
     void printLate(JsonNode back, PrintWriter out) throws InterruptedException {
-        String what = (model + " " + back.path("version").asText()).strip();
-        Set<String> regions = new TreeSet<>();
-        back.path("regions").forEach(region -> regions.add(region.asText()));
+        printLate((model + " " + back.path("version").asText()).strip(),
+                back.path("regions").valueStream().map(JsonNode::asText).toList()::contains, out);
+    }
+
+    /**
+     * The same after a stop, whose answer leaves out the regions that were told to stop before.
+     *
+     * @param asked empty for every region
+     */
+    void printLateToStop(List<String> asked, PrintWriter out) throws InterruptedException {
+        printLate(model, region -> asked.isEmpty() || asked.contains(region), out);
+    }
+
+    private void printLate(String what, Predicate<String> regions, PrintWriter out) throws InterruptedException {
         Optional<List<JsonNode>> targets = awaited(regions);
         if (targets.isEmpty()) {
             out.println("the regions' confirmations could not be read, so users may still get " + what
@@ -85,13 +96,13 @@ final class RollbackNews {
         return "althing model stop " + model + " --regions " + region.asText() + " --reason TEXT";
     }
 
-    private static Stream<JsonNode> late(List<JsonNode> targets, Set<String> regions) {
+    private static Stream<JsonNode> late(List<JsonNode> targets, Predicate<String> regions) {
         return targets.stream().filter(
-                target -> regions.contains(target.path("region").asText()) && !target.path("confirmed").asBoolean());
+                target -> regions.test(target.path("region").asText()) && !target.path("confirmed").asBoolean());
     }
 
     /** The targets as last read, once the regions have confirmed theirs or the time is over; empty if no node told them. */
-    private Optional<List<JsonNode>> awaited(Set<String> regions) throws InterruptedException {
+    private Optional<List<JsonNode>> awaited(Predicate<String> regions) throws InterruptedException {
         long start = System.nanoTime();
         Optional<List<JsonNode>> known = Optional.empty();
         while (true) {

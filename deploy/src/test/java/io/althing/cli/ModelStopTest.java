@@ -1,0 +1,66 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.client.Endpoints;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code model stop} says while ap-south has not confirmed an earlier stop. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class ModelStopTest {
+    private static final String SERVING = "GET /v1/models/m/serving";
+
+    private final Path endpoints;
+    private final FakeRegion us = new FakeRegion("us-east");
+
+    ModelStopTest(@TempDir Path dir) throws IOException {
+        endpoints = dir.resolve("endpoints.json");
+        new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty()).write(endpoints);
+        us.answer("POST /v1/models/m/stop", 200, "{\"regions\": [\"us-east\"]}");
+        // the refusal of the second read ends the wait early
+        us.answer(SERVING, 401, "{}").answerOnce(SERVING, 200, """
+                {"items": [{"region": "ap-south", "confirmed": false, "actual": {"stable": "v1"}},
+                  {"region": "us-east", "confirmed": true}]}""");
+    }
+
+    @AfterEach
+    void stop() {
+        us.close();
+    }
+
+    private String said(String... options) {
+        var said = new StringWriter();
+        String[] words = Stream
+                .concat(Stream.of("model", "stop", "m", "--reason=harm", "--token=secret", "--target=" + endpoints),
+                        Stream.of(options))
+                .toArray(String[]::new);
+        assertThat(Althing.commandLine(List.of(), words).setOut(new PrintWriter(said)).execute(words)).isZero();
+        return said.toString();
+    }
+
+    @Test
+    void a_stop_everywhere_names_it() {
+        assertThat(said()).contains("ap-south has not confirmed it yet and may still serve m");
+    }
+
+    @Test
+    void a_stop_there_and_elsewhere_names_it() {
+        assertThat(said("--regions=us-east,ap-south")).contains("ap-south has not confirmed it yet");
+    }
+
+    @Test
+    void a_stop_elsewhere_does_not_name_it() {
+        assertThat(said("--regions=us-east")).contains("serving nothing now: us-east").doesNotContain("ap-south");
+    }
+}
