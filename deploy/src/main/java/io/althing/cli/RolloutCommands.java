@@ -119,7 +119,15 @@ final class RolloutCommands {
     int show(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout) {
         ApiClient client = cluster.reader();
         return cluster.print(client.need(ApiRequest.get("/v1/rollouts/" + rollout)), (json, out) -> {
-            Views.rollout(json, RolloutShares.read(client, json), out);
+            RolloutShares shares = RolloutShares.read(client, json);
+            Views.rollout(json, shares, out);
+            List<String> left = shares.left(json.path("parts"));
+            if (!left.isEmpty()) {
+                String model = Views.text(json.path("rollout"), "model");
+                out.println(model + " " + Views.text(json.path("rollout"), "version")
+                        + " has since been rolled back, stopped or replaced in " + String.join(", ", left)
+                        + "; `althing model history " + model + "` shows why");
+            }
             out.println("revision " + Views.text(json.path("rollout"), "revision"));
             json.path("waits").properties().stream()
                     .filter(wait -> Views.text(wait.getValue(), "rule").endsWith("evidence"))

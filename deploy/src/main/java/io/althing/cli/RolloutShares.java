@@ -13,6 +13,8 @@ import java.util.List;
  * @param targets the regions' targets for the rollout's model
  */
 record RolloutShares(JsonNode rollout, List<JsonNode> targets) {
+    private static final int FULL = 10_000;
+
     /** The parts' weights stand alone if the targets cannot be read. */
     static RolloutShares read(ApiClient client, JsonNode whole) {
         try {
@@ -38,6 +40,25 @@ record RolloutShares(JsonNode rollout, List<JsonNode> targets) {
             return part.path("gradual").asBoolean() ? "leaving in steps" : weight + ", not confirmed";
         }
         return copied(part) ? "copies of " + weight : weight;
+    }
+
+    /** Whether the region's target has the version as the stable one, or as the canary of the rollout with that id. */
+    boolean meantFor(String region, String id) {
+        return targets.stream().filter(target -> Views.text(target, "region").equals(region))
+                .anyMatch(target -> (isVersion(target.path("stable")) && !displaces(target.path("canary")))
+                        || Views.text(target.path("canary"), "rollout").equals(id));
+    }
+
+    /** The regions that were promoted and are no longer meant to serve the version; none if the targets are not known. */
+    List<String> left(JsonNode parts) {
+        return parts.valueStream().filter(part -> !targets.isEmpty() && Views.text(part, "phase").equals("promoted"))
+                .map(part -> Views.text(part, "region")).filter(region -> !meantFor(region, Views.text(rollout, "id")))
+                .toList();
+    }
+
+    /** While the next version is monitored, the one before stays the stable one, even without users. */
+    private boolean displaces(JsonNode canary) {
+        return canary.path("weightBasisPoints").asInt() == FULL && !isVersion(canary.path("version"));
     }
 
     private boolean copied(JsonNode part) {

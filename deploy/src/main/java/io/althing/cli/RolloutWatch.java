@@ -166,23 +166,14 @@ final class RolloutWatch {
     private int stillServed(ApiClient client, JsonNode whole) {
         String model = Views.text(whole.path("rollout"), "model");
         String version = Views.text(whole.path("rollout"), "version");
-        List<String> serving = RolloutShares.targets(client, whole).stream()
-                .filter(target -> (Views.text(target, "stable").equals(version)
-                        && !displaces(target.path("canary"), version))
-                        || Views.text(target.path("canary"), "rollout").equals(rollout))
-                .map(target -> Views.text(target, "region")).toList();
-        List<String> others = shares.keySet().stream().filter(region -> !serving.contains(region)).toList();
+        var served = new RolloutShares(whole.path("rollout"), RolloutShares.targets(client, whole));
+        List<String> others = shares.keySet().stream().filter(region -> !served.meantFor(region, rollout)).toList();
         if (!others.isEmpty()) {
             throw new UserError(ExitCode.REFUSED, "this rollout succeeded, but " + model + " " + version
                     + " is no longer served in " + String.join(", ", others) + "; `althing model history " + model
                     + "` shows why");
         }
         return ExitCode.OK;
-    }
-
-    /** While the next version is monitored, the one before stays the stable one, even without users. */
-    private static boolean displaces(JsonNode canary, String version) {
-        return canary.path("weightBasisPoints").asInt() == FULL && !Views.text(canary, "version").equals(version);
     }
 
     /** Whether the rollout has gone wrong for good. While regions monitor, only its parts tell that another has gone back. */

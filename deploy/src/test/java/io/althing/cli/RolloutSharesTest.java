@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RolloutSharesTest {
     private static final String ID = "01J00000000000000000000000";
     private static final String CANARY = "'phase': 'canary', 'weightBasisPoints': 5000";
+    private static final String PROMOTED = "'phase': 'promoted', 'weightBasisPoints': 10000";
     private static final String BACK = "'phase': 'rolled-back', 'weightBasisPoints': 0, 'gradual': ";
     private static final String STILL = "'actual': {'stable': 'v1', 'canary': 'v2', 'weightBasisPoints': 2500}";
 
@@ -42,6 +43,10 @@ class RolloutSharesTest {
                 .formatted(ID, part).replace('\'', '"'));
         us.answer("GET /v1/models/m/serving", 200,
                 "{'items': [{'region': 'us-east', 'stable': 'v1', %s}]}".formatted(target).replace('\'', '"'));
+        return shown();
+    }
+
+    private String shown() {
         var said = new StringWriter();
         String[] words = {"rollout", "show", ID, "--token=secret", "--target=" + endpoints};
         assertThat(Althing.commandLine(List.of(), words).setOut(new PrintWriter(said)).execute(words)).isZero();
@@ -60,6 +65,23 @@ class RolloutSharesTest {
         assertThat(shown(BACK + true, STILL)).contains("leaving in steps").doesNotContain("0 %");
         assertThat(shown(BACK + false, STILL)).contains("0 %, not confirmed");
         assertThat(shown(BACK + true, "'actual': {'stable': 'v1'}")).contains("0 %  ");
+    }
+
+    @Test
+    void a_region_that_has_left_the_version_since_its_promotion_is_named() {
+        assertThat(shown(PROMOTED, "'confirmed': true")).contains(
+                "m v2 has since been rolled back, stopped or replaced in us-east; `althing model history m` shows why");
+    }
+
+    @Test
+    void a_region_that_still_has_the_version_or_whose_target_is_unknown_is_not_named() {
+        String promoted = "{'rollout': {'id': '%s', 'model': 'm', 'version': 'v1'}, 'parts': [{'region': 'us-east', %s}]}"
+                .formatted(ID, PROMOTED).replace('\'', '"');
+        assertThat(shown(CANARY, "'confirmed': true")).doesNotContain("has since");
+        us.answer("GET /v1/rollouts/" + ID, 200, promoted);
+        assertThat(shown()).contains("promoted").doesNotContain("has since");
+        us.answer("GET /v1/models/m/serving", 500, "{}");
+        assertThat(shown()).contains("promoted").doesNotContain("has since");
     }
 
     @Test
