@@ -199,11 +199,11 @@ class SeveralAgentsTest {
     }
 
     @Test
-    void it_joins_once_the_region_is_known_not_to_serve_the_way_back() throws IOException {
-        backWithTheVersion();
-        world.until("b is back", () -> living().contains("b"));
-        assertThat(world.read(state -> state.get(Table.TARGETS, Table.key(World.DIGITS, World.AP))).orElseThrow()
-                .fault()).isPresent();
+    void it_is_still_named_after_it_has_reported_that_it_cannot_serve_the_way_back() throws IOException {
+        World.Station b = backWithTheVersion();
+        world.passes(150_000);
+        assertThat(b.router.actual(World.DIGITS).stable()).contains(World.V2);
+        assertThat(agents().advice()).singleElement().asString().contains("agent b of ap-south");
     }
 
     @Test
@@ -231,6 +231,16 @@ class SeveralAgentsTest {
         world.passes(3_000);
         assertThat(living()).containsExactly("a", "a");
         assertThat(next.status().troubles()).isEmpty();
+    }
+
+    @Test
+    void the_warning_of_a_namesake_ends_in_an_idle_region_once_that_one_is_gone() throws IOException {
+        World.Station twin = world.second(World.AP, new FakeRouter()).named("a");
+        world.passes(3_000);
+        a.down = true;
+        world.passes(90_000);
+        assertThat(living()).containsExactly("a");
+        assertThat(twin.status().troubles()).isEmpty();
     }
 
     private boolean confirmed() {

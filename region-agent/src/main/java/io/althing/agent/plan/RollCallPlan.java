@@ -67,9 +67,10 @@ public final class RollCallPlan {
                 command);
     }
 
-    /** A fault in a target that this agent serves is another agent's, and ends if that one is gone. */
+    /** A fault in a target that this agent serves is another agent's, and ends if that one is gone. So does the warning of a namesake. */
     private static boolean due(AgentPlan.Situation now, Duration age) {
         return (age.compareTo(EVERY) >= 0 && busy(now.view()))
+                || (age.compareTo(EVERY_IN_FAULT) >= 0 && now.team().hasNamesake())
                 || (age.compareTo(EVERY_IN_FAULT) >= 0 && now.view().targets().stream().anyMatch(
                         target -> target.fault().isPresent() && target.stable().isPresent()
                                 && TargetPlan.serves(now, target)));

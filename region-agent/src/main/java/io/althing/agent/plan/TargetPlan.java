@@ -43,7 +43,10 @@ public final class TargetPlan {
             var actions = new ArrayList<>(move(now, target, wanted, actual));
             actions.addAll(report(now, target, wanted, actual));
             if (!reached(now, wanted, actual)) {
-                actions.addAll(unservable(now, target, wanted));
+                // the leader would clear the fault of an agent without a lease, and it is reported only once
+                if (now.team().role() != Team.Role.NO_LEASE) {
+                    actions.addAll(unservable(now, target, wanted));
+                }
                 furtherBack(now, target).filter(v -> !servedBefore(target) && !hosted(now, wanted, v))
                         .filter(v -> !now.local().asked().lanes().contains(installLane(wanted, v)))
                         .ifPresent(v -> actions.add(new AgentAction.Install(wanted.model(), v)));
