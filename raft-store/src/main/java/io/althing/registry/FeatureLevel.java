@@ -113,7 +113,13 @@ public final class FeatureLevel {
      */
     public static final int SIGNALS = 16;
 
-    private static final int OF_BUILD = Math.max(SIGNALS, CommandRules.newest(Command.class));
+    /**
+     * From this level on, a refused rollback or abort names a region that has confirmed and cannot serve its stable version. A refused abort
+     * names who may still serve the version although other regions are meant to. A full list of agents drops the one that is silent longest.
+     */
+    public static final int STILL_SERVED = 17;
+
+    private static final int OF_BUILD = Math.max(STILL_SERVED, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

@@ -67,6 +67,43 @@ class RepeatedRollbackStoryTest {
         assertThat(town.refused(OPERATOR, abort).detail()).endsWith("Not confirmed yet by ap-south");
     }
 
+    @Test
+    void a_second_abort_names_that_region_also_while_another_has_the_version_from_an_earlier_rollout() {
+        RolloutId earlier = town.rollout(V2, US);
+        town.promote(earlier, US);
+        RolloutId id = town.rollout(V2, AP);
+        town.advance(id, AP);
+        town.confirm(AP);
+        var abort = new Command.AbortRollout(id, "harm");
+        town.does(OPERATOR, abort);
+        assertThat(town.refused(OPERATOR, abort).detail()).contains("To take its version back")
+                .endsWith("Not confirmed yet by ap-south");
+    }
+
+    @Test
+    void a_second_rollback_names_a_region_that_has_confirmed_and_whose_returning_agent_cannot_load_the_way_back() {
+        town.live(V2);
+        town.does(OPERATOR, town.rollback(Optional.of(V2)));
+        town.confirmAll();
+        town.does(Town.agent(EU),
+                new Command.ReportUnservable(DIGITS, EU, town.target(EU).index(), V1, "no file", Town.signed(EU)));
+        assertThat(again()).endsWith("An agent may still serve v2 in eu-west (cannot serve v1: no file)");
+    }
+
+    @Test
+    void a_full_list_of_agents_keeps_the_one_that_fell_silent_last() {
+        for (int call = 1; call <= 15; call++) {
+            town.does(Town.agent(EU), Papers.rollCall(EU, "old-" + call, call - 1));
+            long joined = town.state().get(Table.AGENTS, EU.value()).orElseThrow().living().getLast().revision();
+            town.does(Town.agent(EU), Papers.rollCall(EU, "eu-1", call));
+            town.does(Town.agent(EU), Papers.rollCall(EU, "eu-1", call, joined));
+        }
+        town.does(Town.agent(EU), Papers.rollCall(EU, "eu-2", 15));
+        town.live(V2);
+        town.does(OPERATOR, town.rollback(Optional.of(V2)));
+        assertThat(again()).contains("Agent old-15 of eu-west is silent").doesNotContain("Agent old-1 of");
+    }
+
     private void anAgentOfEuFallsSilent() {
         town.does(Town.agent(EU), Papers.rollCall(EU, "eu-2", 0));
         long joined = town.state().get(Table.AGENTS, EU.value()).orElseThrow().members().getFirst().revision();

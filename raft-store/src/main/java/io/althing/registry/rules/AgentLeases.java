@@ -75,7 +75,10 @@ final class AgentLeases {
     /** The sort is stable, so a leader stays until it is silent, or has no users while another agent has. */
     private static Outcome changed(DecisionContext asked, RegionAgents before, List<RegionAgents.Member> all,
             Optional<Sha256> policy, List<String> news) {
-        List<RegionAgents.Member> members = all.stream().sorted(
+        Optional<RegionAgents.Member> dropped = all.stream().filter(RegionAgents.Member::silent)
+                .min(Comparator.comparing(RegionAgents.Member::revision))
+                .filter(oldest -> all.size() > MOST_AGENTS && asked.follows(FeatureLevel.STILL_SERVED));
+        List<RegionAgents.Member> members = all.stream().filter(member -> !dropped.equals(Optional.of(member))).sorted(
                 Comparator.comparing(RegionAgents.Member::silent).thenComparing(member -> member.report().unused()))
                 .limit(MOST_AGENTS).toList();
         Optional<AgentReport> leader = members.stream().filter(member -> !member.silent())

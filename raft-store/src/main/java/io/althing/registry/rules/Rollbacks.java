@@ -53,7 +53,8 @@ final class Rollbacks {
                                     + (asked.follows(FeatureLevel.RULES) && !served(asked.state(), rollout)
                                             ? ", and no region is to serve its version" + unconfirmed(asked, rollout)
                                             : ". To take its version back: "
-                                                    + command(rollout.model(), rollout.version()))
+                                                    + command(rollout.model(), rollout.version())
+                                                    + unconfirmedElsewhere(asked, rollout))
                                     + Succession.awaiting(asked.state(), rollout.model(), rollout.version())
                                             .filter(next -> asked.follows(FeatureLevel.SERVED_BEFORE))
                                             .map(next -> brings(asked.state(), next)).orElse(""));
@@ -67,6 +68,13 @@ final class Rollbacks {
                 : "";
     }
 
+    private static String unconfirmedElsewhere(DecisionContext asked, Rollout rollout) {
+        return asked.follows(FeatureLevel.STILL_SERVED)
+                ? unconfirmed(asked.state(), asked.state().all(Table.TARGETS, rollout.model() + "/").stream()
+                        .filter(t -> !t.names(rollout.version())).toList(), rollout.version())
+                : "";
+    }
+
     /** What a refusal ends with if regions of these targets may still serve a version that they were told to leave. */
     static String unconfirmed(RegistryState state, List<ServingTarget> targets, VersionId version) {
         List<ServingTarget> late = targets.stream().filter(t -> (FeatureLevel.agreed(state) < FeatureLevel.LATE_HARM
@@ -77,7 +85,18 @@ final class Rollbacks {
         return (late.isEmpty() ? "" : ". Not confirmed yet by " + RolloutEnd.late(late)) + (unable.isEmpty()
                 ? ""
                 : ". To serve nothing there: " + StopServing.command(late.getFirst().model(), unable))
+                + failing(state, targets.stream().filter(t -> t.confirmed() && !t.names(version)).toList(), version)
                 + AgentLeases.silent(state, targets, version.value());
+    }
+
+    /** An agent that missed the rollback keeps the version while it cannot load the stable one, although its region has confirmed. */
+    private static String failing(RegistryState state, List<ServingTarget> confirmed, VersionId version) {
+        List<ServingTarget> unable = confirmed.stream()
+                .filter(t -> t.stable().isPresent() && t.fault().map(ServingTarget.Fault::version).equals(t.stable()))
+                .toList();
+        return unable.isEmpty() || FeatureLevel.agreed(state) < FeatureLevel.STILL_SERVED
+                ? ""
+                : ". An agent may still serve " + version + " in " + RolloutEnd.late(unable);
     }
 
     private static String abortedBy(DecisionContext asked, String reason) {
