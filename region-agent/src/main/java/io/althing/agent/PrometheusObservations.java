@@ -85,7 +85,7 @@ public final class PrometheusObservations implements Observations {
     @Override
     public void serves(ActualWeights actual) {
         parts.own().serves(actual);
-        actual.canary().ifPresent(share -> parts.source().candidate(actual.model(), share.version()));
+        actual.canary().ifPresent(share -> parts.source().candidate(actual.model(), share.version(), actual.stable()));
         canaryAlone.remove(actual.model());
         actual.canary().filter(share -> share.live() == StepStart.FULL)
                 .ifPresent(share -> canaryAlone.add(actual.model()));

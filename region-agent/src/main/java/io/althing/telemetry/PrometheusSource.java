@@ -57,8 +57,8 @@ public final class PrometheusSource implements MetricSource {
     private final Map<ModelName, SinceRollback> takenBack = new ConcurrentHashMap<>();
     private volatile UnaryOperator<String> own = UnaryOperator.identity();
 
-    /** A model's latest canary, and the one before. */
-    private record Candidates(VersionId latest, Optional<VersionId> before) {}
+    /** A model's latest canary, the stable version beside it, and the canary before. */
+    private record Candidates(VersionId latest, Optional<VersionId> stable, Optional<FormerCanary> before) {}
 
     /**
      * Where and what to ask. In the expressions {@code $model} and {@code $arm} ({@code canary} or {@code stable}) are replaced;
@@ -195,12 +195,12 @@ public final class PrometheusSource implements MetricSource {
         return new ArmWindows(window(STABLE, growth, latencies), window(CANARY, growth, latencies));
     }
 
-    /** Names a model's canary. Series with the label {@code version} of the one before do not count for it: their last scrape may come later. */
-    public void candidate(ModelName model, VersionId version) {
-        candidates.merge(model, new Candidates(version, Optional.empty()),
-                (known, next) -> known.latest().equals(version)
-                        ? known
-                        : new Candidates(version, Optional.of(known.latest())));
+    /** Names a model's canary. The requests of the {@linkplain FormerCanary one before} do not count for it. */
+    public void candidate(ModelName model, VersionId version, Optional<VersionId> stable) {
+        candidates.merge(model, new Candidates(version, stable, Optional.empty()),
+                (known, next) -> new Candidates(version, stable, known.latest().equals(version)
+                        ? known.before()
+                        : Optional.of(new FormerCanary(known.latest(), times.next() + delay.toMillis()))));
     }
 
     /** From now on {@link #drainStable} leaves out what this version may have answered: its last scrape may come later. */
@@ -241,8 +241,10 @@ public final class PrometheusSource implements MetricSource {
             times.hadSeries(time);
         }
         if (arms.contains(CANARY)) {
-            Optional.ofNullable(candidates.get(model)).flatMap(Candidates::before)
-                    .ifPresent(before -> leaveOut(counters, before));
+            Optional.ofNullable(candidates.get(model)).flatMap(known -> known.before()
+                    .map(before -> before.leftOut(counters.getOrDefault(CANARY + REQUESTS, Map.of()), time,
+                            known.stable())))
+                    .ifPresent(series -> leaveOut(counters, series));
         }
         return counters;
     }
@@ -274,10 +276,9 @@ public final class PrometheusSource implements MetricSource {
         return all;
     }
 
-    private static void leaveOut(Map<String, Map<JsonNode, Double>> counters, VersionId version) {
+    private static void leaveOut(Map<String, Map<JsonNode, Double>> counters, Predicate<JsonNode> series) {
         for (String counter : List.of(REQUESTS, ERRORS, LATENCY)) {
-            counters.getOrDefault(CANARY + counter, new HashMap<>()).keySet()
-                    .removeIf(labels -> labels.path(SinceRollback.VERSION).asText().equals(version.value()));
+            counters.getOrDefault(CANARY + counter, new HashMap<>()).keySet().removeIf(series);
         }
     }
 
