@@ -1,6 +1,5 @@
 package io.althing.serving;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -18,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +32,9 @@ import org.slf4j.LoggerFactory;
 public final class HttpRouter implements TrafficRouter {
     private static final Logger LOG = LoggerFactory.getLogger(HttpRouter.class);
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int NOT_FOUND = 404;
+    /** Statuses that speak of the target, not of the caller or of the service's health. */
+    private static final Set<Integer> REFUSALS = Set.of(400, NOT_FOUND, 409, 410, 422);
 
     private final URI url;
     private final Duration timeout;
@@ -100,8 +103,12 @@ public final class HttpRouter implements TrafficRouter {
                 json.writeEndObject();
             }
         });
-        ActualWeights answer = send(wanted, HttpRequest.newBuilder(url).header("Content-Type", "application/json")
+        HttpResponse<byte[]> response = send(HttpRequest.newBuilder(url).header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofByteArray(body)));
+        if (REFUSALS.contains(response.statusCode())) {
+            return refused(wanted, response);
+        }
+        ActualWeights answer = read(wanted, response);
         boolean whole = answer.stable().equals(wanted.stable()) && answer.canaryWeight() == wanted.canaryWeight()
                 && (wanted.canaryWeight() == 0 || answer.canary().equals(wanted.canary()));
         Optional<String> shortfall = whole
@@ -111,6 +118,20 @@ public final class HttpRouter implements TrafficRouter {
                                 + " in place of " + words(wanted));
         return new ActualWeights(answer.model(), answer.index(), answer.stable(),
                 whole ? wanted.canary() : answer.canary(), wanted.refusal().or(() -> shortfall));
+    }
+
+    /** A proxy may give these statuses while the service is away, so only a service that says what it serves has refused. */
+    private ActualWeights refused(ActualWeights wanted, HttpResponse<byte[]> response) {
+        try {
+            return get(wanted).kept(wanted.index(), wanted.refusal().orElse(complaint(response)));
+        } catch (RouterUnavailableException e) {
+            throw new RouterUnavailableException(complaint(response), e);
+        }
+    }
+
+    private String complaint(HttpResponse<byte[]> response) {
+        return "the traffic service at " + url + " answers " + response.statusCode() + ": "
+                + UpstreamErrors.in(response.body());
     }
 
     private static String words(ActualWeights weights) {
@@ -124,21 +145,29 @@ public final class HttpRouter implements TrafficRouter {
     private ActualWeights get(ActualWeights last) {
         URI query = URI.create(url + (url.getRawQuery() == null ? "?" : "&") + "model="
                 + URLEncoder.encode(last.model().value(), StandardCharsets.UTF_8));
-        return send(last, HttpRequest.newBuilder(query).GET());
+        HttpResponse<byte[]> response = send(HttpRequest.newBuilder(query).GET());
+        if (response.statusCode() == NOT_FOUND) {
+            throw new RouterUnavailableException(
+                    complaint(response) + "; for a model that it does not know, let it answer 200 with {}");
+        }
+        return read(last, response);
     }
 
-    private ActualWeights send(ActualWeights expected, HttpRequest.Builder request) {
+    private ActualWeights read(ActualWeights expected, HttpResponse<byte[]> response) {
+        if (response.statusCode() != 200) {
+            throw new RouterUnavailableException(complaint(response));
+        }
         try {
-            HttpResponse<byte[]> answer = Http.send(http, request.timeout(timeout).build(),
-                    HttpResponse.BodyHandlers.ofByteArray());
-            if (answer.statusCode() != 200) {
-                throw new RouterUnavailableException("the traffic service at " + url + " answers "
-                        + answer.statusCode() + ": " + UpstreamErrors.in(answer.body()));
-            }
-            return parse(expected, JSON.readTree(answer.body()));
-        } catch (JsonProcessingException | IllegalArgumentException e) {
+            return parse(expected, JSON.readTree(response.body()));
+        } catch (IOException | IllegalArgumentException e) {
             throw new RouterUnavailableException("the traffic service at " + url + " gives no"
                     + " traffic weights that can be read: " + e.getMessage(), e);
+        }
+    }
+
+    private HttpResponse<byte[]> send(HttpRequest.Builder request) {
+        try {
+            return Http.send(http, request.timeout(timeout).build(), HttpResponse.BodyHandlers.ofByteArray());
         } catch (IOException e) {
             throw new RouterUnavailableException(
                     "the traffic service at " + url + " does not answer (" + e + "); check that it runs", e);

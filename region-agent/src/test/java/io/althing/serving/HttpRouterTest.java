@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The user's service here does what it is told, unless it is told to be slow in raising. */
 class HttpRouterTest extends TrafficRouterContract {
@@ -20,6 +22,7 @@ class HttpRouterTest extends TrafficRouterContract {
     private final Map<String, JsonObject> actual = new ConcurrentHashMap<>();
     private volatile int mostWeight = 10_000;
     private volatile boolean broken;
+    private final Map<String, Integer> statusByMethod = new ConcurrentHashMap<>();
     private volatile boolean copies = true;
     private volatile boolean keepsCanary;
     private volatile boolean salts = true;
@@ -44,6 +47,9 @@ class HttpRouterTest extends TrafficRouterContract {
         request.body().onSuccess(body -> {
             if (broken) {
                 request.response().setStatusCode(500).end("{\"error\":\"out of order\"}");
+            } else if (statusByMethod.containsKey(request.method().name())) {
+                request.response().setStatusCode(statusByMethod.getOrDefault(request.method().name(), 0))
+                        .end("{\"error\":\"no such deployment\"}");
             } else if (request.method().name().equals("POST")) {
                 JsonObject target = body.toJsonObject();
                 JsonObject canary = target.getJsonObject("canary");
@@ -168,6 +174,45 @@ class HttpRouterTest extends TrafficRouterContract {
         broken = true;
         assertThatThrownBy(() -> router().apply(stable(3, V1))).isInstanceOf(RouterUnavailableException.class)
                 .hasMessageContaining("/split").hasMessageContaining("500").hasMessageContaining("out of order");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {400, 404, 409, 410, 422})
+    void a_service_that_refuses_the_way_back_by_its_status_cannot_serve_that_version(int status) {
+        router().apply(stable(3, V2));
+        statusByMethod.put("POST", status);
+
+        ActualWeights answer = router().apply(stable(4, V1));
+
+        assertThat(answer.stable()).contains(V2);
+        assertThat(answer.refusal().orElseThrow()).contains(status + ": no such deployment");
+
+        statusByMethod.clear();
+        assertThat(router().apply(stable(4, V1)).stable()).contains(V1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {401, 403, 408, 429, 500, 503})
+    void other_statuses_say_nothing_of_the_version(int status) {
+        router().apply(stable(3, V2));
+        statusByMethod.put("POST", status);
+
+        assertThatThrownBy(() -> router().apply(stable(4, V1))).isInstanceOf(RouterUnavailableException.class);
+    }
+
+    @Test
+    void a_proxy_that_answers_404_to_everything_refuses_no_version() {
+        router().apply(stable(3, V2));
+        statusByMethod.putAll(Map.of("POST", 404, "GET", 404));
+
+        assertThatThrownBy(() -> router().apply(stable(4, V1))).isInstanceOf(RouterUnavailableException.class);
+    }
+
+    @Test
+    void a_service_that_answers_404_for_an_unknown_model_is_told_what_to_answer() {
+        statusByMethod.put("GET", 404);
+
+        assertThatThrownBy(() -> router().actual(DIGITS)).hasMessageContaining("200 with {}");
     }
 
     @Test
