@@ -21,6 +21,8 @@ public final class Fenced {
     private final FenceStore store;
     private final UnaryOperator<ActualWeights> act;
     private final Map<ModelName, ActualWeights> routes = new HashMap<>();
+    /** A refused target is sent again at each pass, and logged once. */
+    private final Map<ModelName, Optional<String>> refusals = new HashMap<>();
 
     /**
      * @param act makes what it is given the traffic and answers with what became active of it; must take a safer state always
@@ -65,7 +67,8 @@ public final class Fenced {
         }
         routes.put(target.model(), new ActualWeights(result.model(), result.index(), result.stable(), result.canary(),
                 Optional.empty()));
-        result.refusal().ifPresent(
+        Optional<String> before = refusals.put(target.model(), result.refusal());
+        result.refusal().filter(why -> !result.refusal().equals(before)).ifPresent(
                 why -> LOG.warn("the traffic target of model {} is applied in part only: {}", target.model(), why));
         return result;
     }
