@@ -30,7 +30,6 @@ import io.althing.serving.RouteTarget;
 import io.althing.serving.RouterCapabilities;
 import io.althing.serving.RouterUnavailableException;
 import io.althing.telemetry.ArmWindow;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -49,8 +48,6 @@ final class ActionExecutor {
     private static final Set<String> OVERTAKEN = Set.of("settled", "outdated", "replayed", "reported-before",
             "not-watching");
     private static final int MOST_SETTLED = 1024;
-    private static final int MOST_BLOBS = 64;
-    private static final Duration FETCH_AGAIN = Duration.ofSeconds(5);
 
     /** What lies on the agent's desk besides. */
     record Desk(Inbox inbox, RegistrySession contacts, RolloutAnalyses analyses, Map<RolloutId, Recovery> recovering,
@@ -60,8 +57,6 @@ final class ActionExecutor {
     private final AgentParts parts;
     private final Desk desk;
     private final Map<ModelName, LocalState.Placed> placed = new HashMap<>();
-    private final Remembered<Sha256, Blob> blobs = new Remembered<>(MOST_BLOBS);
-    private final Remembered<Sha256, Long> unfetched = new Remembered<>(MOST_BLOBS);
     private final Remembered<String, Boolean> settled = new Remembered<>(MOST_SETTLED);
     /** Under which ids things are said that were refused before. */
     private final Remembered<String, String> anew = new Remembered<>(MOST_SETTLED);
@@ -70,6 +65,7 @@ final class ActionExecutor {
     private final Set<String> lanes = new HashSet<>();
     private final Installations installations;
     private final Rehearsals rehearsals;
+    private final FetchedBlobs blobs;
     private Outbox outbox;
 
     ActionExecutor(Region region, AgentParts parts, Desk desk) {
@@ -78,6 +74,7 @@ final class ActionExecutor {
         this.desk = desk;
         this.installations = new Installations(parts, desk.inbox(), lanes);
         this.rehearsals = new Rehearsals(parts, desk.inbox(), lanes, installations);
+        this.blobs = new FetchedBlobs(parts, desk.inbox(), lanes);
         this.outbox = Outbox.of(parts.journal().entries());
     }
 
@@ -91,14 +88,14 @@ final class ActionExecutor {
             }
             case AgentAction.Release release -> installations.release(release);
             case AgentAction.ApplyTarget apply -> readings
-                    .allowed(apply.target(), LocalState.actual(placed, apply.target().model()), view)
+                    .allowed(apply.target(), placed(apply.target()), view)
                     .ifPresent(target -> applyOrNote(target, view, now));
             case AgentAction.ReadRouter read -> read(read.model());
             case AgentAction.StartAnalysis start -> desk.analyses().start(start, now);
             case AgentAction.StopAnalysis stop -> desk.analyses().stop(stop);
             case AgentAction.LocalRollback back -> goBack(back, now);
             case AgentAction.Acknowledge known -> told(known.sequence(), known.how());
-            case AgentAction.Fetch fetch -> fetch(fetch.digest(), now);
+            case AgentAction.Fetch fetch -> blobs.fetch(fetch.digest(), now);
             case AgentAction.WatchRecovery watch -> watch(watch, view, now);
             case AgentAction.Rehearse rehearse -> rehearsals.rehearse(rehearse, now);
             case AgentAction.PlaceTesters place -> place(place);
@@ -143,14 +140,14 @@ final class ActionExecutor {
         try {
             apply(target, view, now);
         } catch (RouterUnavailableException e) {
-            RouterReadings.astray(view, LocalState.actual(placed, target.model()))
+            RouterReadings.astray(view, placed(target))
                     .ifPresent(what -> installations.routed(target, Optional.of(what), false, now));
             throw e;
         }
     }
 
     private void apply(RouteTarget target, RegionView view, AgentTime now) {
-        ActualWeights before = LocalState.actual(placed, target.model());
+        ActualWeights before = placed(target);
         if (!installations.mayTakeOver(target, before, now)) {
             return;
         }
@@ -178,10 +175,12 @@ final class ActionExecutor {
         if (desk.lease().named() && overtaken(target, rollsOut, now)) {
             return;
         }
+        ActualWeights before = placed(target);
         ActualWeights result = parts.router().apply(target);
         place(result, parts.clock().now());
         refused(target, result, now);
-        LOG.info("model {} is served as stable {}{} (index {})", result.model(),
+        Level level = result.refusal().isPresent() && before.equals(placed(target)) ? Level.DEBUG : Level.INFO;
+        LOG.atLevel(level).log("model {} is served as stable {}{} (index {})", result.model(),
                 result.stable().map(Object::toString).orElse("none"),
                 result.canary().map(share -> " and canary " + share.version() + " with "
                         + PolicyRules.percent(share.weightBasisPoints())).orElse(""),
@@ -190,15 +189,19 @@ final class ActionExecutor {
 
     /** Whether another agent has steered the same router, or a rollout would go forward by a plan that has become old. */
     private boolean overtaken(RouteTarget target, boolean rollsOut, AgentTime planned) {
-        ActualWeights believed = LocalState.actual(placed, target.model());
+        ActualWeights believed = placed(target);
         try {
             place(parts.router().actual(target.model()), planned);
         } catch (RouterUnavailableException e) {
             LOG.debug("the router does not say what it serves; a rollback must not wait for that", e);
         }
-        ActualWeights found = LocalState.actual(placed, target.model());
+        ActualWeights found = placed(target);
         return TargetPlan.forward(target, found) && (!found.equals(believed)
                 || (rollsOut && parts.clock().now().since(planned.nanos()).compareTo(LocalState.FRESH) > 0));
+    }
+
+    private ActualWeights placed(RouteTarget target) {
+        return LocalState.actual(placed, target.model());
     }
 
     /** Notes what is served. */
@@ -247,25 +250,6 @@ final class ActionExecutor {
         }
         installations.routed(target, result.refusal(),
                 parts.router().capabilities().observation() == RouterCapabilities.Observation.BUILT_IN, now);
-    }
-
-    private void fetch(Sha256 digest, AgentTime now) {
-        Long failed = unfetched.get(digest);
-        if (failed != null && now.since(failed).compareTo(FETCH_AGAIN) < 0) {
-            return;
-        }
-        CompletableFuture<RegistryAnswer<Blob>> asked = parts.link().blob(digest);
-        lanes.add("blob/" + digest);
-        desk.inbox().when(asked, answer -> {
-            lanes.remove("blob/" + digest);
-            if (answer.held().isPresent()) {
-                blobs.put(digest, answer.held().get());
-                unfetched.remove(digest);
-            } else if (unfetched.put(digest, parts.clock().now().nanos()) == null) {
-                LOG.warn("cannot fetch blob {}: {}; trying again every {} s", digest, answer.words(),
-                        FETCH_AGAIN.toSeconds());
-            }
-        });
     }
 
     private void place(AgentAction.PlaceTesters place) {
@@ -377,7 +361,7 @@ final class ActionExecutor {
     }
 
     Map<Sha256, Blob> blobs() {
-        return blobs;
+        return blobs.all();
     }
 
     Map<RolloutId, LocalState.Rehearsed> rehearsals() {
