@@ -147,13 +147,23 @@ final class RegisteredModel {
                 && !Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
     }
 
-    /** What the version is registered to read and write: what was declared, if the model agrees, or what the model says. */
-    static JsonNode tried(ModelName model, VersionId version, Path file, Optional<JsonNode> declared,
+    /**
+     * What a version reads and writes.
+     *
+     * @param registered what was declared, or else what the model says
+     * @param served the same with all of the model's tensors, in its order, as far as that is known
+     */
+    record Schemas(JsonNode registered, JsonNode served) {}
+
+    /** Refuses a model that does not agree with what was declared. */
+    static Schemas tried(ModelName model, VersionId version, Path file, Optional<JsonNode> declared,
             Optional<Path> examples) {
         try {
-            ModelSchema seen = ModelFile.tried(model, version, WholePath.of(file),
-                    declared.map(RegisteredModel::schema).orElse(ModelSchema.UNKNOWN), examples);
-            return declared.orElseGet(() -> json(seen));
+            ModelSchema told = declared.map(RegisteredModel::schema).orElse(ModelSchema.UNKNOWN);
+            ModelSchema seen = ModelFile.tried(model, version, WholePath.of(file), told, examples);
+            JsonNode served = json(
+                    new ModelSchema(asTold(seen.inputs(), told.inputs()), asTold(seen.outputs(), told.outputs())));
+            return new Schemas(declared.orElse(served), served);
         } catch (ModelLoadException e) {
             throw new UserError(ExitCode.USAGE, "no region's gateway can serve " + file + ": " + e.why()
                     + ". If another server runs it, register it with --untried", e);
@@ -164,6 +174,13 @@ final class RegisteredModel {
             throw new UserError(ExitCode.USAGE, file + " cannot be tried here, for " + e.getMessage()
                     + "; register with --untried and --io-schema", e);
         }
+    }
+
+    /** A declared tensor may tell lengths that the model leaves open. */
+    private static List<TensorSpec> asTold(List<TensorSpec> seen, List<TensorSpec> told) {
+        return seen.stream()
+                .map(own -> told.stream().filter(tensor -> tensor.name().equals(own.name())).findFirst().orElse(own))
+                .toList();
     }
 
     private static ModelSchema schema(JsonNode declared) {

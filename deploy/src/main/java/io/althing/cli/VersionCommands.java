@@ -114,14 +114,14 @@ final class VersionCommands {
             return told;
         }
 
-        private JsonNode schema(ModelName model, VersionId version, Path file) {
+        private RegisteredModel.Schemas schemas(ModelName model, VersionId version, Path file) {
             Optional<JsonNode> declared = schema.map(VersionCommands::json);
             if (tried()) {
                 return RegisteredModel.tried(model, version, file, declared, examples);
             }
             examples.ifPresent(VersionCommands::needExamples);
-            return declared.orElseThrow(() -> new UserError(ExitCode.USAGE,
-                    "say with --io-schema what the model reads and writes, for it is not loaded here"));
+            return declared.map(told -> new RegisteredModel.Schemas(told, told)).orElseThrow(() -> new UserError(
+                    ExitCode.USAGE, "say with --io-schema what the model reads and writes, for it is not loaded here"));
         }
     }
 
@@ -151,16 +151,16 @@ final class VersionCommands {
             @Parameters(paramLabel = "FILE", description = "the model, in ONNX form; with another --format or --untried also a directory") Path file,
             @Mixin About about) {
         SortedMap<String, ArtifactFile> files = about.files(file, cluster::progress);
-        JsonNode schema = about.schema(model, version, file);
+        RegisteredModel.Schemas schemas = about.schemas(model, version, file);
         Optional.ofNullable(files.get(ReferenceBlob.NAME)).filter(given -> about.profile.isPresent())
                 .map(profile -> json(profile.file()).path("sketches").findValuesAsText("name"))
-                .ifPresent(columns -> UncomparedColumns.warnings(columns, schema).forEach(cluster::progress));
+                .ifPresent(columns -> UncomparedColumns.warnings(columns, schemas.served()).forEach(cluster::progress));
         ObjectNode body = JsonNodes.object().put("version", version.value()).put("description", about.description);
         ArrayNode artifacts = body.putArray("artifacts");
         files.forEach((name, part) -> artifacts
                 .add(part.as(name, JSON_FILES.contains(name) ? "json" : about.format)));
         RegisteredModel.requireRoom(artifacts);
-        body.set("ioSchema", schema);
+        body.set("ioSchema", schemas.registered());
         body.set("lineage", about.lineage());
         body.set("metrics", JsonNodes.tree(about.metrics));
         ApiClient client = cluster.client("operator").connectedFirst();
