@@ -16,13 +16,15 @@ import org.apache.commons.math3.special.Gamma;
  * The null is that training and live values are exchangeable. If they are seldom equal, a live value falls between any two
  * neighbours among the training values and the earlier live ones with the same probability, so the cells fill like Pólya's urn with
  * the training counts as its first balls. The urn's law, not the training shares, is bet against; so a small training set only costs
- * power. Evidence may be read after every value. Values must be of independent units. Not thread-safe.
+ * power. Whether a value is missing is bet on in the same way, where the sketch tells. Evidence may be read after every value. Values must be of independent units. Not thread-safe.
  */
 public final class ReferenceDrift {
 
     private static final double[] CONCENTRATIONS = {30, 100, 300, 1_000, 3_000, 10_000};
     private static final double[] TIMES_OUTSIDE = {1, 10, 100, 1_000};
     private static final double[] OUTSIDE_WEIGHTS = {0.7, 0.1, 0.1, 0.1};
+    private static final double MISSING_CONCENTRATION = 300;
+    private static final double[] MISSING_WEIGHTS = {0.9, 0.05, 0.05};
 
     private final ReferenceSketch reference;
     private final double[] edges;
@@ -30,6 +32,7 @@ public final class ReferenceDrift {
     private final double[] shares;
     private final long[] live;
     private long n;
+    private long missing;
     private LogWealth peak = LogWealth.ONE;
 
     /**
@@ -55,7 +58,7 @@ public final class ReferenceDrift {
         }
     }
 
-    /** How many of the gaps around training values lie in each cell: one above each value in it, and one below all. */
+    /** How many of the gaps around training values lie in each cell: one above each value in it, and one below all. No cell has none. */
     private static double[] gaps(List<Long> counts) {
         double[] gaps = counts.stream().mapToDouble(Long::doubleValue).toArray();
         gaps[gaps.length - 1]++;
@@ -65,7 +68,7 @@ public final class ReferenceDrift {
                 gaps[first + 1] = Math.max(1, gaps[first + 1] - 1);
             }
         }
-        return gaps;
+        return Arrays.stream(gaps).map(some -> Math.max(1, some)).toArray();
     }
 
     /** What it compares with. */
@@ -87,6 +90,16 @@ public final class ReferenceDrift {
         n++;
     }
 
+    /** Counts so many units that lacked the value. */
+    public void missed(long units) {
+        missing += units;
+    }
+
+    /** How many units lacked the value. {@link #save} leaves it out. */
+    public long missing() {
+        return missing;
+    }
+
     /** The evidence of drift so far. Without drift it ever reaches E with probability at most 1/E. */
     public LogWealth evidence() {
         LogWealth now = current();
@@ -105,12 +118,26 @@ public final class ReferenceDrift {
     }
 
     private LogWealth current() {
+        double lacking = reference.missing().map(this::lacking).orElse(0.0);
         if (live.length == 1 || n == 0) {
-            return LogWealth.ONE;
+            return LogWealth.of(lacking);
         }
         int from = reference.counts().getFirst() == 0 ? 1 : 0;
         int to = live.length - (reference.counts().getLast() == 0 ? 1 : 0);
-        return LogWealth.of(inside(from, to) + outside(from, to));
+        return LogWealth.of(inside(from, to) + outside(from, to) + lacking);
+    }
+
+    /** ln of the evidence that too many values are missing. Too few prove nothing: a model may refuse such requests. */
+    private double lacking(long inTraining) {
+        double[] balls = {reference.n(), inTraining + 1.0};
+        if (missing * balls[0] <= n * balls[1]) {
+            return StrictMath.log(MISSING_WEIGHTS[0]);
+        }
+        long[] counts = {n, missing};
+        double fewer = Math.min(1, MISSING_CONCENTRATION / (balls[0] + balls[1]));
+        double[] alternatives = {logProbability(balls, counts), logProbability(new double[]{1, 1}, counts),
+                logProbability(new double[]{fewer * balls[0], fewer * balls[1]}, counts)};
+        return Logs.mix(MISSING_WEIGHTS, alternatives) - alternatives[0];
     }
 
     /** ln of the evidence in how the values within training's range are spread. No alternative is narrower than the null: a close fit is no drift. */
@@ -142,9 +169,6 @@ public final class ReferenceDrift {
         double all = Arrays.stream(balls).sum();
         double log = Gamma.logGamma(all) - Gamma.logGamma(all + Arrays.stream(counts).sum());
         for (int i = 0; i < balls.length; i++) {
-            if (counts[i] > 0 && balls[i] == 0) {
-                return Double.NEGATIVE_INFINITY;
-            }
             log += counts[i] == 0 ? 0 : Gamma.logGamma(balls[i] + counts[i]) - Gamma.logGamma(balls[i]);
         }
         return log;

@@ -3,13 +3,16 @@ package io.althing.canary;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
  * What training showed of one quantity: an input feature, or a model's score. Up to ten cells of about equally many training values,
- * cut just above values that occurred, and one cell each for what is smaller or larger than anything training showed.
+ * cut just above values that occurred; a value that fills such a cell alone is also parted from those below it. What is smaller or larger
+ * than anything training showed has one cell each.
  *
  * @param name
  *            of the quantity
@@ -17,8 +20,10 @@ import java.util.stream.LongStream;
  *            where the cells meet, ascending; a value equal to an edge belongs to the lower cell
  * @param counts
  *            training values in each cell, lowest first; one more than edges, none negative
+ * @param missing
+ *            training examples that lacked the value; empty if that is not to be compared
  */
-public record ReferenceSketch(String name, List<BigDecimal> edges, List<Long> counts) {
+public record ReferenceSketch(String name, List<BigDecimal> edges, List<Long> counts, Optional<Long> missing) {
 
     private static final int CELLS = 10;
     private static final int FEWEST = 20;
@@ -48,6 +53,19 @@ public record ReferenceSketch(String name, List<BigDecimal> edges, List<Long> co
             throw new IllegalArgumentException("sketch " + name + ": needs one count more than edges, none negative, "
                     + "not all zero; got " + counts + " for " + edges.size() + " edges");
         }
+        if (missing.orElse(0L) < 0) {
+            throw new IllegalArgumentException("sketch " + name + ": missing must not be negative");
+        }
+    }
+
+    /** One that does not tell how many values were missing. */
+    public ReferenceSketch(String name, List<BigDecimal> edges, List<Long> counts) {
+        this(name, edges, counts, Optional.empty());
+    }
+
+    /** The same, telling how many values were missing beside those counted. */
+    public ReferenceSketch withMissing(long examples) {
+        return new ReferenceSketch(name, edges, counts, Optional.of(examples));
     }
 
     /**
@@ -63,19 +81,24 @@ public record ReferenceSketch(String name, List<BigDecimal> edges, List<Long> co
             throw new IllegalArgumentException("sketch " + name + ": needs finite training values, none beyond "
                     + LARGEST + ", at least " + FEWEST);
         }
-        double[] cuts = DoubleStream
-                .concat(DoubleStream.of(below(sorted)),
-                        IntStream.rangeClosed(1, CELLS)
-                                .mapToDouble(
-                                        c -> above(sorted, Math.min(sorted.length * c / CELLS, sorted.length - 1))))
-                .sorted().distinct().toArray();
-        double[] edges = firm(cuts, sorted);
+        int[] tenths = IntStream.rangeClosed(1, CELLS).map(c -> Math.min(sorted.length * c / CELLS, sorted.length - 1))
+                .toArray();
+        double[] cuts = joined(DoubleStream.of(below(sorted)),
+                IntStream.of(tenths).mapToDouble(at -> above(sorted, at)));
+        double[] edges = firm(
+                joined(DoubleStream.of(cuts), IntStream.of(tenths).boxed()
+                        .flatMapToDouble(at -> belowFrequent(sorted, at, cuts).stream())),
+                sorted);
         long[] counts = new long[edges.length + 1];
         for (double value : sorted) {
             counts[cell(edges, value)]++;
         }
         return new ReferenceSketch(name, Arrays.stream(edges).mapToObj(BigDecimal::valueOf).toList(),
                 LongStream.of(counts).boxed().toList());
+    }
+
+    private static double[] joined(DoubleStream some, DoubleStream more) {
+        return DoubleStream.concat(some, more).sorted().distinct().toArray();
     }
 
     /** Without the inner edges across which rounding moves more values than chance does, as it does probabilities near 1. */
@@ -97,12 +120,40 @@ public record ReferenceSketch(String name, List<BigDecimal> edges, List<Long> co
 
     private static double above(double[] sorted, int at) {
         int next = next(sorted, at, 1);
-        return sorted[next - 1] + rounding(sorted, next - 1, next < sorted.length ? next : next(sorted, next - 1, -1));
+        double value = sorted[next - 1];
+        return untied(value + rounding(sorted, next - 1, next < sorted.length ? next : next(sorted, next - 1, -1)),
+                value);
     }
 
     private static double below(double[] sorted) {
         return Math.min(Math.nextDown(sorted[0]),
-                sorted[0] - Math.max(SMALLEST, rounding(sorted, 0, next(sorted, 0, 1))));
+                untied(sorted[0] - Math.max(SMALLEST, rounding(sorted, 0, next(sorted, 0, 1))), sorted[0]));
+    }
+
+    /** An edge that parts a frequent value from the smaller ones in its cell, so far below it that an FP16 input leaves it above. */
+    private static OptionalDouble belowFrequent(double[] sorted, int at, double[] cuts) {
+        int lower = next(sorted, at, -1);
+        if (next(sorted, at, 1) - lower - 1 < sorted.length / CELLS) {
+            return OptionalDouble.empty();
+        }
+        double frequent = sorted[at];
+        for (; lower >= 0 && cell(cuts, sorted[lower]) == cell(cuts, frequent); lower = next(sorted, lower, -1)) {
+            double edge = untied(sorted[lower + 1] - rounding(sorted, lower + 1, lower), sorted[lower]);
+            if (half(edge) < half(frequent) || Double.isInfinite(half(frequent))) {
+                return OptionalDouble.of(edge);
+            }
+        }
+        return OptionalDouble.empty();
+    }
+
+    /** An edge halfway between two FP16 numbers, as 2023.5 is, moves a little, so that it is rounded to the side of this value. */
+    private static double untied(double edge, double side) {
+        float moved = Math.nextAfter((float) edge, side);
+        return half(moved) == side && half(edge) != side ? moved : edge;
+    }
+
+    private static double half(double value) {
+        return Float.float16ToFloat(Float.floatToFloat16((float) value));
     }
 
     /** How far a value may lie from the one in use, if a file holds fewer digits than a request: halfway to its neighbour at most. */
@@ -143,7 +194,7 @@ public record ReferenceSketch(String name, List<BigDecimal> edges, List<Long> co
     }
 
     private static boolean rounded(double edge, double value) {
-        return (float) edge == value || Float.float16ToFloat(Float.floatToFloat16((float) edge)) == value;
+        return (float) edge == value || half(edge) == value;
     }
 
     double[] edgeValues() {

@@ -65,6 +65,8 @@ public final class RequestWatch {
     private final List<double[]> learned = new ArrayList<>();
     private Optional<AnomalyWitness> witness = Optional.empty();
     private int features;
+    /** The hash of the name of stable's first input; 0 until it is known. The canary may have another first. */
+    private long input;
     private long seen;
 
     /**
@@ -152,7 +154,12 @@ public final class RequestWatch {
         }
         OptionalDouble score = sighting.sight().score();
         score.ifPresent(s -> arms.record(sighting.arm(), SCORE, s));
-        boolean fits = row.length == features && Arrays.stream(row).allMatch(value -> Float.isFinite((float) value));
+        long named = LongSet.hash(sighting.sight().input());
+        if (input == 0 && sighting.arm() == Arm.STABLE) {
+            input = named;
+        }
+        boolean fits = named == input && row.length == features
+                && Arrays.stream(row).allMatch(value -> Float.isFinite((float) value));
         if (fits && witness.get().ready()) {
             arms.record(sighting.arm(), ANOMALY, witness.get().score(row));
         }
@@ -169,6 +176,8 @@ public final class RequestWatch {
         ReferenceDrift drift = drifts.get(quantity);
         if (drift != null && Double.isFinite(value)) {
             drift.observe(value);
+        } else if (drift != null && Double.isNaN(value)) {
+            drift.missed(1);
         }
     }
 
@@ -193,6 +202,10 @@ public final class RequestWatch {
                 drift.save(out);
             }
             answers.save(out);
+            out.writeLong(input);
+            for (ReferenceDrift drift : drifts.values()) {
+                out.writeLong(drift.missing());
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -261,10 +274,16 @@ public final class RequestWatch {
         for (ReferenceDrift drift : drifts.values()) {
             drift.load(in);
         }
-        byte[] rest = in.readAllBytes();
-        // snapshots of older builds end here
-        if (rest.length > 0) {
-            answers.load(new DataInputStream(new ByteArrayInputStream(rest)));
+        var rest = new DataInputStream(new ByteArrayInputStream(in.readAllBytes()));
+        // snapshots of older builds end before one of these parts
+        if (rest.available() > 0) {
+            answers.load(rest);
+        }
+        if (rest.available() > 0) {
+            input = rest.readLong();
+            for (ReferenceDrift drift : drifts.values()) {
+                drift.missed(rest.readLong());
+            }
         }
     }
 

@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.DoubleSupplier;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -85,6 +87,44 @@ class ReferenceDriftTest {
         var drift = new ReferenceDrift(ReferenceSketch.of("kind",
                 IntStream.range(0, 200).mapToDouble(i -> i % categories).toArray()));
         IntStream.range(0, 200_000).forEach(i -> drift.observe(i % categories));
+
+        assertThat(drift.evidence().toDouble()).isLessThan(TWENTY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "2024, 2023", "2023, 2022", "0, -10", "100, 99.9", "1e6, 0"})
+    void a_rare_value_that_takes_the_place_of_a_frequent_one_above_it_has_moved(double frequent, double rare) {
+        double[] training = IntStream.range(0, 1_000).mapToDouble(i -> i % 20 == 0 ? rare : frequent).toArray();
+
+        assertThat(until(new ReferenceDrift(ReferenceSketch.of("verified", training)), () -> rare, 100)).isLessThan(30);
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0.1, 0.3, 1, 100})
+    void a_cap_is_told_from_the_values_below_it_and_has_not_moved_in_an_input_of_16_bits(double cap) {
+        DoubleSupplier capped = () -> cap * Math.min(1, 0.9 + 2 * random.nextDouble());
+        ReferenceSketch sketch = ReferenceSketch.of("share", DoubleStream.generate(capped).limit(20_000).toArray());
+
+        assertThat(until(new ReferenceDrift(sketch), () -> 0.95 * cap, 100)).isLessThan(30);
+        assertThat(until(new ReferenceDrift(sketch),
+                () -> Float.float16ToFloat(Float.floatToFloat16((float) capped.getAsDouble())), 1_000))
+                .isGreaterThan(1_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2022, 2023})
+    void each_year_is_told_from_the_next_and_from_those_that_training_lacks(int first) {
+        ReferenceSketch years = ReferenceSketch.of("year",
+                IntStream.range(0, 100).mapToDouble(i -> first + i % 2).toArray());
+
+        assertThat(IntStream.rangeClosed(first - 1, first + 2).map(years::cell)).containsExactly(0, 1, 2, 3);
+    }
+
+    @Test
+    void one_value_in_a_cell_that_training_left_empty_is_no_proof() {
+        var drift = new ReferenceDrift(new ReferenceSketch("code",
+                DoubleStream.of(0, 1, 2, 3).mapToObj(BigDecimal::valueOf).toList(), List.of(0L, 25L, 0L, 25L, 0L)));
+        DoubleStream.of(0.5, 1.5, 2.5).forEach(drift::observe);
 
         assertThat(drift.evidence().toDouble()).isLessThan(TWENTY);
     }

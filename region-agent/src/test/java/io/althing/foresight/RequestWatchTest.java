@@ -32,6 +32,8 @@ import java.util.zip.InflaterInputStream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RequestWatchTest {
@@ -65,8 +67,9 @@ class RequestWatchTest {
         assertThat(evidence(new Shift(0, false, 0.15)).get("answers")).isGreaterThan(ALARM);
     }
 
-    @Test
-    void a_snapshot_that_holds_no_answers_is_restored() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_snapshot_that_ends_before_or_after_the_answers_is_restored(boolean before) throws IOException {
         RequestWatch watch = new RequestWatch(Optional.empty(), 1, Instant.EPOCH);
         watch.check(check(0, new Shift(0, false, 0)), Instant.EPOCH);
         var answers = new ByteArrayOutputStream();
@@ -74,7 +77,7 @@ class RequestWatchTest {
         byte[] whole = new InflaterInputStream(new ByteArrayInputStream(watch.snapshot(json))).readAllBytes();
         var older = new ByteArrayOutputStream();
         try (var out = new DeflaterOutputStream(older)) {
-            out.write(whole, 0, whole.length - answers.size());
+            out.write(whole, 0, whole.length - Long.BYTES - (before ? answers.size() : 0));
         }
         assertThat(RequestWatch.restore(json, older.toByteArray()).units()).isEqualTo(watch.units());
     }
@@ -84,6 +87,24 @@ class RequestWatchTest {
         Map<String, Double> evidence = evidence(new Shift(0, true, 0));
         assertThat(evidence).hasEntrySatisfying("anomaly", log -> assertThat(log).isGreaterThan(ALARM));
         assertThat(evidence.get("training: x[0]")).isLessThan(ALARM);
+    }
+
+    @Test
+    void a_canary_that_has_another_input_first_gets_no_more_unusual_requests() {
+        RequestWatch watch = new RequestWatch(Optional.empty(), 1, Instant.EPOCH);
+        for (int check = 0; check < 4; check++) {
+            List<Sighting> seen = new ArrayList<>();
+            for (int i = 0; i < 300; i++) {
+                boolean canary = i % 2 == 0;
+                double[] row = {(canary ? 30_000 : 40) + random.nextGaussian()};
+                seen.add(new Sighting(check + "/" + i, canary ? Arm.CANARY : Arm.STABLE,
+                        new Measures.Sight(canary ? "income" : "age", row, OptionalDouble.empty())));
+            }
+            watch.check(seen, Instant.EPOCH.plusSeconds(check));
+            watch = RequestWatch.restore(json, watch.snapshot(json));
+        }
+
+        assertThat(watch.findings(0)).allMatch(finding -> finding.logEvidence() < ALARM);
     }
 
     @Test

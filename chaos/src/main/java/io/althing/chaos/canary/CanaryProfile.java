@@ -51,7 +51,7 @@ public final class CanaryProfile implements Callable<Integer> {
         List<ColumnSample> columns = names.stream()
                 .map(name -> new ColumnSample(Math.max(FEWEST_KEPT, MOST_NUMBERS / names.size()))).toList();
         var rows = new AtomicLong();
-        named.rows((line, fields) -> {
+        long empty = named.rows((line, fields) -> {
             rows.incrementAndGet();
             for (int c = 0; c < names.size(); c++) {
                 String field = fields.get(places.get(c));
@@ -60,7 +60,7 @@ public final class CanaryProfile implements Callable<Integer> {
                 }
             }
         });
-        Blob profile = ReferenceBlob.write(new RecordJson(), profile(names, columns));
+        Blob profile = ReferenceBlob.write(new RecordJson(), profile(names, columns, rows.get() + empty));
         PrintWriter out = spec.commandLine().getOut();
         out.print(new String(profile.bytes(), StandardCharsets.UTF_8));
         out.flush();
@@ -69,8 +69,8 @@ public final class CanaryProfile implements Callable<Integer> {
                         + leftOut(named, places));
         long missing = rows.get() * names.size() - columns.stream().mapToLong(ColumnSample::seen).sum();
         if (missing > 0) {
-            spec.commandLine().getErr().println(missing + " numbers are missing and were left out, as NaN is in a"
-                    + " request; if callers fill them in, do the same in the table");
+            spec.commandLine().getErr().println(missing + " numbers are missing, and count as NaN in a request does;"
+                    + " if callers fill them in, do the same in the table");
         }
         countedFromOne(names).ifPresent(spec.commandLine().getErr()::println);
         named.doubt(numbers).ifPresent(spec.commandLine().getErr()::println);
@@ -105,11 +105,16 @@ public final class CanaryProfile implements Callable<Integer> {
                         + "; " + name + " is compared with the second number of a request");
     }
 
-    private ReferenceProfile profile(List<String> names, List<ColumnSample> columns) {
+    /** @param rows with the empty ones, which may be examples that lack all numbers */
+    private ReferenceProfile profile(List<String> names, List<ColumnSample> columns, long rows) {
         try {
             List<ReferenceSketch> sketches = new ArrayList<>();
             for (int c = 0; c < names.size(); c++) {
-                sketches.add(ReferenceSketch.of(names.get(c), columns.get(c).values()));
+                ReferenceSketch sketch = ReferenceSketch.of(names.get(c), columns.get(c).values());
+                long seen = columns.get(c).seen();
+                sketches.add(names.get(c).equals(SCORE)
+                        ? sketch
+                        : sketch.withMissing(Math.ceilDiv((rows - seen) * sketch.n(), seen)));
             }
             return ReferenceProfile.of(sketches);
         } catch (IllegalArgumentException e) {

@@ -133,9 +133,11 @@ final class Table {
     /**
      * Hands on the rows that are not empty.
      *
+     * @return how many rows are empty
      * @throws UserError if a row does not fit the first; the message names file and line
      */
-    void rows(Taker taker) {
+    long rows(Taker taker) {
+        long empty = 0;
         try (BufferedReader lines = EditedText.reader(file)) {
             for (int line = 0; line < above; line++) {
                 lines.readLine();
@@ -144,11 +146,14 @@ final class Table {
                 for (String[] row = reader.readNextSilently(); row != null; row = reader.readNextSilently()) {
                     long line = above + reader.getLinesRead();
                     List<String> fields = fields(row);
-                    if (!empty(fields)) {
+                    if (empty(fields)) {
+                        empty++;
+                    } else {
                         taker.take(line, fitting(line, fields));
                     }
                 }
             }
+            return empty;
         } catch (CsvMalformedLineException e) {
             throw neverClosed(file, above + e.getLineNumber());
         } catch (IOException e) {

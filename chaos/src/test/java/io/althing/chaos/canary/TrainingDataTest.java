@@ -2,19 +2,27 @@ package io.althing.chaos.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.canary.Arm;
 import io.althing.canary.ReferenceDrift;
+import io.althing.canary.ReferenceProfile;
 import io.althing.canary.ReferenceSketch;
 import io.althing.codec.RecordJson;
 import io.althing.foresight.ReferenceBlob;
+import io.althing.foresight.RequestWatch;
 import io.althing.registry.Blob;
+import io.althing.serving.Measures;
+import io.althing.telemetry.Sighting;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -23,6 +31,7 @@ import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -125,6 +134,26 @@ class TrainingDataTest {
         assertThat(evidence(sketches.getFirst(), 20, 50)).isLessThan(DRIFT);
         assertThat(sketches.getLast().n()).isEqualTo(100);
         assertThat(err.toString()).contains("2 quantities of 200 examples", "100 numbers are missing");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 100, true", "0, 10, true", "10, 40, true", "0, 0, false", "30, 30, false", "30, 0, false"})
+    void a_number_has_moved_if_it_is_missing_more_often_than_in_the_table(int inTable, int inRequests, boolean moved)
+            throws IOException {
+        var json = new RecordJson();
+        // as pandas writes a table of one column
+        var watch = new RequestWatch(Optional.of(ReferenceProfile.of(
+                profile("x[0]\n" + "7\n".repeat(1_000 - 10 * inTable) + "\"\"\n".repeat(10 * inTable)))), 1,
+                Instant.EPOCH);
+        for (int user = 0; user < 400; user++) {
+            double[] row = {user * 37 % 100 < inRequests ? Double.NaN : 7};
+            watch.check(List.of(
+                    new Sighting("user-" + user, Arm.CANARY, new Measures.Sight("x", row, OptionalDouble.empty()))),
+                    Instant.EPOCH);
+            watch = user % 10 == 0 ? RequestWatch.restore(json, watch.snapshot(json)) : watch;
+        }
+
+        assertThat(watch.findings(1).getLast().logEvidence() > DRIFT).isEqualTo(moved);
     }
 
     @Test
