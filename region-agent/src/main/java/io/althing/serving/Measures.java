@@ -38,14 +38,15 @@ public record Measures(Map<String, Double> values, Optional<Sight> sight) {
         return first(inputs, schema.inputs()).flatMap(first -> sight(first, first(outputs, schema.outputs())));
     }
 
-    /** The first by the model's order, since callers may choose another; by theirs if the model declares none. */
+    /** The first by the model's order, since callers may choose another; by theirs if no name is a declared one, which an upstream may allow. */
     private static Optional<Tensor> first(List<Tensor> tensors, List<TensorSpec> declared) {
         for (Tensor tensor : tensors) {
-            if (declared.isEmpty() || tensor.name().equals(declared.getFirst().name())) {
+            if (!declared.isEmpty() && tensor.name().equals(declared.getFirst().name())) {
                 return Optional.of(tensor);
             }
         }
-        return Optional.empty();
+        return tensors.stream().findFirst().filter(first -> declared.stream()
+                .noneMatch(spec -> tensors.stream().anyMatch(tensor -> tensor.name().equals(spec.name()))));
     }
 
     private static Optional<Sight> sight(Tensor first, Optional<Tensor> output) {

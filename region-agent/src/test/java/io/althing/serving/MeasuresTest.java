@@ -28,6 +28,17 @@ class MeasuresTest {
         assertThat(Measures.sight(inputs, List.of(one("logit", 3)), schema).orElseThrow().score()).isEmpty();
     }
 
+    @Test
+    void a_row_is_watched_also_if_an_upstream_takes_other_names_than_the_schema_has() {
+        var schema = new ModelSchema(List.of(spec("x")), List.of(spec("p")));
+
+        Measures.Sight seen = Measures.sight(List.of(one("input-0", 7)), List.of(one("predict", 0.5f)), schema)
+                .orElseThrow();
+
+        assertThat(seen.features()).containsExactly(7);
+        assertThat(seen.score()).hasValue(0.5);
+    }
+
     private static TensorSpec spec(String name) {
         return new TensorSpec(name, "FP32", List.of(-1L, 1L));
     }
