@@ -33,7 +33,7 @@ public record ReferenceSketch(String name, List<BigDecimal> edges, List<Long> co
     private static final double FINEST = 1e-30;
     /** Values that differ by less than this share may be one and the same in an FP32 input. */
     private static final double NOISE = 1e-6;
-    /** The share of a value that may be lost if two of its digits are written. */
+    /** The share of a value that may be lost if two of its digits are written; only a multiple of ten can have lost more than a half. */
     private static final double TWO_DIGITS = 0.05;
 
     /**
@@ -159,10 +159,12 @@ public record ReferenceSketch(String name, List<BigDecimal> edges, List<Long> co
     /** How far a value may lie from the one in use, if a file holds fewer digits than a request: halfway to its neighbour at most. */
     private static double rounding(double[] sorted, int at, int neighbour) {
         double size = Math.abs(sorted[at]);
+        double unit = Math.max(1, size * NOISE);
         double gap = neighbour >= 0 && neighbour < sorted.length
                 ? Math.abs(sorted[neighbour] - sorted[at])
-                : size / 100;
-        return gap < FINEST ? 0 : Math.min(gap / 2, Math.max(0.5, size * TWO_DIGITS));
+                : Math.min(size / 100, unit);
+        double lost = size % 10 == 0 ? size * TWO_DIGITS : 0;
+        return gap < FINEST ? 0 : Math.min(gap / 2, Math.max(unit / 2, lost));
     }
 
     /** The place of the nearest value in this direction that differs by more than noise; beyond the array if there is none. */

@@ -120,6 +120,24 @@ class ReferenceDriftTest {
         assertThat(IntStream.rangeClosed(first - 1, first + 2).map(years::cell)).containsExactly(0, 1, 2, 3);
     }
 
+    @ParameterizedTest
+    @CsvSource({"2023, 2023", "2020, 2020", "840, 840", "2023, 0", "2023, 9999"})
+    void the_only_year_or_code_of_training_is_told_from_its_neighbours(double only, double unknown) {
+        ReferenceSketch sketch = ReferenceSketch.of("year",
+                IntStream.range(0, 100).mapToDouble(i -> i == 0 ? unknown : only).toArray());
+
+        assertThat(List.of(sketch.cell(only - 1), sketch.cell(only + 1))).doesNotContain(sketch.cell(only));
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {1234.567, 3001, 4099, 123_456_789})
+    void a_constant_has_not_moved_in_an_input_of_16_or_32_bits(double only) {
+        ReferenceSketch sketch = ReferenceSketch.of("code", DoubleStream.generate(() -> only).limit(20).toArray());
+
+        assertThat(List.of(sketch.cell((float) only),
+                sketch.cell(Float.float16ToFloat(Float.floatToFloat16((float) only))))).containsOnly(1);
+    }
+
     @Test
     void one_value_in_a_cell_that_training_left_empty_is_no_proof() {
         var drift = new ReferenceDrift(new ReferenceSketch("code",
