@@ -165,19 +165,26 @@ public final class RequestWatch {
         }
         if (sighting.arm() == Arm.CANARY) {
             score.ifPresent(s -> drift(SCORE, s));
-            for (int i = 0; i < row.length; i++) {
-                drift(sighting.sight().input() + "[" + i + "]", row[i]);
+            drift(sighting.sight().input(), row);
+            if (!sighting.sight().sentAs().equals(sighting.sight().input())) {
+                drift(sighting.sight().sentAs(), row);
             }
         }
         return fits && sighting.arm() == Arm.STABLE ? Optional.of(row) : Optional.empty();
     }
 
+    private void drift(String name, double[] row) {
+        for (int i = 0; i < row.length; i++) {
+            drift(name + "[" + i + "]", row[i]);
+        }
+    }
+
     private void drift(String quantity, double value) {
         ReferenceDrift drift = drifts.get(quantity);
-        if (drift != null && Double.isFinite(value)) {
-            drift.observe(value);
-        } else if (drift != null && Double.isNaN(value)) {
+        if (drift != null && Double.isNaN(value)) {
             drift.missed(1);
+        } else if (drift != null) {
+            drift.observe(value);
         }
     }
 

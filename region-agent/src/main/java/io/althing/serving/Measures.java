@@ -25,43 +25,63 @@ public record Measures(Map<String, Double> values, Optional<Sight> sight) {
     /**
      * One row of input and its score.
      *
-     * @param input the input's name
+     * @param input the input's name in the schema
+     * @param sentAs its name in the request
      * @param features its numbers, not to be changed
      * @param score the largest number of the first output, if that holds fractions
      */
-    public record Sight(String input, double[] features, OptionalDouble score) {
+    public record Sight(String input, String sentAs, double[] features, OptionalDouble score) {
         /** Of a request of which only the prediction is known. */
         static final Sight UNSEEN = new Sight("", new double[0], OptionalDouble.empty());
+
+        /** Of an input that has one name. */
+        public Sight(String input, double[] features, OptionalDouble score) {
+            this(input, input, features, score);
+        }
     }
 
     static Optional<Sight> sight(List<Tensor> inputs, List<Tensor> outputs, ModelSchema schema) {
-        return first(inputs, schema.inputs()).flatMap(first -> sight(first, first(outputs, schema.outputs())));
+        List<TensorSpec> declared = schema.inputs();
+        boolean only = inputs.size() == 1 && declared.size() == 1;
+        return first(inputs, declared).or(() -> renamed(inputs, declared))
+                .filter(first -> first.size() > 0 && first.size() <= MOST_FEATURES && !(first instanceof Tensor.Texts)
+                        && oneRow(first, declared, outputs))
+                .map(first -> new Sight(only ? declared.getFirst().name() : first.name(), first.name(), numbers(first),
+                        first(outputs, schema.outputs()).map(Measures::score).orElseGet(OptionalDouble::empty)));
     }
 
-    /** The first by the model's order, since callers may choose another; by theirs if no name is a declared one, which an upstream may allow. */
+    /** The first by the model's order, since callers may choose another; by theirs if the model declares none. */
     private static Optional<Tensor> first(List<Tensor> tensors, List<TensorSpec> declared) {
         for (Tensor tensor : tensors) {
-            if (!declared.isEmpty() && tensor.name().equals(declared.getFirst().name())) {
+            if (declared.isEmpty() || tensor.name().equals(declared.getFirst().name())) {
                 return Optional.of(tensor);
             }
         }
-        return tensors.stream().findFirst().filter(first -> declared.stream()
-                .noneMatch(spec -> tensors.stream().anyMatch(tensor -> tensor.name().equals(spec.name()))));
+        return Optional.empty();
     }
 
-    private static Optional<Sight> sight(Tensor first, Optional<Tensor> output) {
-        if (first.size() > MOST_FEATURES || first.size() == 0) {
-            return Optional.empty();
+    /** The caller's first if no name is a declared one, which an upstream may allow. */
+    private static Optional<Tensor> renamed(List<Tensor> inputs, List<TensorSpec> declared) {
+        return inputs.stream().findFirst().filter(first -> declared.stream()
+                .noneMatch(spec -> inputs.stream().anyMatch(input -> input.name().equals(spec.name()))));
+    }
+
+    /** A list is one row, unless the model leaves its length open and gives an answer for each number. */
+    private static boolean oneRow(Tensor input, List<TensorSpec> declared, List<Tensor> outputs) {
+        if (input.shape().length > 1) {
+            return input.shape()[0] == 1;
         }
-        if (first instanceof Tensor.Texts || (first.shape().length > 1 && first.shape()[0] != 1)) {
-            return Optional.empty();
+        boolean fixed = !declared.isEmpty() && declared.getFirst().shape().equals(List.of((long) input.size()));
+        return input.size() == 1 || fixed || outputs.stream().limit(1)
+                .noneMatch(output -> output.shape().length > 0 && output.shape()[0] == input.size());
+    }
+
+    private static double[] numbers(Tensor tensor) {
+        double[] numbers = new double[tensor.size()];
+        for (int i = 0; i < numbers.length; i++) {
+            numbers[i] = number(tensor, i);
         }
-        double[] features = new double[first.size()];
-        for (int i = 0; i < features.length; i++) {
-            features[i] = number(first, i);
-        }
-        return Optional.of(new Sight(first.name(), features,
-                output.map(Measures::score).orElseGet(OptionalDouble::empty)));
+        return numbers;
     }
 
     private static OptionalDouble score(Tensor output) {

@@ -238,6 +238,17 @@ class RequestWatchTest {
         assertThat(watch.findings(1).getLast().logEvidence()).isGreaterThan(10);
     }
 
+    @ParameterizedTest
+    @ValueSource(doubles = {Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY})
+    void a_feature_that_has_become_infinite_has_moved(double value) {
+        var watch = new RequestWatch(Optional.of(profile()), 1, Instant.EPOCH);
+        var sight = new Measures.Sight("x", new double[]{value}, OptionalDouble.empty());
+        watch.check(IntStream.range(0, 50).mapToObj(i -> new Sighting("user-" + i, Arm.CANARY, sight)).toList(),
+                Instant.EPOCH);
+
+        assertThat(watch.findings(1).getLast().logEvidence()).isGreaterThan(ALARM);
+    }
+
     private static CheckCounts check(int index, int canaryBad, int stableBad) {
         return new CheckCounts(index, 1, 500,
                 List.of(new MetricCounts("error_rate", ArmCounts.rate(100, canaryBad),
