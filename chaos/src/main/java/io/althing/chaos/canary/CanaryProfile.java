@@ -72,6 +72,10 @@ public final class CanaryProfile implements Callable<Integer> {
             spec.commandLine().getErr().println(missing + " numbers are missing, and count as NaN in a request does;"
                     + " if callers fill them in, do the same in the table");
         }
+        if (empty > 0) {
+            spec.commandLine().getErr().println("warning: " + empty + " of " + (rows.get() + empty)
+                    + " rows are empty, and count as examples that lack every number; delete those that are no examples");
+        }
         countedFromOne(names).ifPresent(spec.commandLine().getErr()::println);
         named.doubt(numbers).ifPresent(spec.commandLine().getErr()::println);
         return 0;

@@ -157,6 +157,13 @@ class TrainingDataTest {
     }
 
     @Test
+    void empty_rows_are_warned_of_since_they_hide_missing_numbers() throws IOException {
+        profile("x[0],x[1]\n" + "1,2\n\n".repeat(20));
+
+        assertThat(err.toString()).contains("warning: 20 of 40 rows are empty");
+    }
+
+    @Test
     void columns_that_are_numbered_from_one_are_warned_of() throws IOException {
         profile("y[0],y[1],x[1],x[2]\n" + "1,2,3,4\n".repeat(20));
 
