@@ -79,14 +79,20 @@ final class RouterReadings {
         ActualWeights earlier = last.remove(placed.model());
         found.ifPresent(reading -> last.put(placed.model(), reading));
         Optional<ActualWeights> twice = found.filter(reading -> reading.equals(earlier));
-        found.flatMap(ActualWeights::canary).ifPresent(share -> gone.remove(placed.model()));
-        twice.filter(reading -> reading.canary().isEmpty()).flatMap(reading -> placed.canary())
+        found.filter(reading -> !lacksCanary(reading, placed)).ifPresent(reading -> gone.remove(placed.model()));
+        twice.filter(reading -> lacksCanary(reading, placed)).flatMap(reading -> placed.canary())
                 .ifPresent(share -> gone.put(placed.model(), share));
         return twice.filter(reading -> !reading.stable().equals(placed.stable()) || reading.canary()
                 .filter(share -> placed.canary()
                         .filter(own -> own.rollout().equals(share.rollout()) && own.version().equals(share.version()))
                         .isEmpty())
                 .isPresent());
+    }
+
+    /** Copies do not stand in for users: a step would pass although nobody has had the canary's answers. */
+    private static boolean lacksCanary(ActualWeights reading, ActualWeights placed) {
+        boolean copies = placed.canary().filter(CanaryShare::mirrored).isPresent();
+        return reading.canary().filter(share -> copies || !share.mirrored()).isEmpty();
     }
 
     /** Whether the rollout's canary is gone from the router. */

@@ -71,6 +71,25 @@ class GoneCanaryTest {
     }
 
     @Test
+    void a_step_with_users_does_not_pass_on_the_copies_of_a_router_that_fell_back_to_the_mirror_step() {
+        world.under("strategy: {canary: {steps: [{mirror: 25}, {setWeight: 25}, {pause: {duration: 15s}},"
+                + " {setWeight: 100}]}}").serving();
+        FakeRouter router = world.station(AP).router;
+        RolloutId id = world.rollout(V2, AP);
+        world.until("copies", () -> world.weight(AP) > 0);
+        var copies = new RouteTarget(DIGITS, 0, Optional.of(V1), router.actual(DIGITS).canary());
+        world.until("users", () -> router.actual(DIGITS).canary().orElseThrow().live() > 0);
+        router.restart(actual -> {});
+        router.apply(copies);
+        world.passes(20_000);
+        assertThat(router.actual(DIGITS).canary()).isEqualTo(copies.canary());
+        assertThat(world.station(AP).status().troubles()).singleElement().asString().contains("gives nobody digits v2");
+
+        world.station(AP).restart();
+        world.until("v2 is live", () -> world.state(id) == Rollout.State.SUCCEEDED);
+    }
+
+    @Test
     void a_version_that_leaves_in_steps_gets_no_further_share() {
         world.writePolicy(AP, "ap-south", file -> file.replace(", critical: true", "")
                 .replaceFirst("interval: \\S+", "interval: 12s").replaceAll("\\{duration: \\w+}", "{}")
