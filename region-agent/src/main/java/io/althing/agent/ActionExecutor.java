@@ -248,6 +248,10 @@ final class ActionExecutor {
                 && !desk.contacts().contact().linearizable()) {
             return;
         }
+        if (result.refusal().isPresent() && target.stable().isEmpty() && result.stable().isPresent()) {
+            // a stop has no version that could be named as the one that cannot be served
+            throw new RouterUnavailableException(result.refusal().get());
+        }
         installations.routed(target, result.refusal(),
                 parts.router().capabilities().observation() == RouterCapabilities.Observation.BUILT_IN, now);
     }

@@ -6,6 +6,7 @@ import static io.althing.agent.World.V1;
 import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.Command;
 import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
@@ -13,6 +14,7 @@ import io.althing.serving.ActualWeights;
 import io.althing.serving.RouteTarget;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -76,6 +78,21 @@ class OwnRouterTest {
         world.passes(1_000);
         assertThat(world.serves(AP, V1)).isTrue();
         assertThat(target().fault()).isEmpty();
+        assertThat(world.station(AP).status().troubles()).isEmpty();
+    }
+
+    @Test
+    void the_status_says_why_it_refuses_to_stop_a_model() {
+        world.abort(rollout);
+        world.until("back", () -> world.serves(AP, V1));
+        router.sticks(true);
+        world.asks(World.ADMIN, Optional.empty(), new Command.StopServing(DIGITS, List.of(AP), "harm"));
+        world.passes(1_000);
+        assertThat(world.station(AP).status().troubles()).singleElement().asString().contains("digits", "it is stuck");
+
+        router.sticks(false);
+        world.passes(1_000);
+        assertThat(target().confirmed()).isTrue();
         assertThat(world.station(AP).status().troubles()).isEmpty();
     }
 
