@@ -117,7 +117,8 @@ final class TelemetryPage {
 
     private Seen fallback(ArmKey meant, Seen reported) {
         if (rarely.says(meant.model() + " " + meant.armWord())) {
-            LOG.warn("the router reports answers of {} {} for the arm {}, which has {}: they count as failures of {}",
+            LOG.warn("the router reports answers of {} {} for the arm {}, which has {}: they count as failures of {},"
+                    + " unless an expression of your own in field prometheus counts the errors",
                     meant.model(), reported.key().version(), meant.armWord(), meant.version(), meant.version());
         }
         Answered request = reported.request();
