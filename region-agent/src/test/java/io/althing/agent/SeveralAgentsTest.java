@@ -3,6 +3,7 @@ package io.althing.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Command;
+import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegionAgents;
 import io.althing.registry.Rollout;
@@ -203,6 +204,44 @@ class SeveralAgentsTest {
         World.Station b = backWithTheVersion();
         world.passes(150_000);
         assertThat(b.router.actual(World.DIGITS).stable()).contains(World.V2);
+        assertThat(agents().advice()).singleElement().asString().contains("agent b of ap-south");
+    }
+
+    /** A rollout of another model makes the region call the roll. */
+    private void joins(ModelName other) {
+        a.link.now(FakeLink.Trouble.DISTANCE);
+        world.register(other);
+        world.rollout(other, World.V2, World.AP);
+        world.until("b is back", () -> living().contains("b"));
+    }
+
+    private Optional<ServingTarget.Fault> fault() {
+        return world.read(state -> state.get(Table.TARGETS, Table.key(World.DIGITS, World.AP)))
+                .flatMap(ServingTarget::fault);
+    }
+
+    @Test
+    void it_reports_again_what_it_cannot_serve_after_the_region_has_confirmed_without_it() throws IOException {
+        World.Station b = backWithTheVersion();
+        joins(new ModelName("second"));
+        world.until("b reports its fault", () -> fault().isPresent());
+        b.down = true;
+        world.until("the leader confirms without b", () -> fault().isEmpty());
+        b.down = false;
+        joins(new ModelName("third"));
+        world.until("b reports its fault again", () -> fault().isPresent());
+    }
+
+    @Test
+    void a_stop_after_a_fault_is_confirmed_without_the_agent_that_is_gone() throws IOException {
+        World.Station b = backWithTheVersion();
+        joins(new ModelName("second"));
+        world.until("b reports its fault", () -> fault().isPresent());
+        b.down = true;
+        assertThat(world.asks(World.ADMIN, Optional.empty(), new Command.StopServing(World.DIGITS, List.of(), "harm")))
+                .isTrue();
+        world.passes(20_000);
+        assertThat(confirmed()).isTrue();
         assertThat(agents().advice()).singleElement().asString().contains("agent b of ap-south");
     }
 

@@ -76,9 +76,11 @@ public final class RollCallPlan {
                                 && TargetPlan.serves(now, target)));
     }
 
+    /** A stop keeps the fault of the target before, which is no obstacle to confirming it. */
     private static boolean busy(RegionView view) {
         return !view.rollbackVotes().isEmpty()
-                || view.targets().stream().anyMatch(target -> !target.confirmed() && target.fault().isEmpty())
+                || view.targets().stream().anyMatch(
+                        target -> !target.confirmed() && (target.fault().isEmpty() || target.stable().isEmpty()))
                 || view.rollouts().stream()
                         .anyMatch(part -> (compares(part) && part.rollout().state() != Rollout.State.PAUSED)
                                 || recovers(part));

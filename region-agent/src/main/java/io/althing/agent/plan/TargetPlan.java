@@ -43,7 +43,7 @@ public final class TargetPlan {
             var actions = new ArrayList<>(move(now, target, wanted, actual));
             actions.addAll(report(now, target, wanted, actual));
             if (!reached(now, wanted, actual)) {
-                // the leader would clear the fault of an agent without a lease, and it is reported only once
+                // the leader would clear the fault of an agent without a lease
                 if (now.team().role() != Team.Role.NO_LEASE) {
                     actions.addAll(unservable(now, target, wanted));
                 }
@@ -365,12 +365,19 @@ public final class TargetPlan {
                         .ofNullable(now.local().unservable().get(new LocalState.Hosted(target.model(), v)))
                         .stream()
                         .flatMap(why -> now.tell(
-                                Ids.request("unservable", now.view().region(), target.model(), target.index(), v,
-                                        Ids.digest(why)),
+                                Ids.request(faultKind(now, target, v), now.view().region(), target.model(),
+                                        target.index(), v, Ids.digest(why)),
                                 "unservable/" + target.model(), new Command.ReportUnservable(target.model(),
                                         now.view().region(), target.index(), v, why, Signer.UNSIGNED))
                                 .stream()))
                 .limit(1).toList();
+    }
+
+    /** The leader clears the fault of an agent that falls silent, so that one says it again in a later roll call. */
+    private static String faultKind(AgentPlan.Situation now, ServingTarget target, VersionId version) {
+        return !now.team().alone() && target.confirmed() && target.stable().equals(Optional.of(version))
+                ? "unservable-in-call-" + now.team().agents().call()
+                : "unservable";
     }
 
     /** Whether the target gives the canary's version more users. */
