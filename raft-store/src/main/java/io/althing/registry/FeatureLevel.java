@@ -114,7 +114,7 @@ public final class FeatureLevel {
     public static final int SIGNALS = 16;
 
     /**
-     * From this level on, a refused rollback or abort names a region that has confirmed and cannot serve its stable version. A refused abort
+     * From this level on, a refused rollback or abort names a region that has left the version and cannot serve its stable one. A refused abort
      * names who may still serve the version although other regions are meant to. A full list of agents drops the one that is silent longest.
      */
     public static final int STILL_SERVED = 17;

@@ -91,6 +91,17 @@ class RepeatedRollbackStoryTest {
     }
 
     @Test
+    void it_names_that_region_also_while_a_later_target_is_unconfirmed() {
+        town.live(V2);
+        town.does(OPERATOR, town.rollback(Optional.of(V2)));
+        town.confirmAll();
+        town.advance(town.rollout(Town.V3, EU), EU);
+        town.does(Town.agent(EU),
+                new Command.ReportUnservable(DIGITS, EU, town.target(EU).index(), V1, "no file", Town.signed(EU)));
+        assertThat(again()).endsWith("An agent may still serve v2 in eu-west (cannot serve v1: no file)");
+    }
+
+    @Test
     void a_full_list_of_agents_keeps_the_one_that_fell_silent_last() {
         for (int call = 1; call <= 15; call++) {
             town.does(Town.agent(EU), Papers.rollCall(EU, "old-" + call, call - 1));

@@ -85,13 +85,13 @@ final class Rollbacks {
         return (late.isEmpty() ? "" : ". Not confirmed yet by " + RolloutEnd.late(late)) + (unable.isEmpty()
                 ? ""
                 : ". To serve nothing there: " + StopServing.command(late.getFirst().model(), unable))
-                + failing(state, targets.stream().filter(t -> t.confirmed() && !t.names(version)).toList(), version)
+                + failing(state, targets.stream().filter(t -> !late.contains(t) && !t.names(version)).toList(), version)
                 + AgentLeases.silent(state, targets, version.value());
     }
 
-    /** An agent that missed the rollback keeps the version while it cannot load the stable one, although its region has confirmed. */
-    private static String failing(RegistryState state, List<ServingTarget> confirmed, VersionId version) {
-        List<ServingTarget> unable = confirmed.stream()
+    /** An agent that missed the rollback keeps the version while it cannot load the stable one, although its region has left the version. */
+    private static String failing(RegistryState state, List<ServingTarget> left, VersionId version) {
+        List<ServingTarget> unable = left.stream()
                 .filter(t -> t.stable().isPresent() && t.fault().map(ServingTarget.Fault::version).equals(t.stable()))
                 .toList();
         return unable.isEmpty() || FeatureLevel.agreed(state) < FeatureLevel.STILL_SERVED
