@@ -69,20 +69,33 @@ final class RollbackNews {
         }
         late(targets.get(), regions).forEach(target -> out.println(target.path("region").asText()
                 + " has not confirmed it yet"
-                + (target.path("fault").isObject()
-                        ? ": it cannot serve " + target.path("fault").path("version").asText() + ": "
-                                + target.path("fault").path("why").asText() + ". To serve nothing there: "
-                                + stop(target.path("region"))
+                + (fails(target)
+                        ? ": it " + fault(target) + ". To serve nothing there: " + stop(target.path("region"))
                         : " and may still serve " + what + ": look at its agent, then at `althing region list`")));
         var now = new TreeMap<String, List<String>>();
-        targets.get().stream().filter(target -> target.path("confirmed").asBoolean())
-                .forEach(target -> now.computeIfAbsent(versions(target), v -> new ArrayList<>())
-                        .add(target.path("region").asText()));
+        targets.get().stream().filter(target -> target.path("confirmed").asBoolean()).forEach(target -> {
+            String region = target.path("region").asText();
+            if (fails(target)) {
+                out.println(region + " " + fault(target));
+            } else {
+                now.computeIfAbsent(versions(target), v -> new ArrayList<>()).add(region);
+            }
+        });
         now.forEach((version, where) -> out.println("serving " + version + " now: " + String.join(", ", where)));
         read("/v1/regions?consistency=local").filter(ApiResponse::ok).ifPresentOrElse(
                 all -> Views.silentAgents(all.json(), out),
                 () -> out.println("whether an agent is silent could not be read. To check: althing region list"));
         out.flush();
+    }
+
+    /** A region that is to serve nothing keeps the fault of its target before. */
+    private static boolean fails(JsonNode target) {
+        return target.path("fault").isObject() && target.path("stable").isTextual();
+    }
+
+    private static String fault(JsonNode target) {
+        return "cannot serve " + target.path("fault").path("version").asText() + ": "
+                + target.path("fault").path("why").asText();
     }
 
     private static String versions(JsonNode target) {

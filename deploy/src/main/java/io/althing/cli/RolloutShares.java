@@ -52,7 +52,8 @@ record RolloutShares(JsonNode rollout, List<JsonNode> targets) {
     /** The regions that were promoted and are no longer meant to serve the version; none if the targets are not known. */
     List<String> left(JsonNode parts) {
         return parts.valueStream().filter(part -> !targets.isEmpty() && Views.text(part, "phase").equals("promoted"))
-                .map(part -> Views.text(part, "region")).filter(region -> !meantFor(region, Views.text(rollout, "id")))
+                .filter(part -> !meantFor(Views.text(part, "region"), Views.text(rollout, "id")))
+                .map(part -> Views.text(part, "region") + (late(target(part)) ? " (not confirmed)" : ""))
                 .toList();
     }
 
@@ -68,11 +69,18 @@ record RolloutShares(JsonNode rollout, List<JsonNode> targets) {
 
     private boolean lingers(JsonNode part) {
         JsonNode target = target(part);
-        JsonNode actual = target.path("actual");
         boolean meant = isVersion(target.path("stable")) || isVersion(target.path("canary").path("version"));
-        boolean answers = isVersion(actual.path("stable"))
+        return Views.text(part, "phase").equals("rolled-back") && answers(target) && !meant;
+    }
+
+    private boolean late(JsonNode target) {
+        return !target.path("confirmed").asBoolean() && answers(target);
+    }
+
+    private boolean answers(JsonNode target) {
+        JsonNode actual = target.path("actual");
+        return isVersion(actual.path("stable"))
                 || (isVersion(actual.path("canary")) && actual.path("weightBasisPoints").asInt() > 0);
-        return Views.text(part, "phase").equals("rolled-back") && answers && !meant;
     }
 
     private boolean isVersion(JsonNode version) {

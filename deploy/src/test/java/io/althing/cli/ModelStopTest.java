@@ -60,6 +60,26 @@ class ModelStopTest {
     }
 
     @Test
+    void a_fault_from_before_the_stop_does_not_hide_that_users_may_still_get_the_model() {
+        said();
+        us.answerOnce(SERVING, 200,
+                """
+                        {"items": [{"region": "us-east", "confirmed": false, "fault": {"version": "v1", "why": "no file"}}]}""");
+        assertThat(said()).contains("us-east has not confirmed it yet and may still serve m")
+                .doesNotContain("To serve nothing");
+    }
+
+    @Test
+    void a_region_that_has_confirmed_and_cannot_serve_its_version_is_not_said_to_serve_it() {
+        said();
+        us.answerOnce(SERVING, 200, """
+                {"items": [{"region": "ap-south", "confirmed": true, "stable": "v1",
+                  "fault": {"version": "v1", "why": "no file"}}]}""");
+        assertThat(said("--regions=us-east")).contains("ap-south cannot serve v1: no file")
+                .doesNotContain("serving v1 now");
+    }
+
+    @Test
     void a_stop_elsewhere_does_not_name_it() {
         assertThat(said("--regions=us-east")).contains("serving nothing now: us-east").doesNotContain("ap-south");
     }

@@ -74,6 +74,12 @@ class RolloutSharesTest {
     }
 
     @Test
+    void a_region_that_has_yet_to_confirm_that_is_marked() {
+        assertThat(shown(PROMOTED, "'confirmed': false, 'actual': {'stable': 'v2'}"))
+                .contains("replaced in us-east (not confirmed);");
+    }
+
+    @Test
     void a_region_that_still_has_the_version_or_whose_target_is_unknown_is_not_named() {
         String promoted = "{'rollout': {'id': '%s', 'model': 'm', 'version': 'v1'}, 'parts': [{'region': 'us-east', %s}]}"
                 .formatted(ID, PROMOTED).replace('\'', '"');
