@@ -75,6 +75,11 @@ final class IdentityProvider {
         return published;
     }
 
+    /** Whether the last attempt to read the keys failed. */
+    boolean isUnreadable() {
+        return !complaint.isEmpty();
+    }
+
     /** A token was signed by a key that is not known here. */
     void missesKey() {
         keyMissing = true;
@@ -128,8 +133,10 @@ final class IdentityProvider {
     private void complain(String why) {
         if (warnings.says("unread") || !complaint.equals(why)) {
             complaint = why;
-            LOG.warn("the keys of the identity provider {} cannot be read: {}; tokens that are known hold until they"
-                    + " expire", issuer, why);
+            LOG.warn("the keys of the identity provider {} cannot be read: {}; {}", issuer, why,
+                    published.keys().isEmpty()
+                            ? "none of its tokens is taken until they can"
+                            : "tokens that are known hold until they expire");
         }
     }
 

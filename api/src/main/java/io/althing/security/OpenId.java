@@ -198,8 +198,12 @@ public final class OpenId implements Authenticator {
     }
 
     private Judgement keyAwaited() {
+        String remedy = provider.isUnreadable()
+                ? "this node cannot read the provider's keys, and its log says why; until it can, use a token of the"
+                        + " cluster's own"
+                : "try again in a few seconds";
         return new Judgement.Undecided("the key of " + settings.issuer()
-                + " that signed this token is not known here yet; try again in a few seconds", Optional.empty(), true);
+                + " that signed this token is not known here yet; " + remedy, Optional.empty(), true);
     }
 
     @Override
