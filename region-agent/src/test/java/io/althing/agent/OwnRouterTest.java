@@ -12,6 +12,7 @@ import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.serving.ActualWeights;
 import io.althing.serving.RouteTarget;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A router that changes without the agent. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -79,6 +82,30 @@ class OwnRouterTest {
         assertThat(world.serves(AP, V1)).isTrue();
         assertThat(target().fault()).isEmpty();
         assertThat(world.station(AP).status().troubles()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void people_are_told_each_time_that_it_goes_back_to_an_aborted_version(boolean named) throws IOException {
+        if (named) {
+            world.station(AP).named();
+        }
+        world.abort(rollout);
+        world.until("back", () -> world.serves(AP, V1) && target().confirmed());
+        for (int time = 1; time <= 2; time++) {
+            router.restart(actual -> {});
+            router.apply(new RouteTarget(DIGITS, 0, Optional.of(V2), Optional.empty()));
+            router.breaks(true);
+            world.passes(12_000);
+            for (int seconds = 0; seconds < 120; seconds += 10) {
+                world.sleeps(Duration.ofSeconds(10));
+                world.passes(200);
+            }
+            assertThat(target().fault()).as("time %d", time).isPresent();
+
+            router.breaks(false);
+            world.until("the fault is over", () -> target().fault().isEmpty());
+        }
     }
 
     @Test

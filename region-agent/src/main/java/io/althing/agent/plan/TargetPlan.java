@@ -373,11 +373,11 @@ public final class TargetPlan {
                 .limit(1).toList();
     }
 
-    /** The leader clears the fault of an agent that falls silent, so that one says it again in a later roll call. */
+    /** A fault is news again after each confirmation. The leader also clears that of a silent agent, which says it in a later roll call. */
     private static String faultKind(AgentPlan.Situation now, ServingTarget target, VersionId version) {
-        return !now.team().alone() && target.confirmed() && target.stable().equals(Optional.of(version))
-                ? "unservable-in-call-" + now.team().agents().call()
-                : "unservable";
+        String call = now.team().alone() ? "" : "-in-call-" + now.team().agents().call();
+        return target.actual().filter(last -> target.confirmed() && target.stable().equals(Optional.of(version)))
+                .map(last -> "unservable-after-" + last.at().toEpochMilli() + call).orElse("unservable");
     }
 
     /** Whether the target gives the canary's version more users. */
