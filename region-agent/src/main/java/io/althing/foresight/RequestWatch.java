@@ -65,7 +65,7 @@ public final class RequestWatch {
     private final List<double[]> learned = new ArrayList<>();
     private Optional<AnomalyWitness> witness = Optional.empty();
     private int features;
-    /** The hash of the name of stable's first input; 0 until it is known. The canary may have another first. */
+    /** The hash of the callers' name for stable's first input; 0 until it is known. The canary may have another first. */
     private long input;
     private long seen;
 
@@ -154,7 +154,7 @@ public final class RequestWatch {
         }
         OptionalDouble score = sighting.sight().score();
         score.ifPresent(s -> arms.record(sighting.arm(), SCORE, s));
-        long named = LongSet.hash(sighting.sight().input());
+        long named = LongSet.hash(sighting.sight().sentAs());
         if (input == 0 && sighting.arm() == Arm.STABLE) {
             input = named;
         }

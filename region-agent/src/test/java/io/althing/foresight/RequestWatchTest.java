@@ -108,6 +108,23 @@ class RequestWatchTest {
     }
 
     @Test
+    void unusual_requests_show_although_only_one_version_has_a_schema_that_names_the_input_otherwise() {
+        RequestWatch watch = new RequestWatch(Optional.empty(), 1, Instant.EPOCH);
+        for (int check = 0; check < 4; check++) {
+            List<Sighting> seen = new ArrayList<>();
+            for (int i = 0; i < 300; i++) {
+                boolean canary = i % 2 == 0;
+                double[] row = {(canary ? 30_000 : 40) + random.nextGaussian()};
+                seen.add(new Sighting(check + "/" + i, canary ? Arm.CANARY : Arm.STABLE,
+                        new Measures.Sight(canary ? "x" : "input-0", "input-0", row, OptionalDouble.empty())));
+            }
+            watch.check(seen, Instant.EPOCH.plusSeconds(check));
+        }
+
+        assertThat(watch.findings(0)).anyMatch(finding -> finding.logEvidence() > ALARM);
+    }
+
+    @Test
     void inputs_beyond_single_precision_spoil_neither_a_check_nor_the_snapshot() {
         RequestWatch watch = new RequestWatch(Optional.empty(), 1, Instant.EPOCH);
         for (int check = 0; check < 3; check++) {
