@@ -203,10 +203,12 @@ final class Views {
 
     private static String actual(JsonNode serving) {
         JsonNode fault = serving.path("fault");
-        if (fault.isObject()) {
-            return "cannot serve " + text(fault, "version") + ": " + text(fault, "why");
-        }
         boolean confirmed = serving.path("actual").path("index").asLong(-1) >= serving.path("index").asLong();
+        if (fault.isObject()) {
+            // a region that is to serve nothing keeps the fault of its target before
+            String stop = confirmed || serving.path("stable").isTextual() ? "" : "not yet; ";
+            return stop + "cannot serve " + text(fault, "version") + ": " + text(fault, "why");
+        }
         return confirmed ? "yes" : "not yet";
     }
 

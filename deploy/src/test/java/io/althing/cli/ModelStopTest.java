@@ -2,6 +2,7 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.althing.client.Endpoints;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -67,6 +68,15 @@ class ModelStopTest {
                         {"items": [{"region": "us-east", "confirmed": false, "fault": {"version": "v1", "why": "no file"}}]}""");
         assertThat(said()).contains("us-east has not confirmed it yet and may still serve m")
                 .doesNotContain("To serve nothing");
+    }
+
+    @Test
+    void model_show_tells_that_the_stop_is_not_confirmed_despite_a_fault_from_before() throws IOException {
+        var shown = new StringWriter();
+        Views.wholeModel(new ObjectMapper().readTree("""
+                {"serving": [{"region": "us-east", "index": 9, "actual": {"index": 7, "stable": "v2"},
+                  "fault": {"version": "v1", "why": "no file"}}]}"""), new PrintWriter(shown));
+        assertThat(shown.toString()).contains("not yet");
     }
 
     @Test
