@@ -148,7 +148,9 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
     }
 
     private static Serving serving(RegistryState state, ServingTarget target) {
-        String trouble = target.fault().map(fault -> "cannot serve " + fault.version() + ": " + fault.why())
+        // a region that is to serve nothing keeps the fault of its target before
+        String stop = target.confirmed() || target.stable().isPresent() ? "" : "not confirmed yet; ";
+        String trouble = target.fault().map(fault -> stop + "cannot serve " + fault.version() + ": " + fault.why())
                 .orElse(target.confirmed() ? "" : "not confirmed yet");
         return new Serving(target.model().value(), target.stable().map(VersionId::value).orElse("nothing"),
                 target.canary().map(canary -> canary.version() + " " + CanaryWords.share(state, target)).orElse(""),

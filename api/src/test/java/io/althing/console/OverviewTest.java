@@ -28,10 +28,13 @@ class OverviewTest {
     private Town town = Town.serving();
     private final PastRollouts past = new PastRollouts();
 
-    private List<String> needs() {
+    private Overview overview() {
         var frame = new Frame("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
-        return Overview.of(town.state(), Optional.empty(), frame, past).needs().stream().map(Overview.Need::words)
-                .toList();
+        return Overview.of(town.state(), Optional.empty(), frame, past);
+    }
+
+    private List<String> needs() {
+        return overview().needs().stream().map(Overview.Need::words).toList();
     }
 
     private void cannotServeV1(Region region) {
@@ -49,6 +52,15 @@ class OverviewTest {
         assertThat(needs()).containsExactly(
                 "ap-south cannot serve digits v1: the file is damaged; it may still serve v2",
                 "us-east has not confirmed yet that it rolled digits v2 back");
+    }
+
+    @Test
+    void a_stop_that_is_not_confirmed_is_not_hidden_by_the_fault_before_it() {
+        cannotServeV1(Town.AP);
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "harm"));
+
+        assertThat(overview().lanes().getFirst().serving()).singleElement().extracting(Overview.Serving::trouble)
+                .isEqualTo("not confirmed yet; cannot serve v1: the file is damaged");
     }
 
     @Test
