@@ -4,6 +4,7 @@ import io.althing.agent.plan.AgentTime;
 import io.althing.canary.Check;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
+import io.althing.telemetry.PrometheusSource;
 import io.althing.telemetry.Visits;
 import java.util.Optional;
 
@@ -31,7 +32,7 @@ final class Absence {
         void check(long own, long other, AgentTime now) {
             since = own > 0 ? Optional.of(now) : since;
             requestsOfOther = own > 0 ? 0 : requestsOfOther + other;
-            lasting = since.filter(at -> now.since(at.nanos()).compareTo(Scrapes.LATEST) < 0).isEmpty();
+            lasting = since.filter(at -> now.since(at.nanos()).compareTo(PrometheusSource.LATEST) < 0).isEmpty();
         }
 
         long missed() {

@@ -39,6 +39,8 @@ public final class PrometheusObservations implements Observations {
     private static final Logger LOG = LoggerFactory.getLogger(PrometheusObservations.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration FORGOTTEN = Duration.ofSeconds(30);
+    private static final String STALLED = "Prometheus has had no new sample of the canary's requests for "
+            + PrometheusSource.LATEST.toSeconds() + " s; check its scrapes and remote write";
 
     private final Parts parts;
     private final Map<RolloutId, Question<ArmWindows>> checks = new HashMap<>();
@@ -186,7 +188,8 @@ public final class PrometheusObservations implements Observations {
     public Optional<String> missing(RolloutId rollout) {
         return partial.contains(rollout) || !begun.contains(rollout)
                 ? Optional.of("requests, errors and latencies cannot be read from Prometheus")
-                : scrapes(rollout).missing();
+                : scrapes(rollout).missing()
+                        .or(() -> Optional.of(STALLED).filter(why -> parts.source().stalled(rollout)));
     }
 
     @Override

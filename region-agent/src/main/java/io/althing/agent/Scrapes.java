@@ -2,15 +2,13 @@ package io.althing.agent;
 
 import io.althing.agent.plan.AgentTime;
 import io.althing.telemetry.ArmWindows;
+import io.althing.telemetry.PrometheusSource;
 import io.althing.telemetry.Visits;
 import java.time.Duration;
 import java.util.Optional;
 
 /** What a metrics server's answers about one rollout are worth. It answers also when it gets no samples, and its samples lag. Not thread-safe. */
 final class Scrapes {
-    /** More than Prometheus' default time between two scrapes. */
-    static final Duration LATEST = Duration.ofSeconds(90);
-
     private final Duration delay;
     private final Lag canary = new Lag();
     private final Lag stable = new Lag();
@@ -41,7 +39,8 @@ final class Scrapes {
             } else if (answeredAt.isEmpty() && users.arrivals() > users.unanswered()) {
                 answeredAt = Optional.of(now);
             }
-            overdue = answeredAt.filter(at -> now.since(at.nanos()).compareTo(LATEST.plus(delay)) >= 0).isPresent();
+            overdue = answeredAt.filter(at -> now.since(at.nanos()).compareTo(PrometheusSource.LATEST.plus(delay)) >= 0)
+                    .isPresent();
         }
     }
 

@@ -35,6 +35,9 @@ import org.slf4j.LoggerFactory;
  * missing then may come back as that of a new process, so its earlier values are no base. If the query fails nothing is taken, so the next check has it all.
  */
 public final class PrometheusSource implements MetricSource {
+    /** More than Prometheus' default time between two scrapes. */
+    public static final Duration LATEST = Duration.ofSeconds(90);
+
     private static final String CANARY = "canary";
     private static final String STABLE = "stable";
     private static final String REQUESTS = " requests";
@@ -50,6 +53,7 @@ public final class PrometheusSource implements MetricSource {
     private final PrometheusClient client;
     private final QueryTime times;
     private final Duration delay;
+    private final Standstill standstill;
     private final Rarely rarely = new Rarely(System::nanoTime);
     private final Random chance = new Random(1);
     private final Map<Object, Reading> last = new ConcurrentHashMap<>();
@@ -144,6 +148,7 @@ public final class PrometheusSource implements MetricSource {
         this.client = new PrometheusClient(settings, http, headers);
         this.times = new QueryTime(clock, delay);
         this.delay = delay;
+        this.standstill = new Standstill(client, settings.requests(), LATEST);
     }
 
     /** From now on the gateways of other clusters are left out. */
@@ -158,7 +163,9 @@ public final class PrometheusSource implements MetricSource {
 
     @Override
     public ArmWindows drain(ModelName model, RolloutId rollout) {
-        return windows(rollout, model, List.of(STABLE, CANARY));
+        ArmWindows counted = windows(rollout, model, List.of(STABLE, CANARY));
+        standstill.read(model, rollout, counted.canary().requests() > 0, times.next());
+        return counted;
     }
 
     /** What stable showed since the last call for the model, by whatever rollout. The first call only takes note of the counters. */
@@ -218,8 +225,14 @@ public final class PrometheusSource implements MetricSource {
         return Optional.ofNullable(last.get(rollout)).filter(Reading::canary).isPresent();
     }
 
+    /** Whether the last {@link #drain} found that the canary's series get no new samples. */
+    public boolean stalled(RolloutId rollout) {
+        return standstill.stalled(rollout);
+    }
+
     /** Forgets a finished rollout. */
     public void forget(RolloutId rollout) {
+        standstill.forget(rollout);
         last.remove(rollout);
     }
 

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -120,6 +121,19 @@ class LaggingScrapesTest {
                 AnalysisState.Finding.PARTIAL);
         prometheus.scrapeInterval = Duration.ZERO;
         assertThat(checkAfter(5).finding()).isEqualTo(AnalysisState.Finding.CONTINUE);
+    }
+
+    @Test
+    void no_step_passes_while_samples_have_stopped_and_the_agent_sees_no_users() {
+        checkAfter(30);
+        prometheus.lastSample = OptionalLong.of(Duration.ofNanos(now).toSeconds());
+        checkAfter(0);
+        assertThat(checkAfter(0).finding()).isEqualTo(AnalysisState.Finding.NO_DATA);
+        AnalysisState blind = checkAfter(0);
+        assertThat(blind.finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
+        assertThat(blind.words()).contains("no new sample of the canary's requests for 90 s");
+        prometheus.lastSample = OptionalLong.empty();
+        assertThat(checkAfter(0).finding()).isEqualTo(AnalysisState.Finding.NO_DATA);
     }
 
     @Test

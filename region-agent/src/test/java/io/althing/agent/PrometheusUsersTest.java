@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.agent.plan.AnalysisState;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import io.althing.telemetry.PrometheusSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -129,7 +130,7 @@ class PrometheusUsersTest extends UsersStory {
         world.passes(1_500);
         world.station(AP).restart();
         world.passes(2_000);
-        world.sleeps(Scrapes.LATEST);
+        world.sleeps(PrometheusSource.LATEST);
         world.passes(2_000);
         assertThat(world.station(AP).status().analyses().getFirst().state().finding())
                 .isEqualTo(AnalysisState.Finding.PROMOTE);

@@ -7,7 +7,7 @@ import io.althing.telemetry.StubPrometheus;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /** A Prometheus that scrapes the gateways of a region, on the clock of their users. */
@@ -17,11 +17,14 @@ final class ScrapedGateways implements AutoCloseable {
     boolean countsStable = true;
     /** Whether the last scrape failed, so that the server has no series. */
     volatile boolean down;
+    /** When the server got its last sample, in seconds; empty while they come. */
+    volatile OptionalLong lastSample = OptionalLong.empty();
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final StubPrometheus server = StubPrometheus.serving(this::series);
     private final long[] requests = new long[Arm.values().length];
     private volatile long[] scraped = requests.clone();
     private long scrapedAt;
+    private volatile LongSupplier clock = () -> 0;
 
     void answered(Arm arm, long nanos) {
         requests[arm.ordinal()] += arm == Arm.CANARY || countsStable ? 1 : 0;
@@ -32,16 +35,19 @@ final class ScrapedGateways implements AutoCloseable {
     }
 
     Observations beside(Observations own, LongSupplier nanos) {
+        clock = nanos;
         var settings = PrometheusSource.Settings
                 .ofGateway(server.address());
         return new PrometheusObservations(new PrometheusObservations.Parts(own,
-                new PrometheusSource(settings, http, InstantSource.system()),
+                new PrometheusSource(settings, http, () -> Instant.EPOCH.plusNanos(nanos.getAsLong())),
                 Observations.Counting.REQUESTS_OF_KNOWN_UNITS, () -> new AgentTime(nanos.getAsLong(), Instant.EPOCH),
                 Runnable::run));
     }
 
     private String series(String query) {
-        long count = scraped[(query.contains("canary") ? Arm.CANARY : Arm.STABLE).ordinal()];
+        long count = query.contains("timestamp(")
+                ? lastSample.orElse(Duration.ofNanos(clock.getAsLong()).toSeconds())
+                : scraped[(query.contains("canary") ? Arm.CANARY : Arm.STABLE).ordinal()];
         return down || query.contains("errors") || (query.contains("bucket") && !latencies)
                 ? ""
                 : "{'metric':{" + (query.contains("bucket") ? "'le':'0.01'" : "") + "},'value':[1,'" + count + "']}";

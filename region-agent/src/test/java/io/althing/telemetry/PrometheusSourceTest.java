@@ -26,8 +26,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -107,7 +109,23 @@ class PrometheusSourceTest {
             assertThat(back.canary().requests()).isEqualTo(10);
             assertThat(back.canary().errors()).isZero();
             readsLongExpressionsAndNamesAFaultyOne(server);
+            noticesOldSamplesBehindASum(server);
         }
+    }
+
+    /** Asked about the future, the server repeats its last samples, as it does when they have stopped. */
+    private static void noticesOldSamplesBehindASum(RealPrometheus server) {
+        var usual = PrometheusSource.Settings.ofGateway(server.address());
+        var ahead = new AtomicReference<>(Duration.ZERO);
+        PrometheusSource summed = new PrometheusSource(
+                new PrometheusSource.Settings(server.address(), "sum by (instance) (" + usual.requests() + ")",
+                        usual.errors(), usual.latency(), usual.timeout()),
+                Http.client(), () -> InstantSource.system().instant().plus(ahead.get()));
+        assertThat(Stream.of(-100, 0, 0, 100).map(seconds -> {
+            ahead.set(Duration.ofSeconds(seconds));
+            summed.drain(MODEL, ROLLOUT);
+            return summed.stalled(ROLLOUT);
+        })).containsExactly(false, false, false, true);
     }
 
     private static void readsLongExpressionsAndNamesAFaultyOne(RealPrometheus server) {
