@@ -16,7 +16,7 @@ $unsafe{report.style()}</head><body>
 <tr><th>Quorum demanded</th><td>${report.quorum()}</td></tr>
 </table>
 <h2>Completeness</h2>
-<p class="statement">@if(report.size() == 0)The log is empty@elseThe log holds the entries 0 to ${report.size() - 1}, ${report.size()} in number, without a gap@endif. Each was hashed, and together they lead to the root hash above, which the log and the cosigners signed; a missing, added, changed or reordered entry would have led to another. This report is about ${report.subject()}: ${report.shown() == 0 ? "none" : Long.toString(report.shown())} of ${report.size()}. The statement covers everything that was logged; it cannot speak of what never was.</p>
+<p class="statement">@if(report.size() == 0)The log is empty@elseThe log holds the entries 0 to ${report.size() - 1}, ${report.size()} in number, without a gap@endif. Each was hashed, and together they lead to the root hash above, which the log and the cosigners signed; a missing, added, changed or reordered entry would have led to another. This report is about ${report.subject()}: ${report.shown() == 0 ? "none" : Long.toString(report.shown())} of ${report.size()}. The statement covers everything that was logged up to that root; it cannot speak of later entries, nor of what was never logged.</p>
 @if(report.shown() > 0)
 <h2>Actions</h2>
 <table class="actions"><tr><th>Action</th><th class="number">Entries</th></tr>

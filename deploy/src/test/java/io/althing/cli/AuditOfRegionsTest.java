@@ -106,6 +106,19 @@ class AuditOfRegionsTest {
     }
 
     @Test
+    void entries_that_no_checkpoint_has_covered_for_long_are_not_left_out_in_silence() throws IOException {
+        answer(region("us-east", entries(3, "digits")), "/v1/audit/entries", 200,
+                "{\"items\":[{\"entry\":{\"time\":\"2020-02-01T00:00:00Z\"}}]}".getBytes(StandardCharsets.UTF_8));
+        for (List<String> command : List.of(List.of("verify"), List.of("export", "--out", at("all.jsonl")),
+                List.of("export", "--format", "bundle", "--out", at("b")), List.of("report", "--out", at("r.html")))) {
+            assertThat(audit(command.toArray(String[]::new))).as(said.toString()).isZero();
+            assertThat(said.toString()).contains("warning: us-east has entries since 2020-02-01T00:00:00Z");
+        }
+        assertThat(audit("export", "--until", "2020-02-01")).isZero();
+        assertThat(said.toString()).doesNotContain("warning");
+    }
+
+    @Test
     void a_bundle_has_the_blobs_that_a_region_which_is_cut_off_lacks_or_says_that_it_has_not() throws IOException {
         AuditLog log = entries(2, "digits");
         log.append(Json.object(Map.of("blobs", Json.array(List.of(Json.string(Sha256.of(BLOB).value()))))));

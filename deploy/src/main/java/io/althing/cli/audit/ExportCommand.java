@@ -74,6 +74,7 @@ final class ExportCommand implements Callable<Integer> {
     private int table(Log log, EntryFilter wanted) throws IOException {
         Checkpoint checkpoint = log.reader().read(log.checkpoint());
         long size = checkpoint.head().size();
+        logs.warnOfUncovered(cluster, log, size, wanted.until());
         AuditExport export = new AuditExport(new BundleEntries(log.tiles(), size), size, wanted.alongTheLog());
         if (out.isEmpty() || isStandardOutput(out.get())) {
             write(export, new Lines(cluster.out()));
@@ -152,6 +153,7 @@ final class ExportCommand implements Callable<Integer> {
                     + " files, are missing or damaged, and not in the bundle; export from a region, with a token");
             cluster.err().flush();
         }
+        logs.warnOfUncovered(cluster, log, verified.checkpoint().head().size(), wanted.until());
         done(directory, receipts, verified.checkpoint());
         return ExitCode.OK;
     }

@@ -7,6 +7,7 @@ import io.althing.audit.verify.BundleCheck;
 import io.althing.audit.verify.DirectoryTiles;
 import io.althing.cli.ClusterOptions;
 import io.althing.client.ApiClient;
+import io.althing.client.ApiRequest;
 import io.althing.client.PatientTiles;
 import io.althing.client.UserError;
 import io.althing.web.Http;
@@ -14,6 +15,10 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +29,10 @@ import picocli.CommandLine.Option;
 
 /** Which log, and whose signatures to demand. */
 final class LogOptions {
+    /** A checkpoint usually follows an entry within two seconds. */
+    private static final Duration OVERDUE = Duration.ofSeconds(10);
+    private static final Duration ASKING = Duration.ofSeconds(5);
+
     @Option(names = "--dir", paramLabel = "DIR", description = "a log in a directory: fetched, exported as a bundle, or copied from anywhere")
     private Optional<Path> dir = Optional.empty();
 
@@ -38,6 +47,7 @@ final class LogOptions {
 
     /** A pipe gives its policy only once. */
     private Optional<List<TrustPolicy>> piped = Optional.empty();
+    private final Instant begun = Clock.systemUTC().instant();
 
     /** Whether the options name a log that is not the cluster's. */
     boolean elsewhere() {
@@ -92,6 +102,35 @@ final class LogOptions {
                 ? logs.getFirst()
                 : logs.stream().map(log -> Map.entry(log, log.claimedSize()))
                         .reduce((best, next) -> next.getValue() > best.getValue() ? next : best).orElseThrow().getKey();
+    }
+
+    /**
+     * While too few regions cosign, a log grows behind its last checkpoint, and all that is read from it ends there. A region that does not tell
+     * takes nothing from what was verified.
+     *
+     * @param size of the checkpoint that was used
+     * @param until later entries were not asked for
+     */
+    void warnOfUncovered(ClusterOptions cluster, Log log, long size, Optional<Instant> until) {
+        if (elsewhere()) {
+            return;
+        }
+        timeOf(size, cluster.reader(), log)
+                .filter(first -> first.isBefore(begun.minus(OVERDUE)) && until.map(first::isBefore).orElse(true))
+                .ifPresent(first -> cluster.err().println("warning: " + log.name() + " has entries since " + first
+                        + ", from index " + size + " on, that its checkpoint does not cover, as when too few regions"
+                        + " cosign. They are left out here; `althing audit entries` lists them"));
+        cluster.err().flush();
+    }
+
+    private static Optional<Instant> timeOf(long index, ApiClient client, Log log) {
+        try {
+            return Optional.of(Instant.parse(client.only(log.name())
+                    .need(ApiRequest.get("/v1/audit/entries?consistency=local&limit=1&from=" + index).within(ASKING))
+                    .json().at("/items/0/entry/time").asText()));
+        } catch (UserError | DateTimeParseException noneOrNotTold) {
+            return Optional.empty();
+        }
     }
 
     /** A log by a region's name, a directory or an address. A region goes before a directory of its name. */

@@ -48,6 +48,7 @@ final class ReportCommand implements Callable<Integer> {
     private int write(Log log, boolean pdf) throws IOException {
         Trust.Trusted trust = log.trusted();
         long size = trust.checkpoint().head().size();
+        logs.warnOfUncovered(cluster, log, size, filter.filter().until());
         String html = new AuditReport(trust, log.demanded(), filter.filter(), clock.instant(),
                 new BundleEntries(log.tiles(), size)).html();
         OutFile.write(out, file -> {
