@@ -6,6 +6,7 @@ import io.althing.audit.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,7 +19,12 @@ import java.util.stream.Stream;
  */
 public record ReportRow(long index, String date, String time, String who, String action, List<String> events,
         String leaf) {
-    private static final int MAX_FIELDS = 6;
+    /** What an event is about stands before whatever may be cut. */
+    private static final List<String> FIRST = List.of("model", "version", "region", "regions", "scope", "kept",
+            "rollout");
+    /** The event's name, and what would fill pages; the exports have it. */
+    private static final Set<String> LEFT_OUT = Set.of("type", "policy", "evidence", "ioSchema");
+    private static final int MAX_EVENT = 1_000;
     private static final int MAX_TEXT = 80;
     private static final int LEAF = 16;
     private static final Pattern UTC = Pattern.compile("([0-9-]+)T([0-9:.]+)Z");
@@ -58,16 +64,31 @@ public record ReportRow(long index, String date, String time, String who, String
         if (!(event instanceof Json.JObject object)) {
             return shortened(CanonicalJson.writeString(event));
         }
-        String fields = object.fields().entrySet().stream().filter(ReportRow::telling).limit(MAX_FIELDS)
-                .map(field -> field.getKey() + " " + shortened(text(field.getValue())))
-                .collect(Collectors.joining(", "));
         String type = object.fields().get("type") instanceof Json.JString name ? name.value() : "";
+        String fields = cut(fields(object), MAX_EVENT);
         return type.isEmpty() || fields.isEmpty() ? type + fields : type + ": " + fields;
     }
 
-    private static boolean telling(Map.Entry<String, Json> field) {
-        return !field.getKey().equals("type") && !(field.getValue() instanceof Json.JObject)
-                && !(field.getValue() instanceof Json.JArray) && !text(field.getValue()).isEmpty();
+    private static String fields(Json.JObject object) {
+        Map<String, Json> fields = object.fields();
+        return Stream.concat(FIRST.stream(), fields.keySet().stream()).distinct()
+                .filter(name -> !LEFT_OUT.contains(name))
+                .flatMap(name -> Optional.ofNullable(fields.get(name)).map(ReportRow::value)
+                        .filter(value -> !value.isEmpty()).map(value -> name + " " + value).stream())
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String value(Json json) {
+        return switch (json) {
+            case Json.JObject object -> between("(", fields(object), ")");
+            case Json.JArray array ->
+                between("[", array.items().stream().map(ReportRow::value).collect(Collectors.joining(", ")), "]");
+            default -> shortened(text(json));
+        };
+    }
+
+    private static String between(String open, String text, String close) {
+        return text.isEmpty() ? "" : open + text + close;
     }
 
     private static String text(Json json) {
@@ -79,8 +100,12 @@ public record ReportRow(long index, String date, String time, String who, String
         if (OPAQUE.matcher(text).matches()) {
             return text.substring(0, 12) + "\u2026";
         }
-        return text.codePointCount(0, text.length()) <= MAX_TEXT
+        return cut(text, MAX_TEXT);
+    }
+
+    private static String cut(String text, int most) {
+        return text.codePointCount(0, text.length()) <= most
                 ? text
-                : text.substring(0, text.offsetByCodePoints(0, MAX_TEXT - 1)) + "\u2026";
+                : text.substring(0, text.offsetByCodePoints(0, most - 1)) + "\u2026";
     }
 }

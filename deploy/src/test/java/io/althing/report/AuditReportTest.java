@@ -3,6 +3,7 @@ package io.althing.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.audit.entry.EntryFilter;
+import io.althing.audit.json.CanonicalJson;
 import io.althing.audit.json.Json;
 import io.althing.audit.note.Checkpoint;
 import io.althing.audit.note.KeyType;
@@ -118,6 +119,34 @@ class AuditReportTest {
                 "the entries 0 to 29, 30 in number, without a gap", "30 of 30", "register-version10", "vote20");
         assertThat(text).contains("u-<17>&\ufffd (person, token) for team-\u00fc",
                 "vote-cast: model digits, reason xxxx", "leaf " + log.hash(0, 29).hex().substring(0, 16));
+    }
+
+    private String reportOf(String events) throws Exception {
+        AuditLog log = new AuditLog();
+        log.append(CanonicalJson.parse(("{\"events\":[" + events + "]}").getBytes(StandardCharsets.UTF_8)));
+        return parsed(report(log)).getDocumentElement().getTextContent();
+    }
+
+    @Test
+    void a_row_tells_which_version_went_where_how_a_region_voted_and_who_got_a_token() throws Exception {
+        String events = """
+                {"approvalDeadline":1,"kind":"canary","model":"digits","policySet":1,"reason":"more data",
+                 "requestedBy":"ada","rollout":"R1","scope":["ap","eu"],"type":"rollout-requested","version":"v2"},
+                {"canary":{"version":"v2","weightBasisPoints":100},"region":"ap","stable":"v1","type":"target-changed"},
+                {"kept":["us"],"model":"digits","regions":["ap","eu"],"type":"model-rolled-back","version":"v2"},
+                {"type":"vote-cast","vote":{"choice":"keep","evidence":{"check":3},"region":"eu"}},
+                {"token":{"holder":"ben","limits":{"models":[]},"roles":["admin"]},"type":"token-issued"}""";
+        assertThat(reportOf(events.replace("\n", "").replace(", \"", ",\""))).contains(
+                "rollout-requested: model digits, version v2, scope [ap, eu], rollout R1,", "requestedBy ada",
+                "target-changed: region ap, canary (version v2, weightBasisPoints 100), stable v1",
+                "model-rolled-back: model digits, version v2, regions [ap, eu], kept [us]",
+                "vote-cast: vote (region eu, choice keep)", "token-issued: token (holder ben, roles [admin])");
+    }
+
+    @Test
+    void a_long_event_is_cut_behind_its_version_and_shows_that() throws Exception {
+        assertThat(reportOf("{\"artifacts\":[" + "\"file\",".repeat(1_000) + "\"last\"],\"version\":\"v2\"}"))
+                .containsPattern("version v2, artifacts \\[[file, ]+\u2026").doesNotContain("last]");
     }
 
     @Test
