@@ -36,7 +36,10 @@ public enum EntryField {
             Map.entry("version", VERSION), Map.entry("stable", VERSION), Map.entry("canary", VERSION),
             Map.entry("region", REGION), Map.entry("regions", REGION), Map.entry("opener", REGION),
             Map.entry("scope", REGION), Map.entry("voters", REGION), Map.entry("changed", REGION),
-            Map.entry("rollout", ROLLOUT));
+            Map.entry("kept", REGION), Map.entry("conflicts", REGION), Map.entry("promotedIn", REGION),
+            Map.entry("promoted", VERSION), Map.entry("rollout", ROLLOUT));
+    /** Whoever trains a version names these, perhaps "model" or "region". */
+    private static final String PARAMETERS = "parameters";
     private static final Map<String, EntryField> ON_TOP = Map.of("action", ACTION, "requestId", REQUEST_ID);
     private static final Map<String, EntryField> OF_EVENT = Map.of("type", EVENT);
     private static final Map<String, EntryField> OF_ACTOR = Map.of("id", ACTOR, "onBehalfOf", ACTOR);
@@ -111,7 +114,11 @@ public enum EntryField {
     private static void walk(Json json, Map<EntryField, Set<String>> found) {
         if (json instanceof Json.JObject object) {
             named(object, ANYWHERE, found);
-            object.fields().values().forEach(value -> walk(value, found));
+            object.fields().forEach((name, value) -> {
+                if (!name.equals(PARAMETERS)) {
+                    walk(value, found);
+                }
+            });
         } else if (json instanceof Json.JArray array) {
             array.items().forEach(item -> walk(item, found));
         }

@@ -219,6 +219,27 @@ class AuditExportTest {
         assertThat(found(log, EntryFilter.ALL.with(EntryField.MODEL, "fraud"))).containsExactly(0L, 1L, 2L);
     }
 
+    @Test
+    void a_region_is_found_where_it_keeps_a_version_or_is_in_conflict() throws IOException {
+        AuditLog log = new AuditLog();
+        Json eu = Json.array(List.of(Json.string("eu-west")));
+        log.append(Json.object(Map.of("kept", eu)));
+        log.append(Json.object(Map.of("conflicts", eu)));
+        log.append(Json.object(Map.of("conflicts",
+                Json.array(List.of(Json.object(Map.of("promoted", Json.string("v2"), "promotedIn", eu)))))));
+        assertThat(found(log, EntryFilter.ALL.with(EntryField.REGION, "eu-west"))).containsExactly(0L, 1L, 2L);
+        assertThat(found(log, EntryFilter.ALL.with(EntryField.VERSION, "v2"))).containsExactly(2L);
+    }
+
+    @Test
+    void a_parameter_of_the_training_names_no_model_of_the_registry() throws IOException {
+        AuditLog log = new AuditLog();
+        log.append(Json.object(Map.of("model", Json.string("digits"), "lineage",
+                Json.object(Map.of("parameters", Json.object(Map.of("model", Json.string("bert"))))))));
+        assertThat(found(log, EntryFilter.ALL.with(EntryField.MODEL, "bert"))).isEmpty();
+        assertThat(found(log, EntryFilter.ALL.with(EntryField.MODEL, "digits"))).containsExactly(0L);
+    }
+
     private static Json event(String... fields) {
         var event = new TreeMap<String, Json>();
         for (int i = 0; i < fields.length; i += 2) {
