@@ -114,7 +114,7 @@ final class Letters {
             case PAGERDUTY ->
                 troubles(auditIndex, entry).flatMap(found -> incidents(found).stream()).toList();
             case ALERTMANAGER -> troubles(auditIndex, entry).map(this::alerts).toList();
-            case OPENTELEMETRY -> List.of(spans.of(auditIndex, entry, about(auditIndex, entry).words()));
+            case OPENTELEMETRY -> List.of(spans.of(auditIndex, entry, subject(auditIndex, entry).words()));
         };
         return IntStream.range(0, bodies.size()).mapToObj(i -> new Letter(id(auditIndex + "." + i), "application/json",
                 bytes(bodies.get(i)))).toList();
@@ -130,6 +130,12 @@ final class Letters {
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a tree can always be written", e);
         }
+    }
+
+    /** A rollback also names the versions that return. */
+    private About subject(long auditIndex, byte[] entry) {
+        return takenBack(codec.read(entry)).stream().findFirst().map(Letters::about)
+                .orElseGet(() -> about(auditIndex, entry));
     }
 
     /** @param json an entry, or one of its events */
