@@ -71,7 +71,8 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
     /** What the state says; the frame and what happened last come from elsewhere. */
     static Overview of(RegistryState state, Optional<NodeId> leader, Frame frame, PastRollouts past) {
         List<Model> models = state.all(Table.MODELS, "");
-        List<Lane> lanes = state.all(Table.REGIONS, "").stream().map(region -> lane(state, models, region, leader))
+        List<Lane> lanes = state.all(Table.REGIONS, "").stream()
+                .map(region -> lane(state, models, region, leader, past))
                 .toList();
         List<Need> needs = new ArrayList<>();
         List<Journey> journeys = new ArrayList<>();
@@ -138,23 +139,39 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
                 : "its agent has no quorum: " + link.path("trouble").asText();
     }
 
-    private static Lane lane(RegistryState state, List<Model> models, RegionRecord region, Optional<NodeId> leader) {
+    private static Lane lane(RegistryState state, List<Model> models, RegionRecord region, Optional<NodeId> leader,
+            PastRollouts past) {
         return new Lane(region.region().value(), leader.stream().anyMatch(node -> state.get(Table.MEMBERS, node.value())
                 .filter(member -> member.region().equals(region.region())).isPresent()),
                 region.absent() ? "absent" : region.paused() ? "on hold" : "",
                 state.get(Table.AGENTS, region.region().value()).map(Overview::roles).orElse(""), models.stream()
                         .flatMap(model -> state.get(Table.TARGETS, Table.key(model.name(), region.region())).stream())
-                        .map(target -> serving(state, target)).toList());
+                        .map(target -> serving(state, target, past)).toList());
     }
 
-    private static Serving serving(RegistryState state, ServingTarget target) {
-        // a region that is to serve nothing keeps the fault of its target before
+    private static Serving serving(RegistryState state, ServingTarget target, PastRollouts past) {
         String stop = target.confirmed() || target.stable().isPresent() ? "" : "not confirmed yet; ";
-        String trouble = target.fault().map(fault -> stop + "cannot serve " + fault.version() + ": " + fault.why())
+        String trouble = fault(state, target, past)
+                .map(fault -> stop + "cannot serve " + fault.version() + ": " + fault.why())
                 .orElse(target.confirmed() ? "" : "not confirmed yet");
         return new Serving(target.model().value(), target.stable().map(VersionId::value).orElse("nothing"),
                 target.canary().map(canary -> canary.version() + " " + CanaryWords.share(state, target)).orElse(""),
                 target.canary().map(ServingTarget.CanaryShare::live).orElse(0), trouble);
+    }
+
+    /** A region that is to serve nothing keeps the fault of its target before, which is over once it has confirmed a person's stop. */
+    private static Optional<ServingTarget.Fault> fault(RegistryState state, ServingTarget target, PastRollouts past) {
+        return target.fault().filter(fault -> target.stable().isPresent() || !target.confirmed()
+                || Regions.leftWithNothing(state, target) || emptiedBy(state, target, fault, past));
+    }
+
+    /** Whether the region serves nothing because the fault took it out of a rollout; only the reason tells that from a stop. */
+    private static boolean emptiedBy(RegistryState state, ServingTarget target, ServingTarget.Fault fault,
+            PastRollouts past) {
+        return past.of(state, target.model(), r -> r.version().equals(fault.version()))
+                .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())).stream())
+                .anyMatch(p -> p.revision() >= target.index()
+                        && p.why().startsWith(target.region() + " cannot serve "));
     }
 
     private static Optional<Need> need(Rollout rollout) {
@@ -222,7 +239,7 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
         boolean kept = leftover.kept().isPresent();
         Optional<ServingTarget.Fault> skipped = leftover.skipped().filter(f -> !failed(state, target, f.version()));
         String words = "";
-        if (target.fault().isPresent()) {
+        if (fault(state, target, past).isPresent()) {
             words = " cannot serve " + target.model() + " " + target.fault().get().version() + ": "
                     + target.fault().get().why() + (stopped.isEmpty() ? "" : "; it may still serve " + stopped.get(0));
         } else if (!stopped.isEmpty()) {

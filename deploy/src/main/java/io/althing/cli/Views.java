@@ -206,8 +206,9 @@ final class Views {
         boolean confirmed = serving.path("actual").path("index").asLong(-1) >= serving.path("index").asLong();
         if (fault.isObject()) {
             // a region that is to serve nothing keeps the fault of its target before
-            String stop = confirmed || serving.path("stable").isTextual() ? "" : "not yet; ";
-            return stop + "cannot serve " + text(fault, "version") + ": " + text(fault, "why");
+            String stop = confirmed ? "yes; could not" : "not yet; cannot";
+            return (serving.path("stable").isTextual() ? "cannot" : stop) + " serve " + text(fault, "version") + ": "
+                    + text(fault, "why");
         }
         return confirmed ? "yes" : "not yet";
     }

@@ -80,6 +80,15 @@ class ModelStopTest {
     }
 
     @Test
+    void model_show_tells_that_the_stop_is_confirmed_despite_a_fault_from_before() throws IOException {
+        var shown = new StringWriter();
+        Views.wholeModel(new ObjectMapper().readTree("""
+                {"serving": [{"region": "us-east", "index": 9, "actual": {"index": 9},
+                  "fault": {"version": "v1", "why": "no file"}}]}"""), new PrintWriter(shown));
+        assertThat(shown.toString()).contains("yes; could not serve v1: no file");
+    }
+
+    @Test
     void a_region_that_has_confirmed_and_cannot_serve_its_version_is_not_said_to_serve_it() {
         said();
         us.answerOnce(SERVING, 200, """
