@@ -46,8 +46,24 @@ final class RollbackNews {
 
     /** Waits a little for the regions' word, names those that do not give it, and tells what the others serve. */
     void printLate(JsonNode back, PrintWriter out) throws InterruptedException {
-        printLate((model + " " + back.path("version").asText()).strip(),
-                back.path("regions").valueStream().map(JsonNode::asText).toList()::contains, out);
+        printLate((model + " " + back.path("version").asText()).strip(), among(back.path("regions")), out);
+    }
+
+    /** The same after an abort, also for regions outside the rollout that have yet to leave its version. */
+    void printLateToAbort(JsonNode rollout, PrintWriter out) throws InterruptedException {
+        JsonNode version = rollout.path("version");
+        printLate(model + " " + version.asText(), among(rollout.path("scope")).or(target -> leaves(target, version)),
+                out);
+    }
+
+    private static Predicate<JsonNode> among(JsonNode regions) {
+        return target -> regions.valueStream().anyMatch(target.path("region")::equals);
+    }
+
+    private static boolean leaves(JsonNode target, JsonNode version) {
+        JsonNode actual = target.path("actual");
+        return (actual.path("stable").equals(version) || actual.path("canary").equals(version))
+                && !target.path("stable").equals(version) && !target.path("canary").path("version").equals(version);
     }
 
     /**
@@ -56,10 +72,10 @@ final class RollbackNews {
      * @param asked empty for every region
      */
     void printLateToStop(List<String> asked, PrintWriter out) throws InterruptedException {
-        printLate(model, region -> asked.isEmpty() || asked.contains(region), out);
+        printLate(model, target -> asked.isEmpty() || asked.contains(target.path("region").asText()), out);
     }
 
-    private void printLate(String what, Predicate<String> regions, PrintWriter out) throws InterruptedException {
+    private void printLate(String what, Predicate<JsonNode> regions, PrintWriter out) throws InterruptedException {
         Optional<List<JsonNode>> targets = awaited(regions);
         if (targets.isEmpty()) {
             out.println("the regions' confirmations could not be read, so users may still get " + what
@@ -109,13 +125,12 @@ final class RollbackNews {
         return "althing model stop " + model + " --regions " + region.asText() + " --reason TEXT";
     }
 
-    private static Stream<JsonNode> late(List<JsonNode> targets, Predicate<String> regions) {
-        return targets.stream().filter(
-                target -> regions.test(target.path("region").asText()) && !target.path("confirmed").asBoolean());
+    private static Stream<JsonNode> late(List<JsonNode> targets, Predicate<JsonNode> regions) {
+        return targets.stream().filter(target -> regions.test(target) && !target.path("confirmed").asBoolean());
     }
 
     /** The targets as last read, once the regions have confirmed theirs or the time is over; empty if no node told them. */
-    private Optional<List<JsonNode>> awaited(Predicate<String> regions) throws InterruptedException {
+    private Optional<List<JsonNode>> awaited(Predicate<JsonNode> regions) throws InterruptedException {
         long start = System.nanoTime();
         Optional<List<JsonNode>> known = Optional.empty();
         while (true) {

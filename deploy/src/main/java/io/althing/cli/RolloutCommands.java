@@ -236,9 +236,7 @@ final class RolloutCommands {
         ApiClient client = cluster.client("operator").connectedFirst();
         JsonNode aborted = stop(client, rollout, "abort", reason);
         int exit = cluster.print(aborted, Views::rolloutHead);
-        new RollbackNews(client, Views.text(aborted, "model")).printLate(JsonNodes.object()
-                .put("version", Views.text(aborted, "version")).set("regions", aborted.path("scope")),
-                cluster.toPerson());
+        new RollbackNews(client, Views.text(aborted, "model")).printLateToAbort(aborted, cluster.toPerson());
         return exit;
     }
 

@@ -70,7 +70,13 @@ record RolloutShares(JsonNode rollout, List<JsonNode> targets) {
     private boolean lingers(JsonNode part) {
         JsonNode target = target(part);
         boolean meant = isVersion(target.path("stable")) || isVersion(target.path("canary").path("version"));
-        return Views.text(part, "phase").equals("rolled-back") && answers(target) && !meant;
+        return Views.text(part, "phase").equals("rolled-back") && (answers(target) || unheard(part, target)) && !meant;
+    }
+
+    /** Whether the region took a step and has not confirmed that it left the rollout: the confirmation of the step may be missing, too. */
+    private static boolean unheard(JsonNode part, JsonNode target) {
+        return part.path("step").asInt(-1) >= 0 && !target.path("confirmed").asBoolean(true)
+                && target.path("index").asLong() <= part.path("revision").asLong();
     }
 
     private boolean late(JsonNode target) {

@@ -1,0 +1,78 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.client.Endpoints;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What people are told of regions that may still serve v2, whose rollout in us-east is aborted at index 9. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class RolloutAbortTest {
+    private static final String ID = "01JB0000000000000000000000";
+    private static final String SERVING = "GET /v1/models/m/serving";
+    private static final String ROLLOUT = """
+            {"id": "%s", "model": "m", "version": "v2", "state": "aborted", "scope": ["us-east"]}""".formatted(ID);
+
+    private final Path endpoints;
+    private final FakeRegion us = new FakeRegion("us-east");
+
+    RolloutAbortTest(@TempDir Path dir) throws IOException {
+        endpoints = dir.resolve("endpoints.json");
+        new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty()).write(endpoints);
+        us.answer("POST /v1/rollouts/" + ID + "/abort", 200, ROLLOUT).answer("GET /v1/rollouts/" + ID, 200, """
+                {"rollout": %s, "parts": [{"region": "us-east", "phase": "rolled-back", "step": 0, "revision": 9}]}"""
+                .formatted(ROLLOUT));
+    }
+
+    @AfterEach
+    void stop() {
+        us.close();
+    }
+
+    private String said(String command, String target) {
+        // the refusal of the second read ends the wait early
+        us.answer(SERVING, 401, "{}").answerOnce(SERVING, 200, "{\"items\": [" + target + "]}");
+        var said = new StringWriter();
+        String[] words = {"rollout", command, ID, "--token=secret", "--target=" + endpoints};
+        assertThat(Althing.commandLine(List.of(), words).setOut(new PrintWriter(said)).execute(words)).isZero();
+        return said.toString();
+    }
+
+    @Test
+    void an_abort_names_a_region_outside_the_rollout_that_has_yet_to_leave_the_version() {
+        assertThat(said("abort", """
+                {"region": "ap-south", "stable": "v1", "confirmed": false, "actual": {"stable": "v2"}}"""))
+                .contains("ap-south has not confirmed it yet and may still serve m v2");
+    }
+
+    @Test
+    void an_abort_does_not_name_a_region_outside_the_rollout_that_is_late_with_other_versions() {
+        assertThat(said("abort", """
+                {"region": "ap-south", "stable": "v1", "confirmed": false, "actual": {"stable": "v3"}}"""))
+                .doesNotContain("ap-south");
+    }
+
+    @Test
+    void show_names_a_region_that_has_confirmed_neither_its_first_step_nor_the_abort() {
+        assertThat(said("show", """
+                {"region": "us-east", "stable": "v1", "index": 9, "confirmed": false,
+                  "actual": {"index": 3, "stable": "v1"}}""")).contains("0 %, not confirmed");
+    }
+
+    @Test
+    void show_does_not_name_a_region_that_has_confirmed_the_abort_and_is_late_with_a_later_target() {
+        assertThat(said("show", """
+                {"region": "us-east", "stable": "v3", "index": 12, "confirmed": false,
+                  "actual": {"index": 9, "stable": "v1"}}""")).doesNotContain("not confirmed");
+    }
+}
