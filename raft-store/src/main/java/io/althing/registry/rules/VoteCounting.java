@@ -101,7 +101,8 @@ public final class VoteCounting {
             rule = keep + " of " + total + " votes to keep, " + needed + " needed";
         } else {
             result = last ? RollbackVote.Result.UNDECIDED : RollbackVote.Result.OPEN;
-            rule = last ? "undecided at the deadline: " + votesOf : "open: " + votesOf;
+            rule = (last ? "undecided at the deadline: " : "open: ") + votesOf
+                    + (level >= FeatureLevel.TOO_FEW_REGIONS && rollback >= needed ? tooFew(rules, votes) : "");
         }
         return new Count(result, new RollbackVote.Counts(rollback, keep, abstain, silentVotes, needed, combined, rule));
     }
@@ -145,6 +146,11 @@ public final class VoteCounting {
 
     private static boolean enough(GlobalPolicy.RollbackVoteRules rules, List<Vote> votes, Vote.Choice choice) {
         return regions(votes, choice).size() > rules.untrustedRegions() || rules.untrustedRegions() == 0;
+    }
+
+    private static String tooFew(GlobalPolicy.RollbackVoteRules rules, List<Vote> votes) {
+        return "; by untrustedRegions, " + (rules.untrustedRegions() + 1) + " regions must vote for it themselves, and "
+                + regions(votes, Vote.Choice.ROLLBACK).size() + " did";
     }
 
     private static int weight(GlobalPolicy.RollbackVoteRules rules, List<Region> regions) {
