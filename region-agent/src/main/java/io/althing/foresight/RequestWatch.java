@@ -34,6 +34,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
@@ -65,7 +67,7 @@ public final class RequestWatch {
     private final List<double[]> learned = new ArrayList<>();
     private Optional<AnomalyWitness> witness = Optional.empty();
     private int features;
-    /** The hash of the callers' name for stable's first input; 0 until it is known. The canary may have another first. */
+    /** The hash of most callers' name for stable's first input; 0 until it is known. The canary may have another first. */
     private long input;
     private long seen;
 
@@ -110,6 +112,7 @@ public final class RequestWatch {
         if (units.crowded()) {
             units.clear();
         }
+        input = usualInput(sightings).map(LongSet::hash).orElse(input);
         List<double[]> learn = new ArrayList<>();
         List<AnswerShift.Answer> given = new ArrayList<>();
         for (Sighting sighting : sightings) {
@@ -129,6 +132,12 @@ public final class RequestWatch {
         answers.check(given);
         learn(learn);
         drifts.values().forEach(ReferenceDrift::evidence);
+    }
+
+    private static Optional<String> usualInput(List<Sighting> sightings) {
+        return sightings.stream().filter(seen -> seen.arm() == Arm.STABLE && seen.sight().features().length > 0)
+                .collect(Collectors.groupingBy(seen -> seen.sight().sentAs(), TreeMap::new, Collectors.counting()))
+                .entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
     }
 
     private void learn(List<double[]> rows) {
@@ -154,11 +163,7 @@ public final class RequestWatch {
         }
         OptionalDouble score = sighting.sight().score();
         score.ifPresent(s -> arms.record(sighting.arm(), SCORE, s));
-        long named = LongSet.hash(sighting.sight().sentAs());
-        if (input == 0 && sighting.arm() == Arm.STABLE) {
-            input = named;
-        }
-        boolean fits = named == input && row.length == features
+        boolean fits = LongSet.hash(sighting.sight().sentAs()) == input && row.length == features
                 && Arrays.stream(row).allMatch(value -> Float.isFinite((float) value));
         if (fits && witness.get().ready()) {
             arms.record(sighting.arm(), ANOMALY, witness.get().score(row));

@@ -125,6 +125,25 @@ class RequestWatchTest {
     }
 
     @Test
+    void unusual_requests_show_although_the_first_caller_names_the_input_otherwise_than_all_others() {
+        RequestWatch watch = new RequestWatch(Optional.empty(), 1, Instant.EPOCH);
+        watch.check(List.of(new Sighting("probe", Arm.STABLE,
+                new Measures.Sight("x", new double[]{40}, OptionalDouble.empty()))), Instant.EPOCH);
+        for (int check = 1; check < 5; check++) {
+            List<Sighting> seen = new ArrayList<>();
+            for (int i = 0; i < 300; i++) {
+                boolean canary = i % 2 == 0;
+                double[] row = {(canary ? 30_000 : 40) + random.nextGaussian()};
+                seen.add(new Sighting(check + "/" + i, canary ? Arm.CANARY : Arm.STABLE,
+                        new Measures.Sight("x", "input-0", row, OptionalDouble.empty())));
+            }
+            watch.check(seen, Instant.EPOCH.plusSeconds(check));
+        }
+
+        assertThat(watch.findings(0)).anyMatch(finding -> finding.logEvidence() > ALARM);
+    }
+
+    @Test
     void inputs_beyond_single_precision_spoil_neither_a_check_nor_the_snapshot() {
         RequestWatch watch = new RequestWatch(Optional.empty(), 1, Instant.EPOCH);
         for (int check = 0; check < 3; check++) {
