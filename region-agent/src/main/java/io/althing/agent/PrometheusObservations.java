@@ -39,7 +39,7 @@ public final class PrometheusObservations implements Observations {
     private static final Logger LOG = LoggerFactory.getLogger(PrometheusObservations.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration FORGOTTEN = Duration.ofSeconds(30);
-    private static final String STALLED = "Prometheus has had no new sample of the canary's requests for "
+    private static final String STALLED = "Prometheus has no sample of the canary's requests from the last "
             + PrometheusSource.LATEST.toSeconds() + " s; check its scrapes and remote write";
 
     private final Parts parts;

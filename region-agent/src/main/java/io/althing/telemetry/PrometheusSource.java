@@ -225,7 +225,7 @@ public final class PrometheusSource implements MetricSource {
         return Optional.ofNullable(last.get(rollout)).filter(Reading::canary).isPresent();
     }
 
-    /** Whether the last {@link #drain} found that the canary's series get no new samples. */
+    /** Whether the last {@link #drain} found that the canary's samples have stopped, or have not caught up since. */
     public boolean stalled(RolloutId rollout) {
         return standstill.stalled(rollout);
     }

@@ -30,7 +30,8 @@ final class Standstill {
     private final long longest;
     private final Map<RolloutId, State> states = new ConcurrentHashMap<>();
 
-    private record State(long since, boolean stalled) {}
+    /** @param behind whether the last sample that was seen was old; it outlasts the time in which the server has dropped the series */
+    private record State(long since, boolean stalled, boolean behind) {}
 
     /**
      * @param requests the expression of an arm's requests
@@ -48,26 +49,32 @@ final class Standstill {
                 .filter(token -> token.contains("$arm") && "#\"'`".indexOf(token.charAt(0)) < 0).findFirst();
     }
 
-    /** Takes in a reading, and asks for the newest sample's time if the canary's counters have stood still for long. */
+    /**
+     * Takes in a reading, and asks for the newest sample's time if the canary's counters have stood still for long. Once that was old it asks at each
+     * reading until it is not: a backlog arrives in the order of time, so the counters grow long before they have the latest requests.
+     */
     void read(ModelName model, RolloutId rollout, boolean grew, long time) {
-        long since = grew ? time : Optional.ofNullable(states.get(rollout)).map(State::since).orElse(time);
-        states.put(rollout, new State(since, time - since >= longest && old(model, rollout, time)));
-    }
-
-    private boolean old(ModelName model, RolloutId rollout, long time) {
+        State before = states.getOrDefault(rollout, new State(time, false, false));
+        long since = grew ? time : before.since();
         try {
-            return selector.stream()
-                    .map(series -> Question.of("max(timestamp(" + series + "))", model, "canary",
-                            PrometheusAnswer::counters))
-                    .flatMap(question -> client.ask(question, time).values().stream())
-                    .anyMatch(seconds -> time - seconds * 1_000 >= longest);
+            Optional<Boolean> old = before.behind() || time - since >= longest ? old(model, time) : Optional.empty();
+            states.put(rollout, new State(since, old.orElse(false), old.orElse(before.behind())));
         } catch (UncheckedIOException e) {
             LOG.debug("the time of the newest sample of model {} is not known", model, e);
-            return stalled(rollout);
+            states.put(rollout, new State(since, before.behind(), before.behind()));
         }
     }
 
-    /** Whether the server had no new sample of the canary at the latest reading. */
+    /** Whether the newest sample is too old; empty if the server has none. */
+    private Optional<Boolean> old(ModelName model, long time) {
+        return selector
+                .map(series -> Question.of("max(timestamp(" + series + "))", model, "canary",
+                        PrometheusAnswer::counters))
+                .flatMap(question -> client.ask(question, time).values().stream().findAny())
+                .map(seconds -> time - seconds * 1_000 >= longest);
+    }
+
+    /** Whether the server had only old samples of the canary at the latest reading. */
     boolean stalled(RolloutId rollout) {
         return Optional.ofNullable(states.get(rollout)).filter(State::stalled).isPresent();
     }

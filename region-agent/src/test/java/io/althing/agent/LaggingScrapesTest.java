@@ -30,6 +30,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Prometheus answers every question, but its samples are late or do not come. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -131,9 +133,26 @@ class LaggingScrapesTest {
         assertThat(checkAfter(0).finding()).isEqualTo(AnalysisState.Finding.NO_DATA);
         AnalysisState blind = checkAfter(0);
         assertThat(blind.finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
-        assertThat(blind.words()).contains("no new sample of the canary's requests for 90 s");
+        assertThat(blind.words()).contains("no sample of the canary's requests from the last 90 s");
         prometheus.lastSample = OptionalLong.empty();
         assertThat(checkAfter(0).finding()).isEqualTo(AnalysisState.Finding.NO_DATA);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void no_step_passes_until_samples_that_had_stopped_have_caught_up(boolean seriesWereDropped) {
+        checkAfter(30);
+        checkAfter(30);
+        long stopped = Duration.ofNanos(now).toSeconds();
+        prometheus.lastSample = OptionalLong.of(stopped);
+        IntStream.range(0, 4).forEach(check -> checkAfter(0));
+        prometheus.down = seriesWereDropped;
+        checkAfter(0);
+        prometheus.down = false;
+        prometheus.lastSample = OptionalLong.of(stopped + 30);
+        assertThat(checkAfter(30).finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
+        prometheus.lastSample = OptionalLong.empty();
+        assertThat(checkAfter(30).finding()).isEqualTo(AnalysisState.Finding.CONTINUE);
     }
 
     @Test
