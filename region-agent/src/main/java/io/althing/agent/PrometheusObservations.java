@@ -41,6 +41,8 @@ public final class PrometheusObservations implements Observations {
     private static final Duration FORGOTTEN = Duration.ofSeconds(30);
     private static final String STALLED = "Prometheus has no sample of the canary's requests from the last "
             + PrometheusSource.LATEST.toSeconds() + " s; check its scrapes and remote write";
+    private static final String SPLIT = "Prometheus has some series of a scrape and lacks others; with remote write, set"
+            + " field prometheus.delaySeconds above the time that they take to arrive";
 
     private final Parts parts;
     private final Map<RolloutId, Question<ArmWindows>> checks = new HashMap<>();
@@ -189,7 +191,8 @@ public final class PrometheusObservations implements Observations {
         return partial.contains(rollout) || !begun.contains(rollout)
                 ? Optional.of("requests, errors and latencies cannot be read from Prometheus")
                 : scrapes(rollout).missing()
-                        .or(() -> Optional.of(STALLED).filter(why -> parts.source().stalled(rollout)));
+                        .or(() -> Optional.of(STALLED).filter(why -> parts.source().stalled(rollout)))
+                        .or(() -> Optional.of(SPLIT).filter(why -> parts.source().split(rollout)));
     }
 
     @Override

@@ -62,10 +62,19 @@ final class Buckets {
 
     /** Whether a bucket grew by less than one below it, which it contains: then they are not of the same scrapes. */
     static boolean torn(Map<JsonNode, Double> growth) {
-        for (SortedMap<Double, Double> cumulative : histograms(growth)) {
+        return falls(growth, DISAGREEMENT);
+    }
+
+    /** Whether this reading is torn, and not the one since which the buckets grew. */
+    static boolean tornNow(Map<JsonNode, Double> counters, Map<JsonNode, Double> growth) {
+        return torn(growth) && falls(counters, 0);
+    }
+
+    private static boolean falls(Map<JsonNode, Double> buckets, double share) {
+        for (SortedMap<Double, Double> cumulative : histograms(buckets)) {
             double below = 0;
             for (double grown : cumulative.values()) {
-                if (below - grown > 1 + DISAGREEMENT * below) {
+                if (below - grown > 1 + share * below) {
                     return true;
                 }
                 below = Math.max(below, grown);

@@ -54,6 +54,7 @@ public final class PrometheusSource implements MetricSource {
     private final QueryTime times;
     private final Duration delay;
     private final Standstill standstill;
+    private final SplitScrapes split = new SplitScrapes(LATEST);
     private final Rarely rarely = new Rarely(System::nanoTime);
     private final Random chance = new Random(1);
     private final Map<Object, Reading> last = new ConcurrentHashMap<>();
@@ -182,9 +183,14 @@ public final class PrometheusSource implements MetricSource {
                     Optional.empty()));
             return ArmWindows.EMPTY;
         }
-        Map<String, Growth> growth = growth(arms, before, read(model, arms));
+        Map<String, Map<JsonNode, Double>> now = read(model, arms);
+        Map<String, Growth> growth = growth(arms, before, now);
         if (growth.values().stream().anyMatch(Growth::torn)) {
-            growth = growth(arms, before, read(model, arms));
+            now = read(model, arms);
+            growth = growth(arms, before, now);
+        }
+        if (arms.contains(CANARY) && split.read(reader, tornNow(now, growth), times.next())) {
+            return ArmWindows.EMPTY;
         }
         Map<String, Map<JsonNode, CounterGrowth.Standing>> next = new TreeMap<>(before.counters());
         growth.forEach((arm, grown) -> grown.into(arm, next));
@@ -200,6 +206,11 @@ public final class PrometheusSource implements MetricSource {
         }
         Map<String, Map<JsonNode, Double>> latencies = latencies(before, growth);
         return new ArmWindows(window(STABLE, growth, latencies), window(CANARY, growth, latencies));
+    }
+
+    private static boolean tornNow(Map<String, Map<JsonNode, Double>> now, Map<String, Growth> growth) {
+        return growth.entrySet().stream().anyMatch(arm -> Buckets
+                .tornNow(now.getOrDefault(arm.getKey() + LATENCY, Map.of()), arm.getValue().latency().growth()));
     }
 
     /** Names a model's canary. The requests of the {@linkplain FormerCanary one before} do not count for it. */
@@ -230,9 +241,15 @@ public final class PrometheusSource implements MetricSource {
         return standstill.stalled(rollout);
     }
 
+    /** Whether the last {@link #drain} took nothing, since its series were of different scrapes. */
+    public boolean split(RolloutId rollout) {
+        return split.waits(rollout);
+    }
+
     /** Forgets a finished rollout. */
     public void forget(RolloutId rollout) {
         standstill.forget(rollout);
+        split.forget(rollout);
         last.remove(rollout);
     }
 

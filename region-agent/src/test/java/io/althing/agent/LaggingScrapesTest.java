@@ -156,6 +156,31 @@ class LaggingScrapesTest {
     }
 
     @Test
+    void requests_count_only_when_all_series_of_their_scrapes_have_arrived() {
+        prometheus.higherBucketLacks = OptionalLong.of(0);
+        checkAfter(30);
+        checkAfter(30);
+        prometheus.higherBucketLacks = OptionalLong.of(20);
+        AnalysisState apart = checkAfter(30);
+        assertThat(apart.stepCanary()).isEqualTo(30);
+        assertThat(apart.finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
+        prometheus.higherBucketLacks = OptionalLong.of(0);
+        AnalysisState whole = checkAfter(30);
+        assertThat(whole.stepCanary()).isEqualTo(90);
+        assertThat(whole.finding()).isEqualTo(AnalysisState.Finding.CONTINUE);
+    }
+
+    @Test
+    void buckets_that_always_contradict_each_other_put_off_the_counting_only_once() {
+        prometheus.higherBucketLacks = OptionalLong.of(0);
+        checkAfter(30);
+        assertThat(IntStream.rangeClosed(1, 5).mapToObj(check -> {
+            prometheus.higherBucketLacks = OptionalLong.of(10L * check);
+            return checkAfter(30).stepCanary();
+        }).toList()).containsExactly(0L, 0L, 0L, 120L, 150L);
+    }
+
+    @Test
     void no_step_passes_while_only_the_canary_is_still_counted() {
         checkAfter(30);
         checkAfter(30);

@@ -19,6 +19,8 @@ final class ScrapedGateways implements AutoCloseable {
     volatile boolean down;
     /** When the server got its last sample, in seconds; empty while they come. */
     volatile OptionalLong lastSample = OptionalLong.empty();
+    /** How many requests have not arrived in the series of a second, higher bucket; empty if there is only one. */
+    volatile OptionalLong higherBucketLacks = OptionalLong.empty();
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final StubPrometheus server = StubPrometheus.serving(this::series);
     private final long[] requests = new long[Arm.values().length];
@@ -50,7 +52,10 @@ final class ScrapedGateways implements AutoCloseable {
                 : scraped[(query.contains("canary") ? Arm.CANARY : Arm.STABLE).ordinal()];
         return down || query.contains("errors") || (query.contains("bucket") && !latencies)
                 ? ""
-                : "{'metric':{" + (query.contains("bucket") ? "'le':'0.01'" : "") + "},'value':[1,'" + count + "']}";
+                : "{'metric':{" + (query.contains("bucket") ? "'le':'0.01'" : "") + "},'value':[1,'" + count + "']}"
+                        + (query.contains("bucket") && higherBucketLacks.isPresent()
+                                ? ",{'metric':{'le':'1'},'value':[1,'" + (count - higherBucketLacks.getAsLong()) + "']}"
+                                : "");
     }
 
     @Override
