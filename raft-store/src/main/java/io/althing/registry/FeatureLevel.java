@@ -119,7 +119,10 @@ public final class FeatureLevel {
      */
     public static final int STILL_SERVED = 17;
 
-    /** From this level on, a count says so if it has the votes that are needed, but of too few regions for {@code untrustedRegions}. */
+    /**
+     * From this level on, a count says so if it has the votes that are needed, but of too few regions for {@code untrustedRegions}. A refusal
+     * for a token's regions says what its holder can do in them.
+     */
     public static final int TOO_FEW_REGIONS = 18;
 
     private static final int OF_BUILD = Math.max(TOO_FEW_REGIONS, CommandRules.newest(Command.class));

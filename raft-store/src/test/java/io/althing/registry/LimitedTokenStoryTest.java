@@ -45,6 +45,49 @@ class LimitedTokenStoryTest {
         assertThat(town.stored(Town.V2).quarantine()).as("others may still roll it out").isEmpty();
     }
 
+    @Test
+    void a_refused_abort_or_pause_names_the_command_that_takes_the_version_from_the_own_region() {
+        Town town = Town.serving();
+        RolloutId id = town.rollout(Town.V2);
+        var abort = new Command.AbortRollout(id, "harm");
+        for (Command stop : List.of(abort, new Command.PauseRollout(id, "harm"))) {
+            assertThat(town.refused(EMIL, stop).detail()).contains("includes ap-south, us-east")
+                    .endsWith("althing rollback digits v2 --regions eu-west --reason TEXT");
+        }
+        assertThat(town.refused(EMIL, new Command.PromoteRollout(id, "")).detail())
+                .endsWith("includes ap-south, us-east");
+
+        town.does(EMIL, town.rollback(Optional.of(Town.V2), Town.EU));
+
+        assertThat(town.refused(EMIL, abort).detail()).doesNotContain("althing rollback");
+    }
+
+    @Test
+    void a_refused_command_for_all_regions_names_those_that_it_may_be_given_for() {
+        Town town = Town.serving();
+        town.live(Town.V2);
+        var stop = new Command.StopServing(Town.DIGITS, List.of(), "harm");
+        Actor outlived = limited(List.of(), Town.EU, new Region("removed"));
+        for (Command everywhere : List.of(town.rollback(Optional.of(Town.V2)), stop)) {
+            assertThat(town.refused(outlived, everywhere).detail()).endsWith("add --regions eu-west");
+        }
+        assertThat(town.refused(limited(List.of("fraud-*"), Town.EU), stop).detail()).endsWith("in eu-west only");
+    }
+
+    @Test
+    void a_cluster_at_an_earlier_level_names_only_the_limits() {
+        Town town = Town.old(p -> p, g -> g);
+        for (int level = FeatureLevel.FIRST + 1; level < FeatureLevel.TOO_FEW_REGIONS; level++) {
+            town.does(Town.node(Town.AP), new Command.RaiseFeatureLevel(level));
+        }
+        assertThat(town.refused(EMIL, town.rollback(Optional.of(Town.V1))).detail()).endsWith("in eu-west only");
+    }
+
+    private static Actor limited(List<String> models, Region... regions) {
+        return new Actor(EMIL.id(), EMIL.kind(), EMIL.region(), EMIL.roles(), EMIL.method(), EMIL.onBehalfOf(),
+                Optional.of(new Actor.Limits(models, List.of(regions))));
+    }
+
     private static Town voting(GlobalPolicy.AbortScope scope) {
         return Town.serving(p -> Papers.approvedBy(0, p), g -> {
             GlobalPolicy.RollbackVoteRules v = g.rollbackVote();

@@ -7,6 +7,8 @@ import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Outcome;
 import io.althing.registry.RegistryState;
+import io.althing.registry.Region;
+import io.althing.registry.RegionRollout;
 import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
@@ -69,9 +71,47 @@ final class TokenDecisions {
     static Optional<Rejection> beyondLimits(RegistryState state, Actor actor, Command command) {
         Optional<String> beyond = actor.limits().flatMap(limits -> within(state, limits, command)
                 ? Reach.of(state, command).filter(reach -> !limits.include(reach.regions())).map(Reach::why)
-                : Optional.of(""));
+                : Optional.of(instead(state, limits, command)));
         return beyond.map(why -> new Rejection.NotPermitted(actor.id(), command.getClass().getSimpleName(),
                 "the roles of '" + actor.id() + "' hold for " + actor.limits().orElseThrow().words() + " only" + why));
+    }
+
+    /** What the refusal ends with if only the regions are beyond the limits: which they are, and what the caller can do in their own. */
+    private static String instead(RegistryState state, Actor.Limits limits, Command command) {
+        if (FeatureLevel.agreed(state) < FeatureLevel.TOO_FEW_REGIONS) {
+            return "";
+        }
+        if (command instanceof Command.OnRollout on) {
+            return state.get(Table.ROLLOUTS, on.rollout().value()).filter(rollout -> limits.include(rollout.model()))
+                    .map(rollout -> "; rollout " + rollout.id() + " includes " + RolloutEnd.names(
+                            rollout.scope().stream().filter(region -> !limits.regions().contains(region)).toList())
+                            + (stops(command) ? leave(state, limits, rollout) : ""))
+                    .orElse("");
+        }
+        List<Region> own = Regions.all(state).stream().filter(limits.regions()::contains).toList();
+        return command instanceof Command.InRegions in && in.regions().isEmpty() && !own.isEmpty()
+                && command instanceof Command.OnModel on && limits.include(on.model())
+                        ? "; this is for every region. To do it in yours, add " + option(own)
+                        : "";
+    }
+
+    private static boolean stops(Command command) {
+        return command instanceof Command.AbortRollout || command instanceof Command.PauseRollout
+                || command instanceof Command.CallRollbackVote;
+    }
+
+    private static String leave(RegistryState state, Actor.Limits limits, Rollout rollout) {
+        List<Region> own = Rollbacks.parts(state, rollout).stream()
+                .filter(part -> part.phase() != RegionRollout.Phase.ROLLED_BACK).map(RegionRollout::region)
+                .filter(limits.regions()::contains).filter(Regions.all(state)::contains).toList();
+        return own.isEmpty()
+                ? ""
+                : ". To take the version back in your regions: althing rollback " + rollout.model() + " "
+                        + rollout.version() + " " + option(own) + " --reason TEXT";
+    }
+
+    private static String option(List<Region> regions) {
+        return "--regions " + RolloutEnd.names(regions).replace(" ", "");
     }
 
     private static boolean within(RegistryState state, Actor.Limits limits, Command command) {
