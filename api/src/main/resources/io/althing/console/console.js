@@ -222,10 +222,7 @@ async function rolledBack({version, regions, remaining}, model, chosen) {
   what.textContent = `${result} Waiting for the regions to confirm.`;
   fault.textContent = kept;
   leaveOnlyClose();
-  const late = await unconfirmed(model, regions);
-  const doubts = late
-    ? (late.length ? `Not confirmed yet by ${late.join(', ')}, where users may still get ${version}. The overview tells more. ` : '') + await silentAgents(version)
-    : `The regions' confirmations could not be read, so users may still get ${version}. Look at the model's page. `;
+  const doubts = await mayStillServe(model, version, target => regions.includes(target.region));
   if (sent !== request) return;
   what.textContent = result;
   if (doubts) {
@@ -237,13 +234,17 @@ async function rolledBack({version, regions, remaining}, model, chosen) {
   }
 }
 
-// The rollout's page names the regions that have yet to confirm, but no agents.
-async function aborted({version}) {
+// The rollout's page names neither agents nor regions outside the rollout that have yet to leave its version.
+async function aborted({model, version, scope}) {
+  const what = dialog.querySelector('#ask-what');
   const request = sent;
-  dialog.querySelector('#ask-what').textContent = 'The rollout is aborted.';
+  const result = 'The rollout is aborted.';
+  what.textContent = `${result} Waiting for the regions to confirm.`;
   leaveOnlyClose();
-  const doubts = await silentAgents(version);
+  const leaves = ({stable, canary, actual}) => [actual?.stable, actual?.canary].includes(version) && ![stable, canary?.version].includes(version);
+  const doubts = await mayStillServe(model, version, target => scope.includes(target.region) || leaves(target));
   if (sent !== request) return;
+  what.textContent = result;
   if (doubts) {
     reopen();
     dialog.querySelector('#ask-fault').textContent = doubts;
@@ -251,6 +252,14 @@ async function aborted({version}) {
     finish();
     await show();
   }
+}
+
+// Names the regions of the awaited targets that do not confirm in time, and silent agents; empty if there are none.
+async function mayStillServe(model, version, awaited) {
+  const late = await unconfirmed(model, awaited);
+  return late
+    ? (late.length ? `Not confirmed yet by ${late.join(', ')}, where users may still get ${version}. The overview tells more. ` : '') + await silentAgents(version)
+    : `The regions' confirmations could not be read, so users may still get ${version}. Look at the model's page. `;
 }
 
 // A region confirms without its silent agents. One of them may have the version even if its region left that long ago.
@@ -262,14 +271,14 @@ async function silentAgents(version) {
     .map(({report}) => `Agent ${report.name} of ${region} is silent, and may still serve ${version}: start it, or take it out of the load balancer. `)).join('');
 }
 
-// Those of the regions that have not confirmed their target in time; undefined if the node does not say.
-async function unconfirmed(model, regions) {
+// The regions that have not confirmed an awaited target in time; undefined if the node does not say.
+async function unconfirmed(model, awaited) {
   const signal = AbortSignal.timeout(PATIENCE);
   let late;
   while (!signal.aborted) {
     const serving = await fetch(`/v1/models/${model}/serving`, {headers: {'X-Requested-With': 'console'}, signal})
       .then(answer => answer.json()).catch(() => undefined);
-    late = serving?.items?.filter(target => regions.includes(target.region) && !target.confirmed).map(target => target.region) ?? late;
+    late = serving?.items?.filter(target => awaited(target) && !target.confirmed).map(target => target.region) ?? late;
     if (late?.length === 0) break;
     await new Promise(resolve => setTimeout(resolve, PAUSE / 2));
   }

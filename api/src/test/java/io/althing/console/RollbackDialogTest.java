@@ -135,12 +135,7 @@ class RollbackDialogTest {
     void the_dialog_closes_once_the_regions_have_confirmed() throws Exception {
         v2CanGoBackInAllRegions();
         press(Town.OPERATOR.id(), MODEL, "Roll back");
-        browser.value(
-                """
-                        const plain = fetch;
-                        const waiting = new Promise(resolve => window.confirmed = resolve);
-                        window.fetch = async (to, how) => (to.endsWith('/serving') && await waiting, plain(to, {...how, signal: null}));
-                        0""");
+        holdConfirmationsBack();
         browser.value(CONFIRM);
         browser.await("ask.open && ask.innerText.includes('Waiting for')");
         List.of(Town.AP, Town.EU).forEach(place -> Moves.confirm(region, place));
@@ -176,6 +171,43 @@ class RollbackDialogTest {
         browser.await("!ask.open || " + ANSWERED);
         assertThat(browser.value(FAULT + " ?? 'closed'").asText())
                 .contains("Agent eu-2 of eu-west is silent, and may still serve v2").doesNotContain("eu-1");
+    }
+
+    @Test
+    void an_abort_names_a_region_outside_the_rollout_that_has_yet_to_leave_the_version() throws Exception {
+        region.propose(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "harm"));
+        press(Town.OPERATOR.id(), Moves.rollOut(region, Town.V2, "[\"eu-west\"]", Town.EU, 0), "Abort");
+        assertThat(saidOnceConfirmedBy(Town.EU)).contains("ap-south", "users may still get v2");
+    }
+
+    @Test
+    void an_abort_names_no_region_outside_the_rollout_that_is_late_with_another_version() throws Exception {
+        region.propose(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "harm"));
+        var next = new VersionId("v3");
+        Moves.register(region, next);
+        press(Town.OPERATOR.id(), Moves.rollOut(region, next, "[\"eu-west\"]", Town.EU, 0), "Abort");
+        assertThat(saidOnceConfirmedBy(Town.EU)).isEqualTo("closed");
+    }
+
+    /** The dialog reads no confirmations before the region has given its own. */
+    private String saidOnceConfirmedBy(Region place) throws Exception {
+        holdConfirmationsBack();
+        browser.value(CONFIRM);
+        browser.await("!ask.open || ask.querySelector('#ask-cancel').textContent === 'Close'");
+        Moves.confirm(region, place);
+        browser.value("confirmed()");
+        browser.await("!ask.open || " + ANSWERED);
+        return browser.value(FAULT + " ?? 'closed'").asText();
+    }
+
+    /** Until the page is told {@code confirmed()}. */
+    private static void holdConfirmationsBack() throws Exception {
+        browser.value(
+                """
+                        const plain = fetch;
+                        const waiting = new Promise(resolve => window.confirmed = resolve);
+                        window.fetch = async (to, how) => (to.endsWith('/serving') && await waiting, plain(to, {...how, signal: null}));
+                        0""");
     }
 
     private void v2CanGoBackInAllRegions() {
