@@ -168,10 +168,16 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
     /** Whether the region serves nothing because the fault took it out of a rollout; only the reason tells that from a stop. */
     private static boolean emptiedBy(RegistryState state, ServingTarget target, ServingTarget.Fault fault,
             PastRollouts past) {
-        return past.of(state, target.model(), r -> r.version().equals(fault.version()))
+        return lastPart(state, target, fault.version(), past)
+                .filter(p -> p.why().startsWith(target.region() + " cannot serve ")).isPresent();
+    }
+
+    /** The region's part in the last rollout that brought it the version. */
+    private static Optional<RegionRollout> lastPart(RegistryState state, ServingTarget target, VersionId version,
+            PastRollouts past) {
+        return past.of(state, target.model(), r -> r.version().equals(version))
                 .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())).stream())
-                .anyMatch(p -> p.revision() >= target.index()
-                        && p.why().startsWith(target.region() + " cannot serve "));
+                .filter(p -> p.step() >= 0).max(Comparator.comparingLong(RegionRollout::revision));
     }
 
     private static Optional<Need> need(Rollout rollout) {
@@ -286,9 +292,7 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
     /** Whether the region left the last rollout that brought it the version, and has never confirmed that version for everybody. */
     private static boolean left(RegistryState state, ServingTarget target, VersionId version, PastRollouts past) {
         return state.get(Table.SERVED, Table.key(target.model(), target.region(), version)).isEmpty()
-                && past.of(state, target.model(), r -> r.version().equals(version))
-                        .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())).stream())
-                        .filter(p -> p.step() >= 0).max(Comparator.comparingLong(RegionRollout::revision))
+                && lastPart(state, target, version, past)
                         .filter(p -> p.phase() == RegionRollout.Phase.ROLLED_BACK).isPresent();
     }
 

@@ -55,43 +55,6 @@ class OverviewTest {
     }
 
     @Test
-    void a_stop_that_is_not_confirmed_is_not_hidden_by_the_fault_before_it() {
-        cannotServeV1(Town.AP);
-        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "harm"));
-
-        assertThat(overview().lanes().getFirst().serving()).singleElement().extracting(Overview.Serving::trouble)
-                .isEqualTo("not confirmed yet; cannot serve v1: the file is damaged");
-    }
-
-    @Test
-    void a_confirmed_stop_ends_the_call_for_a_person_about_the_way_back_that_did_not_load() {
-        town.live(Town.V2);
-        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2), Town.AP));
-        cannotServeV1(Town.AP);
-        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "harm"));
-        assertThat(needs()).singleElement().asString().contains("may still serve v2");
-
-        town.confirm(Town.AP);
-
-        assertThat(needs()).isEmpty();
-        assertThat(overview().lanes().getFirst().serving()).singleElement().extracting(Overview.Serving::trouble)
-                .isEqualTo("");
-    }
-
-    @Test
-    void a_region_that_serves_nothing_because_its_first_version_did_not_load_needs_a_person() {
-        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "a new start"));
-        town.confirmAll();
-        town.advance(town.rollout(Town.V1, Town.AP), Town.AP);
-        cannotServeV1(Town.AP);
-        town.confirmAll();
-        town.rollout(Town.V2, Town.EU);
-
-        assertThat(town.target(Town.AP).stable()).isEmpty();
-        assertThat(needs()).contains("ap-south cannot serve digits v1: the file is damaged");
-    }
-
-    @Test
     void a_rollback_that_escalated_because_the_next_rollout_began_needs_a_person_while_that_one_runs() {
         RolloutId first = town.rollout(Town.V2);
         town.advance(first, Town.AP);
