@@ -67,7 +67,7 @@ final class ArchiveCommand {
     }
 
     @Command(name = "move", description = {"Move the oldest full bundles of 256 entries to the cold store now.",
-            "A bundle leaves the node's state only after its copy was forced to the disk, read back and found to lead to the tree's own hash. Entries whose answers to repeated requests are remembered stay: 24 hours of agreed time, which passes only while a rollout or a rollback vote runs, or until a million more came."})
+            "A bundle leaves the node's state only after its copy was forced to the disk, read back and found to lead to the tree's own hash."})
     static final class Move implements Callable<Integer> {
         @Mixin
         private ClusterOptions cluster = new ClusterOptions();
