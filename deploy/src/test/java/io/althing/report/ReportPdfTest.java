@@ -54,4 +54,15 @@ class ReportPdfTest {
                     "promote-99");
         }
     }
+
+    @Test
+    void the_index_of_an_entry_of_a_long_log_is_not_broken_into_two_numbers() throws Exception {
+        AuditLog log = new AuditLog();
+        log.append(Json.object(Map.of("action", Json.string("promote"))));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ReportPdf.write(report(log).replace("<td class=\"i\">0<", "<td class=\"i\">123456789<"), out);
+        try (PDDocument pdf = Loader.loadPDF(out.toByteArray())) {
+            assertThat(new PDFTextStripper().getText(pdf)).contains("123456789");
+        }
+    }
 }
