@@ -4,6 +4,7 @@ import io.althing.audit.EntryReader;
 import io.althing.audit.Hash;
 import io.althing.audit.entry.AuditExport;
 import io.althing.audit.entry.EntryFilter;
+import io.althing.audit.entry.LearnedSubjects;
 import io.althing.audit.note.Trust;
 import io.althing.audit.note.TrustPolicy;
 import io.althing.audit.verify.AuditVerifier;
@@ -48,10 +49,11 @@ public final class AuditReport {
         this.policy = policy;
         this.filter = filter;
         this.made = made.truncatedTo(ChronoUnit.SECONDS);
-        this.shown = new AuditExport(entries, size(), filter.alongTheLog()).each(entry -> {
+        var subjects = new LearnedSubjects();
+        this.shown = new AuditExport(entries, size(), filter.alongTheLog(subjects)).each(entry -> {
             actions.merge(XmlText.of(entry.text("action").orElse("(none)")), 1L, Long::sum);
             if (rows.size() < MAX_ROWS) {
-                rows.add(ReportRow.of(entry));
+                rows.add(ReportRow.of(entry, subjects));
             }
         });
     }

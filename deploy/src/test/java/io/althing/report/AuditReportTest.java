@@ -2,6 +2,7 @@ package io.althing.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.audit.json.CanonicalJson;
 import io.althing.audit.json.Json;
@@ -28,6 +29,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -141,6 +143,29 @@ class AuditReportTest {
                 "target-changed: region ap, canary (version v2, weightBasisPoints 100), stable v1",
                 "model-rolled-back: model digits, version v2, regions [ap, eu], kept [us]",
                 "vote-cast: vote (region eu, choice keep)", "token-issued: token (holder ben, roles [admin])");
+    }
+
+    @Test
+    void a_report_of_approvals_alone_tells_which_version_of_which_model_was_approved() throws Exception {
+        AuditLog log = new AuditLog();
+        Stream.of("{\"model\":\"digits\",\"rollout\":\"R1\",\"type\":\"rollout-requested\",\"version\":\"v2\"}",
+                "{\"rollout\":\"R1\",\"type\":\"rollout-approved\"}")
+                .forEach(event -> log.append(("{\"events\":[" + event + "]}").getBytes(StandardCharsets.UTF_8)));
+        assertThat(report(log, EntryFilter.ALL.with(EntryField.EVENT, "rollout-approved")))
+                .contains("rollout-approved: model digits, version v2, rollout R1");
+    }
+
+    @Test
+    void a_proposed_policy_is_left_out_but_its_region_is_named() throws Exception {
+        assertThat(reportOf("{\"policy\":{\"owner\":\"ada\",\"region\":\"eu\"},\"type\":\"region-policy-proposed\"}"))
+                .contains("region-policy-proposed: region eu").doesNotContain("owner");
+    }
+
+    @Test
+    void parameters_and_metrics_are_shown_whatever_their_names() throws Exception {
+        assertThat(reportOf("{\"lineage\":{\"parameters\":{\"policy\":\"mlp\",\"type\":\"ppo\"}},"
+                + "\"metrics\":{\"evidence\":\"0.5\"},\"type\":\"version-registered\"}"))
+                .contains("version-registered: lineage (parameters (policy mlp, type ppo)), metrics (evidence 0.5)");
     }
 
     @Test

@@ -58,7 +58,11 @@ public record EntryFilter(Optional<Instant> from, Optional<Instant> until,
 
     /** The same for one walk over a whole log from its first entry on: what a rollout is about is learned on the way. */
     public Predicate<EntryRecord> alongTheLog() {
-        var learned = new LearnedSubjects();
+        return alongTheLog(new LearnedSubjects());
+    }
+
+    /** The same, for a caller that asks what was learned so far. */
+    public Predicate<EntryRecord> alongTheLog(LearnedSubjects learned) {
         return entry -> {
             learned.learn(entry);
             return test(entry, learned);

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What rollouts and rollback votes are about, as the log itself says in the entries that request and open them. One thread. */
-final class LearnedSubjects implements RolloutSubjects {
+public final class LearnedSubjects implements RolloutSubjects {
     private final Map<String, Subject> known = new HashMap<>();
     private final Map<String, String> rollbackVotes = new HashMap<>();
 
