@@ -119,6 +119,40 @@ class AuditOfRegionsTest {
     }
 
     @Test
+    void a_region_that_is_cut_off_at_the_same_checkpoint_does_not_hide_the_later_entries_of_others()
+            throws IOException {
+        region("ap-south", entries(3, "digits")).server().createContext("/v1/audit/entries", exchange -> {
+            try (exchange) {
+                exchange.getResponseHeaders().set("Content-Type", "application/json");
+                exchange.getResponseHeaders().set("Althing-Staleness-Ms", "60000");
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write("{\"items\":[]}".getBytes(StandardCharsets.UTF_8));
+            }
+        });
+        answer(region("us-east", entries(3, "digits")), "/v1/audit/entries", 200,
+                "{\"items\":[{\"entry\":{\"time\":\"2020-02-01T00:00:00Z\"}}]}".getBytes(StandardCharsets.UTF_8));
+        for (List<String> command : List.of(List.of("verify"), List.of("export", "--out", at("all.jsonl")),
+                List.of("export", "--format", "bundle", "--out", at("b")), List.of("report", "--out", at("r.html")))) {
+            assertThat(audit(command.toArray(String[]::new))).as(said.toString()).isZero();
+            assertThat(said.toString()).containsOnlyOnce("warning: us-east has entries since 2020-02-01T00:00:00Z");
+        }
+    }
+
+    @Test
+    void a_misspelt_action_or_event_is_not_taken_in_silence_for_one_that_never_happened() throws IOException {
+        answer(region("us-east", entries(3, "digits")), "/v1/audit/entries", 200,
+                "{\"items\":[]}".getBytes(StandardCharsets.UTF_8));
+        assertThat(audit("report", "--action", "rollback", "--out", at("r.html"))).isZero();
+        assertThat(said.toString()).containsOnlyOnce("warning: --action rollback").contains("rollback-model");
+        for (String command : List.of("export", "entries")) {
+            assertThat(audit(command, "--event", "rolled-back")).isZero();
+            assertThat(said.toString()).containsOnlyOnce("warning: --event rolled-back").contains("model-rolled-back");
+        }
+        assertThat(audit("export", "--action", "rollback-model", "--event", "model-rolled-back")).isZero();
+        assertThat(said.toString()).doesNotContain("warning");
+    }
+
+    @Test
     void a_bundle_has_the_blobs_that_a_region_which_is_cut_off_lacks_or_says_that_it_has_not() throws IOException {
         AuditLog log = entries(2, "digits");
         log.append(Json.object(Map.of("blobs", Json.array(List.of(Json.string(Sha256.of(BLOB).value()))))));

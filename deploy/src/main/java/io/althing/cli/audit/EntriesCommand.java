@@ -41,6 +41,7 @@ final class EntriesCommand implements Callable<Integer> {
         if (limit < 1) {
             throw UserError.usage("--limit must be at least 1");
         }
+        filter.warnOfUnknown(cluster.err());
         ArrayNode found = JsonNodes.mapper().createArrayNode();
         Optional<String> next = Optional.empty();
         do {

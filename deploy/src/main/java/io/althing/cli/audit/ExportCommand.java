@@ -62,6 +62,7 @@ final class ExportCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         EntryFilter wanted = filter.filter();
+        filter.warnOfUnknown(cluster.err());
         if (form == Form.bundle) {
             return bundle(wanted);
         }

@@ -3,13 +3,19 @@ package io.althing.cli.audit;
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.client.UserError;
+import io.althing.codec.AuditEntryCodec;
+import io.althing.registry.Command;
+import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** Which entries. */
@@ -58,6 +64,27 @@ final class FilterOptions {
             }
         }
         return filter;
+    }
+
+    /** A misspelt name finds nothing, which reads as if it had never happened. A log of another build may have it all the same. */
+    void warnOfUnknown(PrintWriter err) {
+        action.ifPresent(name -> warnUnlessAmong(actions(Command.class).toList(), "--action", name, err));
+        event.ifPresent(name -> warnUnlessAmong(AuditEntryCodec.eventTypes(), "--event", name, err));
+    }
+
+    /** Actions are named after their commands as events are after their classes. */
+    private static Stream<String> actions(Class<?> commands) {
+        return commands.isSealed()
+                ? Stream.of(commands.getPermittedSubclasses()).flatMap(FilterOptions::actions)
+                : Stream.of(AuditEntryCodec.eventType(commands));
+    }
+
+    private static void warnUnlessAmong(List<String> known, String option, String name, PrintWriter err) {
+        if (!known.contains(name)) {
+            err.println("warning: " + option + " " + name + " is none that this build knows; there are "
+                    + String.join(", ", new TreeSet<>(known)));
+            err.flush();
+        }
     }
 
     private Map<EntryField, Optional<String>> fields() {

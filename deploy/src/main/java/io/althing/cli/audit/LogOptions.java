@@ -8,6 +8,7 @@ import io.althing.audit.verify.DirectoryTiles;
 import io.althing.cli.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
+import io.althing.client.ApiResponse;
 import io.althing.client.PatientTiles;
 import io.althing.client.UserError;
 import io.althing.web.Http;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
@@ -112,22 +114,37 @@ final class LogOptions {
      * @param until later entries were not asked for
      */
     void warnOfUncovered(ClusterOptions cluster, Log log, long size, Optional<Instant> until) {
+        warnOfUncovered(cluster, client -> client.first(log.name()), size, until);
+    }
+
+    /** The same where every region's log is looked at: what one lacks may well be under another's checkpoint. */
+    void warnOfItsUncovered(ClusterOptions cluster, Log log, long size) {
+        warnOfUncovered(cluster, client -> client.only(log.name()), size, Optional.empty());
+    }
+
+    private void warnOfUncovered(ClusterOptions cluster, UnaryOperator<ApiClient> asked, long size,
+            Optional<Instant> until) {
         if (elsewhere()) {
             return;
         }
-        timeOf(size, cluster.reader(), log)
-                .filter(first -> first.isBefore(begun.minus(OVERDUE)) && until.map(first::isBefore).orElse(true))
-                .ifPresent(first -> cluster.err().println("warning: " + log.name() + " has entries since " + first
-                        + ", from index " + size + " on, that its checkpoint does not cover, as when too few regions"
-                        + " cosign. They are left out here; `althing audit entries` lists them"));
+        later(size, asked.apply(cluster.reader()))
+                .filter(later -> later.since().isBefore(begun.minus(OVERDUE))
+                        && until.map(later.since()::isBefore).orElse(true))
+                .ifPresent(later -> cluster.err().println("warning: " + later.region() + " has entries since "
+                        + later.since() + ", from index " + size + " on, that its checkpoint does not cover, as when"
+                        + " too few regions cosign. They are left out here; `althing audit entries` lists them"));
         cluster.err().flush();
     }
 
-    private static Optional<Instant> timeOf(long index, ApiClient client, Log log) {
+    private record Later(String region, Instant since) {}
+
+    /** A region that is cut off has the same checkpoint as the others, but none of the later entries. */
+    private static Optional<Later> later(long index, ApiClient client) {
         try {
-            return Optional.of(Instant.parse(client.only(log.name())
-                    .need(ApiRequest.get("/v1/audit/entries?consistency=local&limit=1&from=" + index).within(ASKING))
-                    .json().at("/items/0/entry/time").asText()));
+            ApiResponse answer = client
+                    .newest(ApiRequest.get("/v1/audit/entries?consistency=local&limit=1&from=" + index).within(ASKING));
+            return Optional.of(
+                    new Later(answer.region(), Instant.parse(answer.json().at("/items/0/entry/time").asText())));
         } catch (UserError | DateTimeParseException noneOrNotTold) {
             return Optional.empty();
         }

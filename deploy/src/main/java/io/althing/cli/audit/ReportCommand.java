@@ -42,6 +42,7 @@ final class ReportCommand implements Callable<Integer> {
         if (!pdf && !name.endsWith(".html")) {
             throw UserError.usage("--out " + out + ": a report is a .pdf or an .html file");
         }
+        filter.warnOfUnknown(cluster.err());
         return logs.log(cluster).whenVerified(log -> write(log, pdf));
     }
 

@@ -129,7 +129,7 @@ final class VerifyCommand implements Callable<Integer> {
                         verified.checkpoint().head().root().base64());
                 say(log.name() + ": " + verified.checkpoint().head().size() + " entries verified, root "
                         + verified.checkpoint().head().root().base64() + by);
-                logs.warnOfUncovered(cluster, log, verified.checkpoint().head().size(), Optional.empty());
+                logs.warnOfItsUncovered(cluster, log, verified.checkpoint().head().size());
             }
             case VerificationReport.Damaged damaged -> {
                 result.put("verified", false).put("more", damaged.more());
