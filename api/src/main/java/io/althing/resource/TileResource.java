@@ -85,7 +85,7 @@ final class TileResource implements Resource {
     /** All entries at once: a cold store reads the whole bundle for each call. */
     private Optional<byte[]> bytes(EntryBundle bundle) {
         return within(audit.size(), bundle.index(), bundle.width())
-                ? Optional.of(audit.entries(bundle.firstEntry(), bundle.width()))
+                ? Optional.of(audit.unverified(bundle))
                         .filter(entries -> entries.size() == bundle.width()).map(EntryBundle::encode)
                 : Optional.empty();
     }

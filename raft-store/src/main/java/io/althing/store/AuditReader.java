@@ -1,5 +1,6 @@
 package io.althing.store;
 
+import io.althing.audit.EntryBundle;
 import io.althing.audit.HashReader;
 import io.althing.audit.TreeHead;
 import java.util.List;
@@ -19,4 +20,9 @@ public interface AuditReader extends HashReader {
      * The bytes of entries {@code [from, from + limit)}, as many of them as exist.
      */
     List<byte[]> entries(long from, int limit);
+
+    /** The entries of a bundle that the log has, for a reader who verifies them: damaged ones too, so that the damage can be named. */
+    default List<byte[]> unverified(EntryBundle bundle) {
+        return entries(bundle.firstEntry(), bundle.width());
+    }
 }

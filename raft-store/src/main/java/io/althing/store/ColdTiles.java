@@ -23,6 +23,16 @@ final class ColdTiles {
         return sound(() -> bundle.entries(read(bundle.path())));
     }
 
+    /** The same, if they lead to the tree's own hash of that bundle. */
+    List<byte[]> bundle(long number, Hash root) {
+        List<byte[]> entries = bundle(number);
+        if (!MerkleTree.rootOf(entries.stream().map(MerkleTree::leafHash).toList()).equals(root)) {
+            throw new ColdStoreFault("the cold store is damaged: " + new EntryBundle(number, Tile.FULL).path()
+                    + " does not lead to the log's hash; replace it by its copy from a backup or another node's store");
+        }
+        return entries;
+    }
+
     /** The leaf hashes of a full bundle. */
     List<Hash> leaves(long number) {
         Tile tile = new Tile(0, number, Tile.FULL);

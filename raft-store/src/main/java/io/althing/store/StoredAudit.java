@@ -1,6 +1,7 @@
 package io.althing.store;
 
 import io.althing.audit.ColdStore;
+import io.althing.audit.EntryBundle;
 import io.althing.audit.Hash;
 import io.althing.audit.Tile;
 import io.althing.audit.TreeHead;
@@ -44,7 +45,7 @@ public final class StoredAudit implements AuditReader {
             long at = from;
             // asked anew each time: the archive may move on meanwhile
             while (entries.size() < limit && at < applier.get().coldEntries()) {
-                List<byte[]> bundle = coldTiles().bundle(at / Tile.FULL);
+                List<byte[]> bundle = coldTiles().bundle(at / Tile.FULL, hash(Tile.HEIGHT, at / Tile.FULL));
                 int first = (int) (at % Tile.FULL);
                 int last = Math.min(Tile.FULL, first + limit - entries.size());
                 entries.addAll(bundle.subList(first, last));
@@ -53,6 +54,13 @@ public final class StoredAudit implements AuditReader {
             entries.addAll(entries.size() < limit ? entries(at, limit - entries.size()) : List.of());
         }
         return entries;
+    }
+
+    @Override
+    public List<byte[]> unverified(EntryBundle bundle) {
+        return bundle.firstEntry() < applier.get().coldEntries()
+                ? coldTiles().bundle(bundle.firstEntry() / Tile.FULL).subList(0, bundle.width())
+                : AuditReader.super.unverified(bundle);
     }
 
     private List<byte[]> warm(long from, int limit) {

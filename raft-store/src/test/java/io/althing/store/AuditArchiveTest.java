@@ -170,6 +170,21 @@ class AuditArchiveTest {
     }
 
     @Test
+    void a_flipped_bit_in_the_cold_store_reaches_verifiers_and_nobody_else() throws IOException {
+        archive.move(500, 2);
+        Path file = directory.resolve("tile/entries/000");
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length - 2] ^= 1;
+        Files.delete(file);
+        Files.write(file, bytes);
+
+        assertThatThrownBy(() -> audit.entries(255, 1)).isInstanceOf(ColdStoreFault.class)
+                .hasMessageContaining("damaged: tile/entries/000");
+        assertThat(EntryBundle.encode(audit.unverified(new EntryBundle(0, Tile.FULL)))).isEqualTo(bytes);
+        assertThat(audit.entries(256, 1)).hasSize(1);
+    }
+
+    @Test
     void a_moved_entry_and_its_hash_are_read_without_a_walk_through_those_moved_after_it() throws IOException {
         archive.move(0, 100);
         ends.clear();
