@@ -37,9 +37,10 @@ record CounterGrowth(Map<JsonNode, Double> growth, Map<JsonNode, Standing> stand
     static final CounterGrowth NOTHING = new CounterGrowth(Map.of(), Map.of(), Set.of(), Set.of(), Set.of());
     /** For so many checks in a row a series may be below where it stood, before it counts from there. */
     static final int CHECKS = 3;
+    /** The labels that tell processes apart. */
+    static final List<String> PROCESS = List.of("job", "instance", "pod");
 
     private static final double RESTARTED = 0.1;
-    private static final List<String> PROCESS = List.of("job", "instance", "pod");
 
     /**
      * Where a series stands.
@@ -76,7 +77,7 @@ record CounterGrowth(Map<JsonNode, Double> growth, Map<JsonNode, Standing> stand
         return processes.stream().anyMatch(process -> sameProcess(process, series));
     }
 
-    private static boolean sameProcess(JsonNode one, JsonNode other) {
+    static boolean sameProcess(JsonNode one, JsonNode other) {
         return PROCESS.stream().filter(one::has).filter(other::has)
                 .allMatch(label -> one.path(label).equals(other.path(label)));
     }

@@ -38,11 +38,13 @@ public final class PrometheusSource implements MetricSource {
     /** More than Prometheus' default time between two scrapes. */
     public static final Duration LATEST = Duration.ofSeconds(90);
 
-    private static final String CANARY = "canary";
+    static final String CANARY = "canary";
+    static final String REQUESTS = " requests";
+    static final String ERRORS = " errors";
+    static final String LATENCY = " latency";
+
     private static final String STABLE = "stable";
-    private static final String REQUESTS = " requests";
-    private static final String ERRORS = " errors";
-    private static final String LATENCY = " latency";
+    private static final String SAMPLED = "sampled";
     /** Among so many queries in a row, a load balancer gives one to the replica with the newest scrape. */
     private static final int ALL_REPLICAS = 10;
     private static final Duration LONGEST_SEARCH = Duration.ofSeconds(5);
@@ -115,25 +117,6 @@ public final class PrometheusSource implements MetricSource {
             UnaryOperator<String> own = expression -> expression.replace(LABELS + "}",
                     LABELS + "," + TrafficMeters.REGION + "=~\"" + region + "|\"}");
             return new Settings(server, own.apply(requests), own.apply(errors), own.apply(latency), timeout);
-        }
-    }
-
-    /** Counters as they stood: what they measure, and per series its labels and where it stands; whether the canary's requests had any; its last bucket. */
-    private record Reading(Map<String, Map<JsonNode, CounterGrowth.Standing>> counters, boolean canary,
-            Optional<Duration> lastBucket) {
-        Map<JsonNode, CounterGrowth.Standing> of(String counter) {
-            return counters.getOrDefault(counter, Map.of());
-        }
-
-        /** As if these series of the canary had never been seen. */
-        Reading withoutCanary(Predicate<JsonNode> series) {
-            Map<String, Map<JsonNode, CounterGrowth.Standing>> rest = new TreeMap<>(counters);
-            for (String counter : List.of(REQUESTS, ERRORS, LATENCY)) {
-                Map<JsonNode, CounterGrowth.Standing> kept = new HashMap<>(of(CANARY + counter));
-                kept.keySet().removeIf(series);
-                rest.put(CANARY + counter, kept);
-            }
-            return new Reading(rest, canary, lastBucket);
         }
     }
 
@@ -223,7 +206,7 @@ public final class PrometheusSource implements MetricSource {
 
     /** From now on {@link #drainStable} leaves out what this version may have answered: its last scrape may come later. */
     public void takenBack(ModelName model, Optional<VersionId> version) {
-        takenBack.put(model, new SinceRollback(version));
+        takenBack.put(model, new SinceRollback(version, times.next() + delay.toMillis()));
     }
 
     /** Up to where the canary's latest latencies could be told apart; empty if none was counted yet. */
@@ -266,7 +249,9 @@ public final class PrometheusSource implements MetricSource {
 
     private Map<String, Map<JsonNode, Double>> read(ModelName model, List<String> arms) {
         long time = times.next();
-        Map<String, Map<JsonNode, Double>> counters = client.ask(questions(model, arms), time);
+        Map<String, Map<JsonNode, Double>> counters = arms.contains(CANARY)
+                ? client.ask(questions(model, arms), time)
+                : readStable(model, time);
         if (counters.values().stream().anyMatch(series -> !series.isEmpty())) {
             times.hadSeries(time);
         }
@@ -277,6 +262,24 @@ public final class PrometheusSource implements MetricSource {
                     .ifPresent(series -> leaveOut(counters, series));
         }
         return counters;
+    }
+
+    /** After a rollback the same query asks for the time of the samples, so that both are of one replica and of one batch of a backlog. */
+    private Map<String, Map<JsonNode, Double>> readStable(ModelName model, long time) {
+        SinceRollback since = takenBack.get(model);
+        Optional<String> sampled = SinceRollback.sampleTimes(settings.requests());
+        if (since != null && sampled.isPresent()) {
+            SequencedMap<String, Question> all = questions(model, List.of(STABLE));
+            all.put(SAMPLED, Question.of(sampled.get(), model, STABLE, PrometheusAnswer::counters));
+            try {
+                Map<String, Map<JsonNode, Double>> counters = client.ask(all, time);
+                Optional.ofNullable(counters.remove(SAMPLED)).ifPresent(since::sampled);
+                return counters;
+            } catch (UncheckedIOException e) {
+                LOG.debug("the time of the newest samples of model {} is not known", model, e);
+            }
+        }
+        return client.ask(questions(model, List.of(STABLE)), time);
     }
 
     /** The highest counters that any replica has. Else the step from one replica to another would pass for the first scrape after a rollback. */
@@ -309,29 +312,6 @@ public final class PrometheusSource implements MetricSource {
     private static void leaveOut(Map<String, Map<JsonNode, Double>> counters, Predicate<JsonNode> series) {
         for (String counter : List.of(REQUESTS, ERRORS, LATENCY)) {
             counters.getOrDefault(CANARY + counter, new HashMap<>()).keySet().removeIf(series);
-        }
-    }
-
-    /** How an arm's counters grew. */
-    private record Growth(CounterGrowth requests, CounterGrowth errors, CounterGrowth latency) {
-        /** There are errors of requests that are not counted yet, as when the series of a scrape arrive apart. */
-        boolean torn() {
-            return errors.total() > requests.total();
-        }
-
-        /** The arm's series are new and count from the next reading on; what the other arm showed until then has nothing to be compared with. */
-        boolean begins() {
-            return !requests.appeared().isEmpty() && requests.total() == 0;
-        }
-
-        Growth only(Predicate<JsonNode> counted) {
-            return new Growth(requests.only(counted), errors.only(counted), latency.only(counted));
-        }
-
-        void into(String arm, Map<String, Map<JsonNode, CounterGrowth.Standing>> next) {
-            next.put(arm + REQUESTS, requests.standing());
-            next.put(arm + ERRORS, errors.standing());
-            next.put(arm + LATENCY, latency.standingBuckets());
         }
     }
 

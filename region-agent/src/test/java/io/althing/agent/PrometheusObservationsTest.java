@@ -260,7 +260,7 @@ class PrometheusObservationsTest {
     @Test
     void errors_of_the_version_that_was_taken_back_do_not_count_against_the_recovery() throws Exception {
         var scrapes = new AtomicInteger();
-        var server = StubPrometheus.serving(query -> query.contains("bucket")
+        var server = StubPrometheus.serving(query -> query.contains("bucket") || query.contains("timestamp(")
                 ? ""
                 : series("version", "v2", 50 * scrapes.get()) + ","
                         + series("version", "v1", query.contains("errors") ? 0 : 100 * scrapes.get()));
@@ -294,7 +294,9 @@ class PrometheusObservationsTest {
                     int failing = (failedBefore ? Math.min(scraped, rollback) : 0)
                             + (failsAfter ? Math.max(0, scraped - rollback) : 0);
                     return "{'metric':{'instance':'i%d','%s':'v1'},'value':[1,'%d']}".formatted(offset, label,
-                            10 * (query.contains("errors") ? failing : scraped));
+                            query.contains("timestamp(")
+                                    ? scraped
+                                    : 10 * (query.contains("errors") ? failing : scraped));
                 }).collect(Collectors.joining(",")));
         try (HttpClient http = HttpClient.newHttpClient()) {
             var source = new PrometheusSource(

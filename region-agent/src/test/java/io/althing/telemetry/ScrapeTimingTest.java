@@ -55,9 +55,10 @@ class ScrapeTimingTest {
         if (failing.getAsBoolean()) {
             return query -> JsonNodeFactory.instance.objectNode().put("error", "not ready");
         }
-        return query -> StubPrometheus.vector(counts.of(query) < 0 || query.contains("bucket")
-                ? ""
-                : "{'metric':{" + labels + "},'value':[1,'" + counts.of(query) + "']}");
+        return query -> StubPrometheus
+                .vector(counts.of(query) < 0 || query.contains("bucket") || query.contains("timestamp(")
+                        ? ""
+                        : "{'metric':{" + labels + "},'value':[1,'" + counts.of(query) + "']}");
     }
 
     @AfterEach

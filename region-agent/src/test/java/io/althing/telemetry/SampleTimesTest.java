@@ -1,0 +1,106 @@
+package io.althing.telemetry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.althing.registry.ModelName;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The newest samples of a server are older than the time that it is asked about. Times are seconds. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class SampleTimesTest {
+    private static final ModelName MODEL = new ModelName("digits");
+    private static final long ROLLBACK = 1_200;
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final StubPrometheus server = new StubPrometheus(() -> this::answer);
+    private final AtomicLong now = new AtomicLong(ROLLBACK);
+    private volatile long scrapeInterval = 5;
+    /** For each process, up to when its samples have arrived at a time. */
+    private volatile Map<String, LongUnaryOperator> arrived = Map.of("a", time -> time);
+    private volatile LongUnaryOperator requests = time -> 10 * time;
+    private volatile boolean tellsTimes = true;
+
+    /** All requests before the rollback fail. */
+    private JsonNode answer(String query) {
+        if (query.contains("timestamp(") && !tellsTimes) {
+            return JsonNodeFactory.instance.objectNode().put("error", "vector cannot contain the same labelset");
+        }
+        long asked = (long) Double.parseDouble(query.substring(query.indexOf("&time=") + 6));
+        return StubPrometheus
+                .vector(arrived.entrySet().stream().filter(any -> !query.contains("bucket")).map(process -> {
+                    long sample = Math.min(asked, process.getValue().applyAsLong(now.get())) / scrapeInterval
+                            * scrapeInterval;
+                    long value = query.contains("timestamp(")
+                            ? sample
+                            : requests.applyAsLong(query.contains("errors") ? Math.min(sample, ROLLBACK) : sample);
+                    return "{'metric':{'instance':'%s'},'value':[1,'%d']}".formatted(process.getKey(), value);
+                }).collect(Collectors.joining(",")));
+    }
+
+    @AfterEach
+    void stop() {
+        http.shutdownNow();
+        server.close();
+    }
+
+    private PrometheusSource source(int delay) {
+        return new PrometheusSource(PrometheusSource.Settings.ofGateway(server.address()), http,
+                () -> Instant.ofEpochSecond(now.get()), Duration.ofSeconds(delay), Optional.empty());
+    }
+
+    private ArmWindow recovery(int delay) {
+        PrometheusSource source = source(delay);
+        source.takenBack(MODEL, Optional.empty());
+        ArmWindow seen = ArmWindow.EMPTY;
+        for (now.addAndGet(delay); now.get() <= ROLLBACK + 100; now.addAndGet(5)) {
+            seen = seen.plus(source.drainStable(MODEL));
+        }
+        return seen;
+    }
+
+    private static long catchingUp(long time) {
+        return ROLLBACK - 120 + 3 * (time - ROLLBACK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 10})
+    void a_backlog_from_before_the_rollback_does_not_count_for_the_recovery(int delay) {
+        arrived = Map.of("a", SampleTimesTest::catchingUp);
+        ArmWindow seen = recovery(delay);
+        assertThat(seen.errors()).isZero();
+        assertThat(seen.requests()).isGreaterThan(700);
+    }
+
+    @Test
+    void the_backlog_of_one_process_does_not_count_while_another_has_none() {
+        arrived = Map.of("a", SampleTimesTest::catchingUp, "b", time -> time);
+        assertThat(recovery(0).errors()).isZero();
+    }
+
+    @Test
+    void a_process_that_ended_before_the_rollback_does_not_hold_up_the_recovery() {
+        arrived = Map.of("a", time -> ROLLBACK - 10, "b", time -> time);
+        assertThat(recovery(0).requests()).isEqualTo(950);
+    }
+
+    @Test
+    void a_recovery_counts_on_a_server_that_cannot_tell_the_time_of_its_samples() {
+        tellsTimes = false;
+        assertThat(recovery(0).requests()).isEqualTo(950);
+    }
+}
