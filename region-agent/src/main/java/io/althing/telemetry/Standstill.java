@@ -1,5 +1,6 @@
 package io.althing.telemetry;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.telemetry.PrometheusClient.Question;
@@ -24,6 +25,8 @@ final class Standstill {
     /** A comment, a text, or a name or labels or both. */
     private static final Pattern TOKEN = Pattern
             .compile("#.*|" + TEXT + "|[\\w:$]++(?:\\s*+" + LABELS + ")?|" + LABELS);
+    /** After so many scrape intervals a sample is missing. */
+    private static final double OVERDUE = 1.5;
 
     private final PrometheusClient client;
     private final Optional<String> selector;
@@ -35,7 +38,7 @@ final class Standstill {
 
     /**
      * @param requests the expression of an arm's requests
-     * @param longest how old the newest sample may be
+     * @param longest how old the newest sample may be, unless scrapes are so far apart that the next is not overdue
      */
     Standstill(PrometheusClient client, String requests, Duration longest) {
         this.client = client;
@@ -67,11 +70,23 @@ final class Standstill {
 
     /** Whether the newest sample is too old; empty if the server has none. */
     private Optional<Boolean> old(ModelName model, long time) {
+        return sampled(model, time).entrySet().stream().max(Map.Entry.comparingByValue()).map(newest -> {
+            long at = Math.round(newest.getValue() * 1_000);
+            return time - at >= longest && time - at >= OVERDUE * scrapeInterval(model, newest.getKey(), at);
+        });
+    }
+
+    /** The time between a series' sample and the one before; 0 if there is none. */
+    private long scrapeInterval(ModelName model, JsonNode series, long at) {
+        Double before = sampled(model, at - 1).get(series);
+        return before == null ? 0 : at - Math.round(before * 1_000);
+    }
+
+    /** The time of the last sample of each of the canary's series, in seconds. */
+    private Map<JsonNode, Double> sampled(ModelName model, long time) {
         return selector
-                .map(series -> Question.of("max(timestamp(" + series + "))", model, "canary",
-                        PrometheusAnswer::counters))
-                .flatMap(question -> client.ask(question, time).values().stream().findAny())
-                .map(seconds -> time - seconds * 1_000 >= longest);
+                .map(series -> Question.of("timestamp(" + series + ")", model, "canary", PrometheusAnswer::counters))
+                .map(question -> client.ask(question, time)).orElse(Map.of());
     }
 
     /** Whether the server had only old samples of the canary at the latest reading. */

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.althing.registry.ModelName;
+import io.althing.registry.RolloutId;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,12 +21,14 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The newest samples of a server are older than the time that it is asked about. Times are seconds. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class SampleTimesTest {
     private static final ModelName MODEL = new ModelName("digits");
+    private static final RolloutId ROLLOUT = new RolloutId("01JDEMXAMP0000000000000000");
     private static final long ROLLBACK = 1_200;
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -102,5 +107,32 @@ class SampleTimesTest {
     void a_recovery_counts_on_a_server_that_cannot_tell_the_time_of_its_samples() {
         tellsTimes = false;
         assertThat(recovery(0).requests()).isEqualTo(950);
+    }
+
+    private List<Boolean> stalled(int interval, int checks) {
+        PrometheusSource source = source(0);
+        List<Boolean> stalled = new ArrayList<>();
+        for (; stalled.size() < checks; now.addAndGet(interval)) {
+            source.drain(MODEL, ROLLOUT);
+            stalled.add(source.stalled(ROLLOUT));
+        }
+        return stalled;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"120, 100", "30, 10"})
+    void a_lull_holds_up_no_step_where_scrapes_are_two_minutes_apart(int interval, int afterScrape) {
+        scrapeInterval = 120;
+        now.set(scrapeInterval + afterScrape);
+        requests = time -> 10 * (Math.min(time, 240) + Math.max(0, time - 480));
+        assertThat(stalled(interval, 12)).containsOnly(false);
+    }
+
+    @Test
+    void scrapes_two_minutes_apart_have_stopped_after_three_minutes() {
+        scrapeInterval = 120;
+        now.set(240);
+        arrived = Map.of("a", time -> 240);
+        assertThat(stalled(60, 5)).containsExactly(false, false, false, true, true);
     }
 }
