@@ -65,9 +65,9 @@ final class Buckets {
         return falls(growth, DISAGREEMENT);
     }
 
-    /** Whether this reading is torn, and not the one since which the buckets grew. */
-    static boolean tornNow(Map<JsonNode, Double> counters, Map<JsonNode, Double> growth) {
-        return torn(growth) && falls(counters, 0);
+    /** Whether a bucket stands below one that it contains: then this reading is torn, and not only the one before. */
+    static boolean contradict(Map<JsonNode, Double> counters) {
+        return falls(counters, 0);
     }
 
     private static boolean falls(Map<JsonNode, Double> buckets, double share) {

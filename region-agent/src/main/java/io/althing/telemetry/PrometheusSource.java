@@ -172,7 +172,7 @@ public final class PrometheusSource implements MetricSource {
             now = read(model, arms);
             growth = growth(arms, before, now);
         }
-        if (arms.contains(CANARY) && split.read(reader, tornNow(now, growth), times.next())) {
+        if (arms.contains(CANARY) && putOff(reader, now, growth)) {
             return ArmWindows.EMPTY;
         }
         Map<String, Map<JsonNode, CounterGrowth.Standing>> next = new TreeMap<>(before.counters());
@@ -191,9 +191,16 @@ public final class PrometheusSource implements MetricSource {
         return new ArmWindows(window(STABLE, growth, latencies), window(CANARY, growth, latencies));
     }
 
-    private static boolean tornNow(Map<String, Map<JsonNode, Double>> now, Map<String, Growth> growth) {
-        return growth.entrySet().stream().anyMatch(arm -> Buckets
-                .tornNow(now.getOrDefault(arm.getKey() + LATENCY, Map.of()), arm.getValue().latency().growth()));
+    private boolean putOff(Object reader, Map<String, Map<JsonNode, Double>> now, Map<String, Growth> growth) {
+        boolean torn = false;
+        boolean contradicts = false;
+        for (Map.Entry<String, Growth> arm : growth.entrySet()) {
+            if (Buckets.contradict(now.getOrDefault(arm.getKey() + LATENCY, Map.of()))) {
+                contradicts = true;
+                torn |= Buckets.torn(arm.getValue().latency().growth());
+            }
+        }
+        return split.read(reader, torn, contradicts, times.next());
     }
 
     /** Names a model's canary. The requests of the {@linkplain FormerCanary one before} do not count for it. */

@@ -13,17 +13,24 @@ final class SplitScrapes {
     private final long longest;
     private final Map<Object, Run> runs = new ConcurrentHashMap<>();
 
-    /** Such readings in a row. */
-    private record Run(long first, long last) {}
+    /** From the first such reading on, while the buckets contradict each other. */
+    private record Run(long first, boolean putOff) {}
 
     SplitScrapes(Duration longest) {
         this.longest = longest.toMillis();
     }
 
-    /** Takes in a reading, and tells whether it is put off. */
-    boolean read(Object reader, boolean split, long time) {
+    /**
+     * Takes in a reading, and tells whether it is put off.
+     *
+     * @param contradicts whether the buckets as they stand contradict each other; a faulty histogram does so in a lull, too
+     */
+    boolean read(Object reader, boolean split, boolean contradicts, long time) {
         if (split) {
-            runs.merge(reader, new Run(time, time), (before, next) -> new Run(before.first(), time));
+            runs.merge(reader, new Run(time, true),
+                    (before, next) -> new Run(before.first(), time - before.first() < longest));
+        } else if (contradicts) {
+            runs.computeIfPresent(reader, (key, before) -> new Run(before.first(), false));
         } else {
             forget(reader);
         }
@@ -33,7 +40,7 @@ final class SplitScrapes {
     /** Whether the latest reading was put off. */
     boolean waits(Object reader) {
         Run run = runs.get(reader);
-        return run != null && run.last() - run.first() < longest;
+        return run != null && run.putOff();
     }
 
     void forget(Object reader) {

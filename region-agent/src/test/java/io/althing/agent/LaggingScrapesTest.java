@@ -181,6 +181,19 @@ class LaggingScrapesTest {
     }
 
     @Test
+    void a_lull_does_not_renew_the_wait_for_buckets_that_always_contradict_each_other() {
+        prometheus.higherBucketLacks = OptionalLong.of(0);
+        checkAfter(30);
+        for (int check = 1; check <= 5; check++) {
+            prometheus.higherBucketLacks = OptionalLong.of(10L * check);
+            checkAfter(30);
+        }
+        long counted = checkAfter(0).stepCanary();
+        prometheus.higherBucketLacks = OptionalLong.of(60);
+        assertThat(checkAfter(30).stepCanary()).isEqualTo(counted + 30);
+    }
+
+    @Test
     void no_step_passes_while_only_the_canary_is_still_counted() {
         checkAfter(30);
         checkAfter(30);
