@@ -22,9 +22,11 @@ final class Standstill {
     private static final Logger LOG = LoggerFactory.getLogger(Standstill.class);
     private static final String TEXT = "\"(?:[^\"\\\\]|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)*+'|`[^`]*+`";
     private static final String LABELS = "\\{(?:" + TEXT + "|[^}])*+}";
+    /** VictoriaMetrics also allows dots, any letter, and any character after a backslash. */
+    private static final String NAME = "(?:[\\w\\p{L}:$.]|\\\\.)++";
     /** A comment, a text, or a name or labels or both. */
     private static final Pattern TOKEN = Pattern
-            .compile("#.*|" + TEXT + "|[\\w:$]++(?:\\s*+" + LABELS + ")?|" + LABELS);
+            .compile("#.*|" + TEXT + "|" + NAME + "(?:\\s*+" + LABELS + ")?|" + LABELS);
     /** After so many scrape intervals a sample is missing. */
     private static final double OVERDUE = 1.5;
 
