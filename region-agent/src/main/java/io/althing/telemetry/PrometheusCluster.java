@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.MeterRegistry;
  */
 public final class PrometheusCluster {
     private static final String LABEL = "althing_cluster";
+    private static final String METERS = "althing_gateway_[^#]*}";
 
     private PrometheusCluster() {}
 
@@ -18,9 +19,9 @@ public final class PrometheusCluster {
                 .description("always 1; the label names the agent's cluster").register(meters);
     }
 
-    /** Leaves other clusters' agents out of an expression that selects the gateway's meters; any other stays as it is. */
+    /** Leaves other clusters' agents out of an expression that selects the gateway's meters or their times; any other stays as it is. */
     static String only(String cluster, String expression) {
-        return expression.strip().matches("althing_gateway_[^#]*}")
+        return expression.strip().matches(METERS + "|timestamp\\(" + METERS + "\\)")
                 ? "(" + expression + ") unless ignoring (model, version, " + PrometheusAnswer.EXPORTED_VERSION
                         + ", arm, le, " + LABEL + ") althing_agent_cluster{" + LABEL + "!=\"" + cluster + "\"}"
                 : expression;

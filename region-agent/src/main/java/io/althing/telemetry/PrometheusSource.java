@@ -132,7 +132,7 @@ public final class PrometheusSource implements MetricSource {
         this.client = new PrometheusClient(settings, http, headers);
         this.times = new QueryTime(clock, delay);
         this.delay = delay;
-        this.standstill = new Standstill(client, settings.requests(), LATEST);
+        this.standstill = new Standstill(client, settings.requests(), expression -> own.apply(expression), LATEST);
     }
 
     /** From now on the gateways of other clusters are left out. */
@@ -274,7 +274,7 @@ public final class PrometheusSource implements MetricSource {
     /** After a rollback the same query asks for the time of the samples, so that both are of one replica and of one batch of a backlog. */
     private Map<String, Map<JsonNode, Double>> readStable(ModelName model, long time) {
         SinceRollback since = takenBack.get(model);
-        Optional<String> sampled = SinceRollback.sampleTimes(settings.requests());
+        Optional<String> sampled = SinceRollback.sampleTimes(settings.requests(), own);
         if (since != null && sampled.isPresent()) {
             SequencedMap<String, Question> all = questions(model, List.of(STABLE));
             all.put(SAMPLED, Question.of(sampled.get(), model, STABLE, PrometheusAnswer::counters));

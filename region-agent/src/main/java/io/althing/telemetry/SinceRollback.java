@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Which series of the stable arm say how users are after a rollback. A process's first scrape after it also has requests from before, so it is
@@ -30,9 +31,9 @@ final class SinceRollback {
     }
 
     /** The expression for {@link #sampled}; empty if that of the requests has no selector of an arm. */
-    static Optional<String> sampleTimes(String requests) {
-        return Standstill.selector(requests)
-                .map(series -> "max by (" + String.join(", ", CounterGrowth.PROCESS) + ") (timestamp(" + series + "))");
+    static Optional<String> sampleTimes(String requests, UnaryOperator<String> own) {
+        return Standstill.times(requests).map(own)
+                .map(times -> "max by (" + String.join(", ", CounterGrowth.PROCESS) + ") (" + times + ")");
     }
 
     /** Takes note of the time of each process's newest sample, in seconds. */

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -31,7 +32,8 @@ final class Standstill {
     private static final double OVERDUE = 1.5;
 
     private final PrometheusClient client;
-    private final Optional<String> selector;
+    private final Optional<String> times;
+    private final UnaryOperator<String> own;
     private final long longest;
     private final Map<RolloutId, State> states = new ConcurrentHashMap<>();
 
@@ -40,11 +42,13 @@ final class Standstill {
 
     /**
      * @param requests the expression of an arm's requests
+     * @param own leaves other clusters out of an expression
      * @param longest how old the newest sample may be, unless scrapes are so far apart that the next is not overdue
      */
-    Standstill(PrometheusClient client, String requests, Duration longest) {
+    Standstill(PrometheusClient client, String requests, UnaryOperator<String> own, Duration longest) {
         this.client = client;
-        this.selector = selector(requests);
+        this.times = times(requests);
+        this.own = own;
         this.longest = longest.toMillis();
     }
 
@@ -52,6 +56,11 @@ final class Standstill {
     static Optional<String> selector(String expression) {
         return TOKEN.matcher(expression).results().map(MatchResult::group)
                 .filter(token -> token.contains("$arm") && "#\"'`".indexOf(token.charAt(0)) < 0).findFirst();
+    }
+
+    /** The expression for the time of the last sample of each series of that {@link #selector}. */
+    static Optional<String> times(String expression) {
+        return selector(expression).map(series -> "timestamp(" + series + ")");
     }
 
     /**
@@ -86,8 +95,8 @@ final class Standstill {
 
     /** The time of the last sample of each of the canary's series, in seconds. */
     private Map<JsonNode, Double> sampled(ModelName model, long time) {
-        return selector
-                .map(series -> Question.of("timestamp(" + series + ")", model, "canary", PrometheusAnswer::counters))
+        return times.map(own)
+                .map(expression -> Question.of(expression, model, "canary", PrometheusAnswer::counters))
                 .map(question -> client.ask(question, time)).orElse(Map.of());
     }
 

@@ -39,19 +39,24 @@ class SampleTimesTest {
     private volatile Map<String, LongUnaryOperator> arrived = Map.of("a", time -> time);
     private volatile LongUnaryOperator requests = time -> 10 * time;
     private volatile boolean tellsTimes = true;
+    /** Whether another cluster has an agent with the same labels, whose samples are on time. */
+    private volatile boolean twin;
 
     /** All requests before the rollback fail. */
     private JsonNode answer(String query) {
         if (query.contains("timestamp(") && !tellsTimes) {
             return JsonNodeFactory.instance.objectNode().put("error", "vector cannot contain the same labelset");
         }
-        long asked = (long) Double.parseDouble(query.substring(query.indexOf("&time=") + 6));
+        long asked = (long) Math.floor(Double.parseDouble(query.substring(query.indexOf("&time=") + 6)));
+        if (asked < 0 || query.contains("bucket")) {
+            return StubPrometheus.vector("");
+        }
         return StubPrometheus
-                .vector(arrived.entrySet().stream().filter(any -> !query.contains("bucket")).map(process -> {
+                .vector(arrived.entrySet().stream().map(process -> {
                     long sample = Math.min(asked, process.getValue().applyAsLong(now.get())) / scrapeInterval
                             * scrapeInterval;
                     long value = query.contains("timestamp(")
-                            ? sample
+                            ? (twin && !query.contains("althing_cluster!=") ? asked : sample)
                             : requests.applyAsLong(query.contains("errors") ? Math.min(sample, ROLLBACK) : sample);
                     return "{'metric':{'instance':'%s'},'value':[1,'%d']}".formatted(process.getKey(), value);
                 }).collect(Collectors.joining(",")));
@@ -64,8 +69,10 @@ class SampleTimesTest {
     }
 
     private PrometheusSource source(int delay) {
-        return new PrometheusSource(PrometheusSource.Settings.ofGateway(server.address()), http,
+        var source = new PrometheusSource(PrometheusSource.Settings.ofGateway(server.address()), http,
                 () -> Instant.ofEpochSecond(now.get()), Duration.ofSeconds(delay), Optional.empty());
+        source.within("town");
+        return source;
     }
 
     private ArmWindow recovery(int delay) {
@@ -94,6 +101,13 @@ class SampleTimesTest {
     @Test
     void the_backlog_of_one_process_does_not_count_while_another_has_none() {
         arrived = Map.of("a", SampleTimesTest::catchingUp, "b", time -> time);
+        assertThat(recovery(0).errors()).isZero();
+    }
+
+    @Test
+    void the_samples_of_another_cluster_hide_no_backlog() {
+        twin = true;
+        arrived = Map.of("a", SampleTimesTest::catchingUp);
         assertThat(recovery(0).errors()).isZero();
     }
 
@@ -134,5 +148,12 @@ class SampleTimesTest {
         now.set(240);
         arrived = Map.of("a", time -> 240);
         assertThat(stalled(60, 5)).containsExactly(false, false, false, true, true);
+    }
+
+    @Test
+    void the_samples_of_another_cluster_hide_no_stop() {
+        twin = true;
+        arrived = Map.of("a", time -> ROLLBACK);
+        assertThat(stalled(60, 4)).containsExactly(false, false, true, true);
     }
 }
