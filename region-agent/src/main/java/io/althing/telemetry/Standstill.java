@@ -87,10 +87,14 @@ final class Standstill {
         });
     }
 
-    /** The time between a series' sample and the one before; 0 if there is none. */
+    /** The shorter of the last two distances between a series' samples, since one may be an outage; 0 if there is no earlier sample. */
     private long scrapeInterval(ModelName model, JsonNode series, long at) {
-        Double before = sampled(model, at - 1).get(series);
-        return before == null ? 0 : at - Math.round(before * 1_000);
+        return earlier(model, series, at).map(before -> Math.min(at - before,
+                earlier(model, series, before).map(first -> before - first).orElse(Long.MAX_VALUE))).orElse(0L);
+    }
+
+    private Optional<Long> earlier(ModelName model, JsonNode series, long than) {
+        return Optional.ofNullable(sampled(model, than - 1).get(series)).map(seconds -> Math.round(seconds * 1_000));
     }
 
     /** The time of the last sample of each of the canary's series, in seconds. */

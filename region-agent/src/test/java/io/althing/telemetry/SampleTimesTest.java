@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -39,6 +40,7 @@ class SampleTimesTest {
     private volatile Map<String, LongUnaryOperator> arrived = Map.of("a", time -> time);
     private volatile LongUnaryOperator requests = time -> 10 * time;
     private volatile boolean tellsTimes = true;
+    private volatile LongPredicate scraperRuns = time -> true;
     /** Whether another cluster has an agent with the same labels, whose samples are on time. */
     private volatile boolean twin;
 
@@ -55,6 +57,9 @@ class SampleTimesTest {
                 .vector(arrived.entrySet().stream().map(process -> {
                     long sample = Math.min(asked, process.getValue().applyAsLong(now.get())) / scrapeInterval
                             * scrapeInterval;
+                    while (!scraperRuns.test(sample)) {
+                        sample -= scrapeInterval;
+                    }
                     long value = query.contains("timestamp(")
                             ? (twin && !query.contains("althing_cluster!=") ? asked : sample)
                             : requests.applyAsLong(query.contains("errors") ? Math.min(sample, ROLLBACK) : sample);
@@ -155,5 +160,11 @@ class SampleTimesTest {
         twin = true;
         arrived = Map.of("a", time -> ROLLBACK);
         assertThat(stalled(60, 4)).containsExactly(false, false, true, true);
+    }
+
+    @Test
+    void a_scraper_that_stops_again_after_one_scrape_is_not_taken_for_a_slow_one() {
+        scraperRuns = time -> time <= ROLLBACK || time == ROLLBACK + 240;
+        assertThat(stalled(60, 8)).containsExactly(false, false, true, true, false, false, true, true);
     }
 }
