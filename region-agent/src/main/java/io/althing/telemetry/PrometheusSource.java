@@ -283,7 +283,12 @@ public final class PrometheusSource implements MetricSource {
                 Optional.ofNullable(counters.remove(SAMPLED)).ifPresent(since::sampled);
                 return counters;
             } catch (UncheckedIOException e) {
-                LOG.debug("the time of the newest samples of model {} is not known", model, e);
+                Map<String, Map<JsonNode, Double>> counters = client.ask(questions(model, List.of(STABLE)), time);
+                if (rarely.says(SAMPLED + model)) {
+                    LOG.warn("the recovery of model {} can be judged by requests from before the rollback, since the"
+                            + " time of their samples is not known: {}", model, e.getMessage());
+                }
+                return counters;
             }
         }
         return client.ask(questions(model, List.of(STABLE)), time);

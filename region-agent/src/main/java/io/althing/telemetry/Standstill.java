@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.telemetry.PrometheusClient.Question;
+import io.althing.web.Rarely;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Map;
@@ -35,6 +36,7 @@ final class Standstill {
     private final Optional<String> times;
     private final UnaryOperator<String> own;
     private final long longest;
+    private final Rarely rarely = new Rarely(System::nanoTime);
     private final Map<RolloutId, State> states = new ConcurrentHashMap<>();
 
     /** @param behind whether the last sample that was seen was old; it outlasts the time in which the server has dropped the series */
@@ -74,7 +76,10 @@ final class Standstill {
             Optional<Boolean> old = before.behind() || time - since >= longest ? old(model, time) : Optional.empty();
             states.put(rollout, new State(since, old.orElse(false), old.orElse(before.behind())));
         } catch (UncheckedIOException e) {
-            LOG.debug("the time of the newest sample of model {} is not known", model, e);
+            if (rarely.says(model.value())) {
+                LOG.warn("steps of model {} can pass on samples that have stopped, since their time is not known: {}",
+                        model, e.getMessage());
+            }
             states.put(rollout, new State(since, before.behind(), before.behind()));
         }
     }

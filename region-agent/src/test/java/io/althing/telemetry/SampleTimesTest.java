@@ -2,6 +2,9 @@ package io.althing.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.althing.registry.ModelName;
@@ -24,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** The newest samples of a server are older than the time that it is asked about. Times are seconds. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -166,5 +170,25 @@ class SampleTimesTest {
     void a_scraper_that_stops_again_after_one_scrape_is_not_taken_for_a_slow_one() {
         scraperRuns = time -> time <= ROLLBACK || time == ROLLBACK + 240;
         assertThat(stalled(60, 8)).containsExactly(false, false, true, true, false, false, true, true);
+    }
+
+    @Test
+    void the_log_says_what_goes_unnoticed_on_a_server_that_cannot_tell_the_time_of_its_samples() {
+        tellsTimes = false;
+        requests = time -> 0;
+        var lines = new ListAppender<ILoggingEvent>();
+        var log = (Logger) LoggerFactory.getLogger(PrometheusSource.class.getPackageName());
+        lines.start();
+        log.addAppender(lines);
+        try {
+            recovery(0);
+            stalled(60, 3);
+        } finally {
+            log.detachAppender(lines);
+        }
+        assertThat(lines.list).extracting(ILoggingEvent::getFormattedMessage)
+                .filteredOn(line -> line.contains("same labelset"))
+                .anyMatch(line -> line.contains("before the rollback"))
+                .anyMatch(line -> line.contains("samples that have stopped"));
     }
 }
