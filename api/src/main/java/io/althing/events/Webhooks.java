@@ -1,5 +1,6 @@
 package io.althing.events;
 
+import io.althing.audit.Tile;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.RecordJson;
 import io.althing.registry.Actor;
@@ -35,8 +36,6 @@ import org.slf4j.LoggerFactory;
 public final class Webhooks implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Webhooks.class);
     private static final int AT_ONCE = 64;
-    /** So many entries that a receiver does not want may pass before the log says so; each note is a write. */
-    private static final int UNNOTED = 1_000;
     private static final Duration SHORTEST = Duration.ofSeconds(1);
     /** For so long after a quorum was asked, no other node can have begun to send. Far shorter than an election. */
     private static final Duration SURE = Duration.ofMillis(200);
@@ -164,7 +163,8 @@ public final class Webhooks implements AutoCloseable {
                 }
                 told++;
             }
-            if (sent || told - noted.get().next() >= UNNOTED) {
+            // each note is a write, but the next leader begins at the last one, and a full bundle may go to a cold store
+            if (sent || told / Tile.FULL > noted.get().next() / Tile.FULL) {
                 note(webhook, told, term);
             }
             behind = Optional.empty();

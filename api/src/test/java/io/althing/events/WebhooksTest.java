@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.althing.audit.Tile;
 import io.althing.registry.Command;
 import io.althing.registry.ModelName;
 import io.althing.registry.Proposal;
@@ -142,6 +143,18 @@ class WebhooksTest {
         while (region.store().read(new Consistency.Local(),
                 state -> state.get(Table.DELIVERIES, "chat")).join().value().isEmpty()) {
             Thread.sleep(5);
+        }
+    }
+
+    @Test
+    void the_next_leader_needs_no_full_bundle_of_unwanted_entries_which_may_lie_in_a_cold_store() throws Exception {
+        try (var hooks = open(List.of("rollout-moved"), true)) {
+            awaitBeginning();
+            register(0, Tile.FULL);
+            while (region.store().read(new Consistency.Local(), state -> state.get(Table.DELIVERIES, "chat")).join()
+                    .value().orElseThrow().next() < Tile.FULL) {
+                Thread.sleep(5);
+            }
         }
     }
 
