@@ -105,9 +105,7 @@ public final class ConsoleResource implements Resource {
     public void bind(Routes routes) {
         page(routes, "/", context -> new Draft<>("overview", "Overview", "overview",
                 (state, frame) -> Optional.of(Overview.of(state, api.store().status().leader(), frame, past)),
-                page -> page.with(agents.everywhere(), withModels(search.find(
-                        new AuditSearch.Query(EntryFilter.ALL, AuditSearch.Order.NEWEST_FIRST, Optional.empty(),
-                                RECENT))))));
+                page -> page.with(agents.everywhere(), latest())));
         page(routes, "/console/rollouts/:rollout", context -> {
             RolloutId id = Problems.parse("rollout", context.pathParam("rollout"), RolloutId::new);
             return new Draft<>("rollout", "Rollout", "overview", (state, frame) -> RolloutPage.of(state, id, frame),
@@ -145,11 +143,31 @@ public final class ConsoleResource implements Resource {
 
     private RolloutPage told(RolloutPage page) {
         Rollout rollout = page.journey().rollout();
-        List<LogEntry> story = history.story(rollout);
+        List<LogEntry> story;
+        try {
+            story = history.story(rollout);
+        } catch (ColdStoreFault away) {
+            return page.with(Figures.of(agents.everywhere(), rollout.id()), List.of(), unread(away));
+        }
         RolloutRows rows = api.store().read(new Consistency.Local(), state -> RolloutRows.of(state, rollout.id()))
                 .join().value().orElseThrow();
         return page.with(Figures.of(agents.everywhere(), rollout.id()), Shares.of(rows, story, api.clock().instant()),
                 story.reversed().stream().limit(STORY).map(Happened::of).toList());
+    }
+
+    private List<Happened> latest() {
+        try {
+            return withModels(search.find(
+                    new AuditSearch.Query(EntryFilter.ALL, AuditSearch.Order.NEWEST_FIRST, Optional.empty(), RECENT)));
+        } catch (ColdStoreFault away) {
+            return unread(away);
+        }
+    }
+
+    /** One row, as of the newest entry, in place of a story: the way to an abort does not depend on a cold store. */
+    private List<Happened> unread(ColdStoreFault away) {
+        return List.of(new Happened(api.store().audit().size() - 1, api.clock().instant(), Optional.empty(), "",
+                List.of("The history up to this entry cannot be read: " + away.getMessage())));
     }
 
     /** For lists in which the entries of all models stand together. */

@@ -79,4 +79,20 @@ class ColdStoreAwayTest {
                     .doesNotContain("cannot be read");
         }
     }
+
+    @Test
+    void a_rollout_can_be_found_and_aborted_while_its_old_entries_cannot_be_read(@TempDir Path data) {
+        try (TestRegion region = TestRegion.start(data, this::cold, Settings.on("127.0.0.1", 0))) {
+            region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
+            Moves.register(region, Town.V1);
+            region.propose(Town.OPERATOR,
+                    new Command.RequestRollout(FIRST, Town.DIGITS, Town.V1, List.of(Town.AP), ""));
+
+            away = true;
+            assertThat(region.as(Town.OPERATOR).get("/console/rollouts/" + FIRST).body()).contains("/abort",
+                    "tile/entries/000 is not there");
+            assertThat(region.as(Town.OPERATOR).get("/").body()).contains("/console/rollouts/" + FIRST,
+                    "tile/entries/000 is not there");
+        }
+    }
 }
