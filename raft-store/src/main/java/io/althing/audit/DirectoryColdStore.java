@@ -39,7 +39,8 @@ public final class DirectoryColdStore implements ColdStore {
         if (there.isPresent()) {
             if (!Arrays.equals(there.get(), bytes)) {
                 throw new FileSystemException(root.resolve(path).toString(), null,
-                        "holds other bytes than this log; find out why, nothing was moved");
+                        "holds other bytes than this log; find out why, nothing was moved. If it is a damaged copy, move it"
+                                + " away and try again");
             }
             keep(path);
             return;

@@ -28,7 +28,8 @@ final class ColdTiles {
         List<byte[]> entries = bundle(number);
         if (!MerkleTree.rootOf(entries.stream().map(MerkleTree::leafHash).toList()).equals(root)) {
             throw new ColdStoreFault("the cold store is damaged: " + new EntryBundle(number, Tile.FULL).path()
-                    + " does not lead to the log's hash; replace it by its copy from a backup or another node's store");
+                    + " does not lead to the log's hash; move it away, then run `althing audit archive refill DIR"
+                    + " --via REGION` with a region whose copy is whole. If there is none, see deploy/AUDIT.md");
         }
         return entries;
     }
@@ -39,12 +40,12 @@ final class ColdTiles {
         return sound(() -> tile.hashes(read(tile.path())));
     }
 
-    /** The root of a complete subtree below level 8. */
-    Hash hash(int level, long index) {
-        long leaf = index << level;
-        Tile tile = new Tile(0, leaf / Tile.FULL, Tile.FULL);
-        int first = (int) (leaf % Tile.FULL);
-        return sound(() -> MerkleTree.rootOf(tile.hashes(read(tile.path())).subList(first, first + (1 << level))));
+    /** The same, leading to the tree's own hash of that bundle: computed from the entries if the tile is damaged. */
+    List<Hash> leaves(long number, Hash root) {
+        List<Hash> leaves = leaves(number);
+        return MerkleTree.rootOf(leaves).equals(root)
+                ? leaves
+                : bundle(number, root).stream().map(MerkleTree::leafHash).toList();
     }
 
     private byte[] read(String path) throws IOException {

@@ -3,6 +3,7 @@ package io.althing.store;
 import io.althing.audit.ColdStore;
 import io.althing.audit.EntryBundle;
 import io.althing.audit.Hash;
+import io.althing.audit.MerkleTree;
 import io.althing.audit.Tile;
 import io.althing.audit.TreeHead;
 import java.util.ArrayList;
@@ -77,7 +78,10 @@ public final class StoredAudit implements AuditReader {
     public Hash hash(int level, long index) {
         Optional<Hash> hash = applier.get().subtree(level, index);
         if (hash.isEmpty() && level < LeafTile.HEIGHT && (index + 1) << level <= applier.get().coldEntries()) {
-            return coldTiles().hash(level, index);
+            long bundle = (index << level) / Tile.FULL;
+            int first = (int) ((index << level) % Tile.FULL);
+            return MerkleTree
+                    .rootOf(coldTiles().leaves(bundle, hash(Tile.HEIGHT, bundle)).subList(first, first + (1 << level)));
         }
         return hash.orElseThrow(
                 () -> new NoSuchElementException("no complete subtree at level " + level + ", index " + index));

@@ -179,9 +179,27 @@ class AuditArchiveTest {
         Files.write(file, bytes);
 
         assertThatThrownBy(() -> audit.entries(255, 1)).isInstanceOf(ColdStoreFault.class)
-                .hasMessageContaining("damaged: tile/entries/000");
+                .hasMessageContaining("damaged: tile/entries/000")
+                .hasMessageContaining("althing audit archive refill DIR --via REGION");
         assertThat(EntryBundle.encode(audit.unverified(new EntryBundle(0, Tile.FULL)))).isEqualTo(bytes);
         assertThat(audit.entries(256, 1)).hasSize(1);
+    }
+
+    @Test
+    void a_flipped_bit_in_a_moved_tile_of_hashes_spoils_no_proof_and_reaches_verifiers() throws IOException {
+        var tree = new TreeReader(audit);
+        var proof = tree.inclusion(2, audit.size());
+        var head = tree.head(100);
+        archive.move(500, 2);
+        Path file = directory.resolve("tile/0/000");
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[3 * 32] ^= 1;
+        Files.delete(file);
+        Files.write(file, bytes);
+
+        assertThat(tree.inclusion(2, audit.size())).isEqualTo(proof);
+        assertThat(tree.head(100)).isEqualTo(head);
+        assertThat(tree.tile(new Tile(0, 0, Tile.FULL))).isEqualTo(bytes);
     }
 
     @Test
