@@ -11,6 +11,7 @@ import io.althing.http.Problems;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
 import io.althing.registry.Actor;
+import io.althing.store.ColdStoreFault;
 import io.althing.store.Consistency;
 import io.althing.store.KeyValue;
 import io.althing.store.RegistryStore;
@@ -31,10 +32,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPOutputStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** This replica at one moment, for a backup: a {@link StateImage}, then its {@link StateSeal} as one more part, compressed by gzip. */
 public final class StateResource implements Resource {
     public static final String PATH = "/v1/cluster/state";
+    private static final Logger LOG = LoggerFactory.getLogger(StateResource.class);
     private static final Duration QUORUM = Duration.ofSeconds(5);
     private static final Duration COSIGNING = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(50);
@@ -93,6 +97,10 @@ public final class StateResource implements Resource {
                     StateImage.writePart(out, new RecordJson().write(StateSeal.class, seal));
                 }
             }
+        } catch (ColdStoreFault e) {
+            // the answer has begun, so the caller only sees it break off
+            LOG.warn("the state for a backup was not sent: {}", e.getMessage());
+            throw e;
         } catch (IOException | InterruptedException e) {
             throw Problem.of("unavailable", 503, "the state was not sent: " + e.getMessage()).asException();
         }

@@ -11,6 +11,7 @@ import io.althing.codec.RecordJson;
 import io.althing.registry.Sha256;
 import io.althing.resource.StateResource;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ConnectException;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.zip.GZIPInputStream;
 
 /** Takes a backup: the state from one node, then each artifact that the place lacks from any node, then the manifest. */
 public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock) {
@@ -85,12 +87,17 @@ public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock)
 
     private String fetchState(Optional<String> survivor, Path into) throws IOException {
         var tried = new StringBuilder();
+        String advice = survivor.isPresent() ? "" : "; if a majority is lost for good, see `althing recover --help`";
         for (ApiClient.Place place : survivor.map(cluster::only).orElse(cluster).places()) {
             Optional<String> failure = fetch(place,
                     StateResource.PATH + (survivor.isPresent() ? "?consistency=local" : ""), into)
                     .map(error -> why(place, error));
             if (failure.isEmpty()) {
                 return place.region();
+            }
+            if (begun(into)) {
+                advice = "; a transfer broke off. A node does that if its cold store is damaged or lacks a file: see its log,"
+                        + " and `althing audit archive check`";
             }
             JsonNode problem = problem(into);
             // a gateway's refusal may name its status, too
@@ -101,9 +108,16 @@ public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock)
                     ? place.region() + ": " + problem.path("detail").asText()
                     : failure.get());
         }
-        throw new UserError(ExitCode.UNREACHABLE, "no region gives its state"
-                + (survivor.isPresent() ? "" : "; if a majority is lost for good, see `althing recover --help`")
-                + tried);
+        throw new UserError(ExitCode.UNREACHABLE, "no region gives its state" + advice + tried);
+    }
+
+    /** Whether the answer is the beginning of a state, which a node compresses by gzip. */
+    private static boolean begun(Path answer) {
+        try (InputStream in = Files.newInputStream(answer)) {
+            return (in.read() | in.read() << Byte.SIZE) == GZIPInputStream.GZIP_MAGIC;
+        } catch (IOException none) {
+            return false;
+        }
     }
 
     private static JsonNode problem(Path answer) {

@@ -84,7 +84,7 @@ public final class ClusterOptions {
         return new ClusterHome(cluster().target());
     }
 
-    boolean asksOneRegion() {
+    public boolean asksOneRegion() {
         return via.isPresent();
     }
 

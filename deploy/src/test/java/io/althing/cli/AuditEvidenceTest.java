@@ -128,6 +128,45 @@ class AuditEvidenceTest {
     }
 
     @Test
+    void a_refill_via_a_region_that_has_moved_nothing_is_enough_for_those_that_have() throws IOException {
+        publish(entries(300, "digits"), home.resolve("long"), REGIONS);
+        try (Site site = new Site(home.resolve("long"))) {
+            site.server().createContext("/v1/audit/archive", exchange -> {
+                try (exchange) {
+                    exchange.getResponseHeaders().set("Content-Type", "application/json");
+                    exchange.sendResponseHeaders(200, 0);
+                    exchange.getResponseBody().write("{\"entries\":300,\"cold\":0}".getBytes(StandardCharsets.UTF_8));
+                }
+            });
+            URI api = URI.create(site.address());
+            new Endpoints("test", List.of(new Endpoints.RegionEndpoint("eu-west", api, api, Optional.empty(), 0, 0)),
+                    Optional.empty(), Optional.empty()).write(home.resolve("endpoints.json"));
+            assertThat(run("archive", "refill", at("cold"), "--via=eu-west")).isEqualTo(ExitCode.OK);
+        }
+        assertThat(home.resolve("cold/tile/entries/000")).exists();
+    }
+
+    @Test
+    void a_backup_that_a_node_breaks_off_points_to_its_cold_store_and_not_to_a_lost_majority() throws IOException {
+        try (Site site = new Site(home.resolve("log"))) {
+            site.server().createContext("/v1/cluster/state", exchange -> {
+                exchange.getResponseHeaders().set("Content-Type", "application/gzip");
+                exchange.sendResponseHeaders(200, 1000);
+                exchange.getResponseBody().write(new byte[]{0x1f, (byte) 0x8b, 8});
+                exchange.getResponseBody().flush();
+                exchange.close();
+            });
+            URI api = URI.create(site.address());
+            new Endpoints("test", List.of(new Endpoints.RegionEndpoint("eu-west", api, api, Optional.empty(), 0, 0)),
+                    Optional.empty(), Optional.empty()).write(home.resolve("endpoints.json"));
+            assertThat(Althing.commandLine(List.of(), "backup").setErr(new PrintWriter(said, true))
+                    .execute("backup", at("backups"), "--token=secret", "--target", at("endpoints.json")))
+                    .isEqualTo(ExitCode.UNREACHABLE);
+        }
+        assertThat(said.toString()).contains("althing audit archive check").doesNotContain("althing recover");
+    }
+
+    @Test
     void a_flipped_high_bit_in_a_bundle_s_export_is_damage() throws IOException {
         run("export", "--format", "bundle", "--dir", at("log"), "--out", at("bundle"));
         Path export = home.resolve("bundle/entries.jsonl");

@@ -149,7 +149,7 @@ final class ArchiveCommand {
         @Parameters(paramLabel = "DIR", description = "the cold store's directory")
         private Path directory = Path.of("");
 
-        @Option(names = "--entries", paramLabel = "N", description = "how many of the oldest entries, in full bundles of 256 (default: as many as any region moved; all if a region does not say)")
+        @Option(names = "--entries", paramLabel = "N", description = "how many of the oldest entries, in full bundles of 256 (default: as many as any region moved; all with --via, or if a region does not say)")
         private Optional<Long> entries = Optional.empty();
 
         @Override
@@ -175,10 +175,13 @@ final class ArchiveCommand {
             });
         }
 
-        /** Empty if a region does not say. */
+        /** Empty if a region does not say, or is not asked. */
         private Optional<Long> moved() {
             if (logs.elsewhere()) {
                 throw UserError.usage("say with --entries N how many of the oldest entries the store is to hold");
+            }
+            if (cluster.asksOneRegion()) {
+                return Optional.empty();
             }
             var most = new AtomicLong();
             int exit = Failing.inTurn(cluster, cluster.reader(),
