@@ -74,7 +74,8 @@ final class Standstill {
         long since = grew ? time : before.since();
         try {
             Optional<Boolean> old = before.behind() || time - since >= longest ? old(model, time) : Optional.empty();
-            states.put(rollout, new State(since, old.orElse(false), old.orElse(before.behind())));
+            // an expression such as last_over_time repeats the counters after the server has ceased to tell their time
+            states.put(rollout, new State(since, old.orElse(before.stalled() && !grew), old.orElse(before.behind())));
         } catch (UncheckedIOException e) {
             if (rarely.says(model.value())) {
                 LOG.warn("steps of model {} can pass on samples that have stopped, since their time is not known: {}",

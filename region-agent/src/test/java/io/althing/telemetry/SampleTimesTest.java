@@ -44,6 +44,8 @@ class SampleTimesTest {
     private volatile Map<String, LongUnaryOperator> arrived = Map.of("a", time -> time);
     private volatile LongUnaryOperator requests = time -> 10 * time;
     private volatile boolean tellsTimes = true;
+    /** For so long a sample's time is told; its counter is for longer, as by {@code last_over_time}. */
+    private volatile long lookBack = Long.MAX_VALUE;
     private volatile LongPredicate scraperRuns = time -> true;
     /** Whether another cluster has an agent with the same labels, whose samples are on time. */
     private volatile boolean twin;
@@ -63,6 +65,9 @@ class SampleTimesTest {
                             * scrapeInterval;
                     while (!scraperRuns.test(sample)) {
                         sample -= scrapeInterval;
+                    }
+                    if (query.contains("timestamp(") && asked - sample > lookBack) {
+                        return "";
                     }
                     long value = query.contains("timestamp(")
                             ? (twin && !query.contains("althing_cluster!=") ? asked : sample)
@@ -157,6 +162,13 @@ class SampleTimesTest {
         now.set(240);
         arrived = Map.of("a", time -> 240);
         assertThat(stalled(60, 5)).containsExactly(false, false, false, true, true);
+    }
+
+    @Test
+    void stopped_samples_hold_up_steps_for_as_long_as_the_expression_repeats_them() {
+        lookBack = 300;
+        arrived = Map.of("a", time -> time < ROLLBACK + 600 ? ROLLBACK : time);
+        assertThat(stalled(120, 6)).containsExactly(false, true, true, true, true, false);
     }
 
     @Test
