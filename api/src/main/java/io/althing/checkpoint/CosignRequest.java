@@ -8,6 +8,7 @@ import io.althing.audit.note.NoteSignature;
 import io.althing.audit.note.SignedNote;
 import io.althing.audit.witness.AddCheckpoint;
 import io.althing.audit.witness.WitnessAnswer;
+import io.althing.store.ColdStoreFault;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -57,6 +58,9 @@ final class CosignRequest {
             known.set(Math.min(known.get(), size));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } catch (ColdStoreFault e) {
+            // it may have gone on meanwhile, and tells its size when asked from 0
+            LOG.warn("{} is not asked to cosign from size {} on: {}", name, known.getAndSet(0), e.getMessage());
         } catch (IOException | MalformedException | NumberFormatException e) {
             LOG.debug("{} gave no cosignature for size {}: {}", name, size, e.toString());
         }

@@ -2,10 +2,12 @@ package io.althing.checkpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.audit.TreeReader;
 import io.althing.audit.note.NoteSignature;
 import io.althing.audit.witness.AddCheckpoint;
 import io.althing.audit.witness.WitnessAnswer;
 import io.althing.registry.Town;
+import io.althing.store.ColdStoreFault;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -48,6 +50,23 @@ class CosignRequestTest {
         answers.add(of(200, ""));
         ask(12);
         assertThat(oldSizes).endsWith(10L);
+    }
+
+    @Test
+    void a_region_last_heard_of_in_a_lacking_cold_bundle_is_asked_where_it_stands_now() {
+        answers.add(of(200, ""));
+        ask(3);
+        var lacking = new TreeReader((level, index) -> {
+            if (level < 3 && index << level < 8) {
+                throw new ColdStoreFault("tile/entries/000 is not there");
+            }
+            return log.hash(level, index);
+        });
+        answers.add(of(409, "15\n"));
+        answers.add(of(200, ""));
+        request.ask(lacking, log.note(20));
+        request.ask(lacking, log.note(20));
+        assertThat(oldSizes).endsWith(15L);
     }
 
     @Test
