@@ -54,9 +54,9 @@ final class ArchiveWatch implements Archive, AutoCloseable {
         return watch;
     }
 
-    private void moveOld(long keep) {
+    private synchronized void moveOld(long keep) {
         try {
-            move(keep, MOST_AT_ONCE);
+            archive().moveOn(keep, MOST_AT_ONCE);
         } catch (IOException | RuntimeException | Error e) {
             LOG.warn("audit entries could not be moved to the cold store, trying again in a minute: {}",
                     e.toString());
@@ -71,7 +71,11 @@ final class ArchiveWatch implements Archive, AutoCloseable {
 
     @Override
     public synchronized AuditArchive.Moved move(long keep, int most) throws IOException {
-        return store.archive().orElseThrow(() -> new IOException("this node has no cold store")).move(keep, most);
+        return archive().move(keep, most);
+    }
+
+    private AuditArchive archive() throws IOException {
+        return store.archive().orElseThrow(() -> new IOException("this node has no cold store"));
     }
 
     @Override

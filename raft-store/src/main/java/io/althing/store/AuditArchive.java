@@ -72,9 +72,25 @@ public final class AuditArchive {
      * @throws IOException if the cold store fails or does not give back what was written; what was moved before stays moved
      */
     public Moved move(long keep, int most) throws IOException {
+        return move(keep, most, true);
+    }
+
+    /**
+     * The same for a move that no person asked for.
+     *
+     * @throws IOException also if the store does not seem to be the one that has the earlier bundles
+     */
+    public Moved moveOn(long keep, int most) throws IOException {
+        return move(keep, most, false);
+    }
+
+    private Moved move(long keep, int most, boolean intoAnyStore) throws IOException {
         int moved = 0;
         Optional<End> end = held(keep);
         while (end.isEmpty() && moved < most) {
+            if (!intoAnyStore) {
+                requireEarlierBundles();
+            }
             moveNext();
             moved++;
             end = held(keep);
@@ -84,6 +100,19 @@ public final class AuditArchive {
                     applier.get().coldEntries());
         }
         return new Moved(moved, end.orElse(End.AS_ASKED));
+    }
+
+    /** A share that is not mounted looks like an empty directory, and what is written there is hidden once it is back. */
+    private void requireEarlierBundles() throws IOException {
+        long bundles = applier.get().coldEntries() / Tile.FULL;
+        if (bundles > 0 && lacks(bundles - 1) && lacks(0)) {
+            throw new IOException("the cold store has neither the first nor the last bundle that was moved: check its"
+                    + " mount. If it is a new one, fill it by `althing audit archive refill`");
+        }
+    }
+
+    private boolean lacks(long bundle) throws IOException {
+        return cold.read(new EntryBundle(bundle, Tile.FULL).path()).isEmpty();
     }
 
     /** What keeps the next bundle in the state, if anything does. */

@@ -34,18 +34,25 @@ final class ColdTiles {
         return entries;
     }
 
-    /** The leaf hashes of a full bundle. */
-    List<Hash> leaves(long number) {
+    /** The leaf hashes of a full bundle as its tile has them; computed from the entries if there is no tile. */
+    List<Hash> unverifiedLeaves(long number, Hash root) {
         Tile tile = new Tile(0, number, Tile.FULL);
-        return sound(() -> tile.hashes(read(tile.path())));
+        return sound(() -> cold.read(tile.path()).map(tile::hashes)).orElseGet(() -> computedLeaves(number, root));
     }
 
-    /** The same, leading to the tree's own hash of that bundle: computed from the entries if the tile is damaged. */
+    /** The same, leading to the tree's own hash of that bundle: also computed if the tile is damaged or cannot be read. */
     List<Hash> leaves(long number, Hash root) {
-        List<Hash> leaves = leaves(number);
-        return MerkleTree.rootOf(leaves).equals(root)
-                ? leaves
-                : bundle(number, root).stream().map(MerkleTree::leafHash).toList();
+        Tile tile = new Tile(0, number, Tile.FULL);
+        try {
+            List<Hash> leaves = tile.hashes(cold.read(tile.path()).orElse(new byte[0]));
+            return MerkleTree.rootOf(leaves).equals(root) ? leaves : computedLeaves(number, root);
+        } catch (IOException | MalformedException unreadable) {
+            return computedLeaves(number, root);
+        }
+    }
+
+    private List<Hash> computedLeaves(long number, Hash root) {
+        return bundle(number, root).stream().map(MerkleTree::leafHash).toList();
     }
 
     private byte[] read(String path) throws IOException {

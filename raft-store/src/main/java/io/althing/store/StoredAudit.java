@@ -90,7 +90,7 @@ public final class StoredAudit implements AuditReader {
     @Override
     public List<Hash> hashes(Tile tile) {
         return tile.level() == 0 && tile.index() < applier.get().coldEntries() / Tile.FULL
-                ? coldTiles().leaves(tile.index()).subList(0, tile.width())
+                ? coldTiles().unverifiedLeaves(tile.index(), hash(Tile.HEIGHT, tile.index())).subList(0, tile.width())
                 : AuditReader.super.hashes(tile);
     }
 

@@ -3,6 +3,7 @@ package io.althing.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.althing.audit.ColdRefill;
 import io.althing.audit.ColdStore;
 import io.althing.audit.MerkleTree;
 import java.util.Arrays;
@@ -158,6 +159,27 @@ class AuditArchiveTest {
     }
 
     @Test
+    void nothing_moves_by_itself_into_a_bare_mount_point(@TempDir Path share) throws IOException {
+        archive.moveOn(0, 2);
+        Files.move(directory.resolve("tile"), share.resolve("tile"));
+
+        assertThatThrownBy(() -> archive.moveOn(0, 1)).isInstanceOf(IOException.class).hasMessageContaining("mount");
+        assertThat(directory).isEmptyDirectory();
+        Files.move(share.resolve("tile"), directory.resolve("tile"));
+        assertThat(archive.moveOn(0, 1).bundles()).isEqualTo(1);
+        requireWhole();
+    }
+
+    @Test
+    void moves_go_on_by_themselves_in_a_new_store_once_a_person_has_begun(@TempDir Path lost) throws IOException {
+        archive.moveOn(0, 2);
+        Files.move(directory.resolve("tile"), lost.resolve("tile"));
+
+        archive.move(0, 1);
+        assertThat(archive.moveOn(0, 1).bundles()).isEqualTo(1);
+    }
+
+    @Test
     void a_missing_cold_store_is_said_and_never_an_empty_log() throws IOException {
         archive.move(500, 1);
         assertThatThrownBy(() -> new StoredAudit(() -> applier).entries(0, 1))
@@ -200,6 +222,29 @@ class AuditArchiveTest {
         assertThat(tree.inclusion(2, audit.size())).isEqualTo(proof);
         assertThat(tree.head(100)).isEqualTo(head);
         assertThat(tree.tile(new Tile(0, 0, Tile.FULL))).isEqualTo(bytes);
+    }
+
+    @Test
+    void a_moved_tile_of_hashes_that_is_cut_short_spoils_no_proof_and_is_named_to_verifiers() throws IOException {
+        var tree = new TreeReader(audit);
+        var proof = tree.inclusion(2, audit.size());
+        archive.move(500, 2);
+        Files.write(directory.resolve("tile/0/000"), new byte[4096]);
+
+        assertThat(tree.inclusion(2, audit.size())).isEqualTo(proof);
+        assertThatThrownBy(() -> tree.tile(new Tile(0, 0, Tile.FULL))).hasMessageContaining("damaged: tile/0/000");
+    }
+
+    @Test
+    void a_store_that_lacks_a_tile_of_hashes_is_refilled_by_a_node_that_reads_from_it() throws IOException {
+        archive.move(500, 2);
+        Path file = directory.resolve("tile/0/001");
+        byte[] bytes = Files.readAllBytes(file);
+        Files.delete(file);
+
+        var served = new TreeTiles(Optional::empty, audit, i -> audit.entries(i, 1).getFirst());
+        assertThat(ColdRefill.fill(served, 2, cold)).isEqualTo(1);
+        assertThat(file).hasBinaryContent(bytes);
     }
 
     @Test
