@@ -31,6 +31,8 @@ final class HostedVersion {
     private static final int CLOSED = Integer.MIN_VALUE / 2;
     /** A model that can be stopped has stopped by then. */
     private static final Duration GRACE = Duration.ofSeconds(1);
+    /** Timers count whole milliseconds. A version that gave up before its caller would be blamed for the time in the queue. */
+    private static final Duration MARGIN = Duration.ofMillis(10);
 
     /** Longer requests would hold up an event loop while they are read. */
     private static final int SHORT = 1 << 14;
@@ -123,7 +125,7 @@ final class HostedVersion {
         }
     }
 
-    /** When a request began and when its time is over. */
+    /** When a request began, and when the version will have had its whole time: a request that has waited may outlast its caller. */
     private record Run(long began, long end) {}
 
     HostedVersion(ModelName model, VersionId version, LoadedModel loaded, GatewaySettings.Limits limits) {
@@ -269,9 +271,9 @@ final class HostedVersion {
         Duration left = Duration.ofNanos(end - now);
         if (left.isPositive() && caller.begins()) {
             var own = new AnswerRoom(room);
-            running.put(Thread.currentThread(), new Run(now, end));
+            running.put(Thread.currentThread(), new Run(now, now + patience.toNanos()));
             try {
-                Outcome outcome = answered(() -> answer(new Question(message, left, caller, own)));
+                Outcome outcome = answered(() -> answer(new Question(message, left.plus(MARGIN), caller, own)));
                 if (nanoClock.getAsLong() - end < 0) {
                     caller.outcome(outcome);
                 }

@@ -32,6 +32,7 @@ final class ModelProcess implements PromptModel {
     static final int LONGEST_ANSWER = Math.clamp(Runtime.getRuntime().maxMemory() / 32, 1 << 20, 64 << 20);
 
     private final TimeLimits limits;
+    private final Duration whole;
     private final CompletableFuture<String> end = new CompletableFuture<>();
     private final LinkedBlockingDeque<FrameChannel> free = new LinkedBlockingDeque<>();
     /** The connections behind the channels, whether they are free or not. */
@@ -47,8 +48,9 @@ final class ModelProcess implements PromptModel {
         Process start(Path socket, int connections) throws IOException;
     }
 
-    private ModelProcess(Process process, TimeLimits limits) {
+    private ModelProcess(Process process, TimeLimits limits, Duration whole) {
         this.limits = limits;
+        this.whole = whole;
         var unusedExit = process.onExit().thenAccept(ended -> end.complete(exit(ended.exitValue())));
         // also one that still runs but makes no sense any more: another takes its place
         var unusedEnd = end.thenRun(() -> {
@@ -62,12 +64,14 @@ final class ModelProcess implements PromptModel {
      *
      * @param socket a path where nothing is yet; what is there afterwards is of no more use
      * @param askers how many threads may ask it at the same time, and how many event loops
+     * @param whole how long a caller is kept waiting
      */
-    static ModelProcess start(Starter starter, Path socket, int askers, TimeLimits limits, Hosting.Wanted wanted)
+    static ModelProcess start(Starter starter, Path socket, int askers, TimeLimits limits, Duration whole,
+            Hosting.Wanted wanted)
             throws ModelLoadException {
         try (var door = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             door.bind(UnixDomainSocketAddress.of(socket));
-            var process = new ModelProcess(starter.start(socket, 2 * askers), limits);
+            var process = new ModelProcess(starter.start(socket, 2 * askers), limits, whole);
             var unused = process.end.thenRun(() -> close(door));
             try (var limit = limits.begin(LOADING, () -> process.kill("it did not load its model within " + LOADING))) {
                 for (int i = 0; i < askers; i++) {
@@ -201,9 +205,9 @@ final class ModelProcess implements PromptModel {
                 answer.text());
     }
 
-    /** Kills it if a question has no answer long after its time. */
+    /** Kills it if a question has no answer long after a caller's whole time, however little of that a queue has left. */
     TimeLimits.Limit limit(Duration patience) {
-        Duration longest = patience.plus(GRACE);
+        Duration longest = (patience.compareTo(whole) > 0 ? patience : whole).plus(GRACE);
         return limits.begin(longest,
                 () -> kill("it gave no answer within " + longest.toMillis() + " ms and was killed"));
     }

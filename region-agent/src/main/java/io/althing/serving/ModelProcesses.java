@@ -72,7 +72,7 @@ public final class ModelProcesses implements ModelRuntime {
             Path own = Files.createTempDirectory(Files.createDirectories(sockets), "models");
             try {
                 ModelProcess process = ModelProcess.start((socket, times) -> process(wanted, socket, times),
-                        own.resolve("m"), askers, limits, wanted);
+                        own.resolve("m"), askers, limits, patience, wanted);
                 return new RestartedModel.Life<>(process, process.end(), process::kill);
             } finally {
                 Trees.delete(own);

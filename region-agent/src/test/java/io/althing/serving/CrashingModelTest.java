@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -32,8 +33,9 @@ class CrashingModelTest {
             return new Crashed();
         };
 
-        assertThatThrownBy(() -> ModelProcess.start(crashing, directory.resolve("s"), 1, new TimeLimits(),
-                new Hosting.Wanted(DIGITS, V1, directory, ModelSchema.UNKNOWN)))
+        assertThatThrownBy(
+                () -> ModelProcess.start(crashing, directory.resolve("s"), 1, new TimeLimits(), Duration.ZERO,
+                        new Hosting.Wanted(DIGITS, V1, directory, ModelSchema.UNKNOWN)))
                 .hasMessageContaining("exit code 1, as when ONNX Runtime crashes");
     }
 

@@ -18,7 +18,9 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -59,10 +61,7 @@ class HostedVersionTest {
                 Gateways.settings(Duration.ofSeconds(1)).limits());
 
         for (int i = 0; i < HostedVersion.AT_AN_UPSTREAM; i++) {
-            assertThat(hosted.ask(new DefaultEventLoop(),
-                    OipMessage.json(GatewayBed.BODY.getBytes(StandardCharsets.UTF_8)), PATIENCE,
-                    outcomes::add))
-                    .isEqualTo(HostedVersion.Admission.TAKEN);
+            assertThat(ask(hosted, outcomes::add)).isEqualTo(HostedVersion.Admission.TAKEN);
         }
 
         for (int i = 0; i < HostedVersion.AT_AN_UPSTREAM; i++) {
@@ -70,6 +69,82 @@ class HostedVersionTest {
                     .isInstanceOf(HostedVersion.Outcome.Answer.class);
         }
         assertThat(hosted.close(PATIENCE)).isTrue();
+    }
+
+    /** Cannot be stopped, and gives up by a timer of whole milliseconds: one too early. */
+    private record Slow(AtomicLong clock, Semaphore begun, Semaphore goesOn) implements LoadedModel {
+        Slow() {
+            this(new AtomicLong(), new Semaphore(0), new Semaphore(0));
+        }
+
+        @Override
+        public ModelSchema schema() {
+            return ModelSchema.UNKNOWN;
+        }
+
+        @Override
+        public List<Tensor> infer(InferRequest request, Duration patience) throws InferenceException {
+            boolean queued = clock.get() > 0;
+            begun.release();
+            goesOn.acquireUninterruptibly();
+            if (queued) {
+                clock.addAndGet(patience.minusMillis(1).toNanos());
+                throw new InferenceException(InferenceException.Fault.LATE, "no answer in time");
+            }
+            return List.of();
+        }
+
+        @Override
+        public void close() {}
+
+        /** Its only thread has just begun a request that waited for all but the last second of its time. */
+        HostedVersion afterAQueue(HostedVersion.Caller queued) throws InterruptedException {
+            var system = GatewayParts.Chance.system();
+            var hosted = new HostedVersion(new ModelName("digits"), new VersionId("v1"), this,
+                    new GatewaySettings.Limits(1, 1, 64, 100_000),
+                    new GatewayParts.Chance(system.requestIds(), clock::get, system.workers()),
+                    BodyRoom.ofThisProcess());
+            ask(hosted, outcome -> {});
+            begun.acquire();
+            ask(hosted, queued);
+            clock.set(PATIENCE.minusSeconds(1).toNanos());
+            goesOn.release();
+            begun.acquire();
+            return hosted;
+        }
+    }
+
+    private static HostedVersion.Admission ask(HostedVersion hosted, HostedVersion.Caller caller) {
+        return hosted.ask(new DefaultEventLoop(), OipMessage.json(GatewayBed.BODY.getBytes(StandardCharsets.UTF_8)),
+                PATIENCE, caller);
+    }
+
+    @Test
+    void a_request_whose_time_ran_out_in_the_queue_is_no_failure_if_the_versions_timer_is_early() throws Exception {
+        BlockingQueue<HostedVersion.Outcome> outcomes = new LinkedBlockingQueue<>();
+        var slow = new Slow();
+        HostedVersion hosted = slow.afterAQueue(outcomes::add);
+
+        slow.goesOn.release();
+
+        assertThat(hosted.close(PATIENCE)).isTrue();
+        assertThat(outcomes).isEmpty();
+    }
+
+    @Test
+    void a_version_that_began_a_request_late_does_not_hang_until_it_has_had_the_whole_time() throws Exception {
+        var slow = new Slow();
+        HostedVersion hosted = slow.afterAQueue(outcome -> {});
+
+        slow.clock.addAndGet(Duration.ofSeconds(3).toNanos());
+        HostedVersion.Admission soon = ask(hosted, outcome -> {});
+        slow.clock.addAndGet(PATIENCE.toNanos());
+        HostedVersion.Admission later = ask(hosted, outcome -> {});
+        slow.goesOn.release(2);
+
+        assertThat(hosted.close(PATIENCE)).isTrue();
+        assertThat(soon).isEqualTo(HostedVersion.Admission.TAKEN);
+        assertThat(later).isEqualTo(HostedVersion.Admission.STUCK);
     }
 
     private static final int NUMBERS = 62_500;
@@ -114,8 +189,7 @@ class HostedVersionTest {
                 HostedVersion.Caller {
         static Asker of(HostedVersion hosted) {
             var asker = new Asker(new LinkedBlockingQueue<>(), new LinkedBlockingQueue<>());
-            hosted.ask(new DefaultEventLoop(), OipMessage.json(GatewayBed.BODY.getBytes(StandardCharsets.UTF_8)),
-                    PATIENCE, asker);
+            ask(hosted, asker);
             return asker;
         }
 

@@ -97,7 +97,8 @@ class ModelConnectionsTest {
                 new FrameChannel(sockets.getFirst(), 0).send(frame);
             }
             return new Idle();
-        }, directory.resolve("s"), 2, new TimeLimits(), new Hosting.Wanted(DIGITS, V1, directory, ModelSchema.UNKNOWN));
+        }, directory.resolve("s"), 2, new TimeLimits(), Duration.ZERO,
+                new Hosting.Wanted(DIGITS, V1, directory, ModelSchema.UNKNOWN));
     }
 
     private void assertClosedByTheAgent() throws IOException {

@@ -102,13 +102,15 @@ class ModelProcessesTest extends ModelRuntimeContract {
     }
 
     @Test
-    void a_process_that_does_not_answer_in_time_is_killed_and_started_again() throws Exception {
-        try (LoadedModel model = processes.load(DIGITS, V1, fixture(directory))) {
+    void a_process_is_killed_and_started_again_when_it_has_had_the_whole_time_however_late_a_request_began()
+            throws Exception {
+        try (var brisk = new ModelProcesses(1L << 30, Duration.ofMillis(200));
+                LoadedModel model = brisk.load(DIGITS, V1, fixture(directory))) {
             for (ProcessHandle child : running()) {
                 new ProcessBuilder("kill", "-STOP", "" + child.pid()).start().waitFor();
             }
             assertThatThrownBy(() -> model.infer(QUESTION, Duration.ofMillis(100)))
-                    .hasMessageContaining("gave no answer within 5100 ms and was killed");
+                    .hasMessageContaining("gave no answer within 5200 ms and was killed");
             awaitAnswer(model, QUESTION);
         }
     }
@@ -237,8 +239,10 @@ class ModelProcessesTest extends ModelRuntimeContract {
                 "" + (ModelProcess.LONGEST_ANSWER + 1));
         var wanted = new Hosting.Wanted(DIGITS, V1, directory, ModelSchema.UNKNOWN);
         String why = "it sent a message of " + (ModelProcess.LONGEST_ANSWER + 1) + " bytes; at most";
-        try (var byThread = ModelProcess.start(liar, directory.resolve("a"), 1, new TimeLimits(), wanted);
-                var byLoop = ModelProcess.start(liar, directory.resolve("b"), 1, new TimeLimits(), wanted);
+        try (var byThread = ModelProcess.start(liar, directory.resolve("a"), 1, new TimeLimits(), Duration.ZERO,
+                wanted);
+                var byLoop = ModelProcess.start(liar, directory.resolve("b"), 1, new TimeLimits(), Duration.ZERO,
+                        wanted);
                 EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory())) {
             assertThatThrownBy(() -> byThread.infer(QUESTION)).hasMessageContaining(why);
 
@@ -258,7 +262,7 @@ class ModelProcessesTest extends ModelRuntimeContract {
         Path file = fixture(directory);
         ModelProcess.Starter small = (socket, times) -> java(ModelServer.class, DIGITS.value(), V1.value(),
                 file.toString(), socket.toString(), "" + times, "1000", "10000");
-        try (var model = ModelProcess.start(small, directory.resolve("s"), 1, new TimeLimits(),
+        try (var model = ModelProcess.start(small, directory.resolve("s"), 1, new TimeLimits(), Duration.ZERO,
                 new Hosting.Wanted(DIGITS, V1, file, ModelSchema.UNKNOWN))) {
             assertThatThrownBy(() -> model.infer(rows(1000))).isInstanceOfSatisfying(InferenceException.class,
                     e -> assertThat(e.fault()).isEqualTo(InferenceException.Fault.REQUEST))
