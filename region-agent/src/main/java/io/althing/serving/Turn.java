@@ -16,7 +16,8 @@ final class Turn implements HostedVersion.Caller {
     private volatile long waited;
     private volatile boolean begun;
     private volatile boolean over;
-    private long timer;
+    /** 0 is the id of somebody else's timer. */
+    private long timer = -1;
 
     /**
      * Who is asked.

@@ -6,6 +6,8 @@ import com.sun.net.httpserver.HttpServer;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
 import io.netty.channel.DefaultEventLoop;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,6 +23,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -145,6 +148,26 @@ class HostedVersionTest {
         assertThat(hosted.close(PATIENCE)).isTrue();
         assertThat(soon).isEqualTo(HostedVersion.Admission.TAKEN);
         assertThat(later).isEqualTo(HostedVersion.Admission.STUCK);
+    }
+
+    @Test
+    void the_end_of_a_turn_that_no_version_took_leaves_the_timer_that_renews_certificates() {
+        Vertx vertx = Vertx.vertx();
+        var hosted = new HostedVersion(new ModelName("digits"), new VersionId("v1"), new Slow(),
+                Gateways.settings(Duration.ofSeconds(1)).limits());
+        try {
+            long renewal = vertx.setPeriodic(PATIENCE.toMillis(), fired -> {});
+            var turn = new Turn(new Turn.Question(hosted, false, 0, 0), (ContextInternal) vertx.getOrCreateContext(),
+                    new RequestFacts("r", "r", "r", new AtomicReference<>(""), Optional.empty()),
+                    new BodyLease(new BodyRoom(0)), (ended, outcome) -> {});
+
+            turn.end();
+
+            assertThat(vertx.cancelTimer(renewal)).as("it was still set").isTrue();
+        } finally {
+            hosted.stop();
+            vertx.close().await();
+        }
     }
 
     private static final int NUMBERS = 62_500;
