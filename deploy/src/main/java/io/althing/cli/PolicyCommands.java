@@ -41,6 +41,8 @@ import picocli.CommandLine.Spec;
 @Command(name = "policy", mixinStandardHelpOptions = true, description = "Check, propose and show policy files.")
 final class PolicyCommands {
     private static final int MOST_USERS = 1_000_000;
+    private static final String NONE_ACTIVE = "no policies are active yet, and every region must accept the first ones."
+            + " Until then a model's first version reaches all users without approval, and no other is rolled out";
 
     private final InstantSource clock = InstantSource.system();
 
@@ -121,11 +123,11 @@ final class PolicyCommands {
         PolicyDiff diff = PolicyDiff.of(now, given);
         Stream.concat(diff.faults().stream(), diff.ofOthers().stream()).forEach(warner(cluster));
         now.idleAmong(orEmpty(regions)).forEach(warner(cluster));
-        var preview = new PolicyPreview(client, model, version);
-        preview.quarantine().ifPresent(warner(cluster));
-        RolloutPreview.Situation situation = preview.situation(
-                given.over(now.active()), orEmpty(regions), now.idle(), rps, clock.instant());
-        RolloutPreview.unmet(situation, now.absent()).forEach(warner(cluster));
+        if (now.active().policySet() == 0) {
+            warner(cluster).accept(NONE_ACTIVE);
+        }
+        RolloutPreview.Situation situation = new PolicyPreview(client, model, version, warner(cluster))
+                .situation(given.over(now.active()), orEmpty(regions), now, rps, clock.instant());
         return PreviewView.of(situation).print(cluster);
     }
 
@@ -142,7 +144,10 @@ final class PolicyCommands {
     int diff(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "FILE", arity = "1..*") List<Path> files) {
         GivenPolicies given = GivenPolicies.read(files);
         try {
-            return PolicyDiff.of(ClusterPolicies.read(cluster.reader(), warner(cluster)), given).print(cluster);
+            ApiClient client = cluster.reader();
+            PolicyDiff diff = PolicyDiff.of(ClusterPolicies.read(client, warner(cluster)), given);
+            RecordedRequests.missing(client, given.regions()).forEach(warner(cluster));
+            return diff.print(cluster);
         } catch (ApiProblemException e) {
             // here the code of a refusal means that there are differences
             throw e.exitCode() == ExitCode.REFUSED ? new ApiProblemException(e.problem(), ExitCode.USAGE) : e;
@@ -178,6 +183,9 @@ final class PolicyCommands {
         if (of.isEmpty()) {
             return cluster.print(client.need(ApiRequest.get("/v1/policies")), (json, out) -> {
                 JsonNode sets = Listing.all(client, "/v1/policy-sets");
+                if (active(sets).isEmpty()) {
+                    out.println(NONE_ACTIVE);
+                }
                 policySets(client, sets, out);
                 list(json, active(sets), out);
                 missing(json, cluster.endpoints().names(), out);
@@ -311,7 +319,8 @@ final class PolicyCommands {
         for (JsonNode file : json.path("items")) {
             if (file.has("leftOut")) {
                 String of = file.path("policy").has("region") ? Views.text(file.path("policy"), "region") : "global";
-                out.println(of + ": this file is not agreed on, so the one before it stays active: "
+                out.println(of + ": this file is not agreed on"
+                        + (active.isEmpty() ? ": " : ", so the one before it stays active: ")
                         + Views.text(file.path("leftOut"), "why"));
             }
         }

@@ -14,62 +14,105 @@ import io.althing.registry.VersionId;
 import io.althing.registry.rules.ActivePolicies;
 import io.althing.registry.rules.ModelPolicies;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Finds out on what a rollout of a version depends now. */
-record PolicyPreview(ApiClient client, ModelName model, VersionId version) {
-    /** A warning if the version is quarantined; fails if there is no such version. */
-    Optional<String> quarantine() {
-        JsonNode found = client.need(ApiRequest.get("/v1/models/" + model + "/versions/" + version)).json();
-        return Optional.ofNullable(found.path("quarantine").textValue())
-                .map(why -> version + " is quarantined (" + why + "), so this rollout is refused without --reason");
-    }
-
-    /** @param regions empty for every region but the idle ones */
-    RolloutPreview.Situation situation(ActivePolicies policies, List<Region> regions, List<Region> idle,
+record PolicyPreview(ApiClient client, ModelName model, VersionId version, Consumer<String> warn) {
+    /**
+     * Warns of what would keep the rollout from starting; fails if there is no such version.
+     *
+     * @param regions empty for every region but the idle ones
+     */
+    RolloutPreview.Situation situation(ActivePolicies policies, List<Region> regions, ClusterPolicies cluster,
             Optional<Double> usersPerSecond, Instant now) {
-        List<Region> known = policies.regions().stream().map(RegionPolicy::region).toList();
-        regions.stream().filter(region -> !known.contains(region)).findFirst().ifPresent(region -> {
-            throw UserError.usage("there is no region '" + region + "'; there are " + known);
-        });
-        Map<String, String> tags = new HashMap<>();
-        Listing.all(client, "/v1/models/" + model + "/tags").path("items")
-                .forEach(tag -> tags.put(Views.text(tag, "key"), Views.text(tag, "value")));
-        List<RegionPolicy> its = policies.regions().stream()
-                .filter(policy -> regions.isEmpty()
-                        ? !idle.contains(policy.region())
-                        : regions.contains(policy.region()))
-                .map(policy -> ModelPolicies.of(policy, model, tags)).toList();
-        if (its.isEmpty()) {
-            throw new UserError(ExitCode.REFUSED, "no region takes part in rollouts; `althing region list` shows why");
-        }
+        warnOfVersion();
+        List<RegionPolicy> all = forModel(policies);
+        List<RegionPolicy> its = takingPart(all, regions, cluster.idle());
         Map<Region, Double> users = new HashMap<>();
         its.forEach(policy -> usersPerSecond.or(() -> traffic(policy.region()))
                 .ifPresent(rate -> users.put(policy.region(), rate)));
-        Map<Boolean, Set<Region>> hasIt = stable().entrySet().stream().collect(Collectors.partitioningBy(
-                served -> served.getValue().equals(version.value()),
+        ServedVersions served = ServedVersions.read(client, model);
+        Map<Boolean, Set<Region>> hasIt = served.stable().entrySet().stream().collect(Collectors.partitioningBy(
+                stable -> stable.getValue().equals(version),
                 Collectors.mapping(Map.Entry::getKey, Collectors.toSet())));
-        return new RolloutPreview.Situation(policies.global(), its, hasIt.getOrDefault(false, Set.of()),
+        var situation = new RolloutPreview.Situation(policies.global(), its, hasIt.getOrDefault(false, Set.of()),
                 hasIt.getOrDefault(true, Set.of()), users, now);
+        RolloutPreview.unmet(situation, cluster.absent()).forEach(warn);
+        warnOfMonitoring(served, all.stream().filter(policy -> !situation.having().contains(policy.region()))
+                .filter(policy -> its.contains(policy) || (situation.serving().contains(policy.region())
+                        && !cluster.absent().contains(policy.region())))
+                .toList());
+        warnOfSkew(served, its, cluster.absent());
+        RecordedRequests.missing(client, its.stream().map(policy -> policy.with(List.of())).toList()).forEach(warn);
+        return situation;
     }
 
-    /** The stable version of each region that serves the model. */
-    private Map<Region, String> stable() {
-        Map<Region, String> serving = new HashMap<>();
-        client.need(ApiRequest.get("/v1/regions")).json().path("items").forEach(region -> region.path("serving")
-                .forEach(its -> {
-                    String stable = Views.text(its, "stable");
-                    if (Views.text(its, "model").equals(model.value()) && !stable.isEmpty()) {
-                        serving.put(new Region(Views.text(region, "region")), stable);
-                    }
-                }));
-        return serving;
+    private void warnOfVersion() {
+        JsonNode found = client.need(ApiRequest.get("/v1/models/" + model + "/versions/" + version)).json();
+        if (found.hasNonNull("quarantine")) {
+            warn.accept(version + " is quarantined (" + Views.text(found, "quarantine")
+                    + "), so this rollout is refused without --reason");
+        }
+        if (!found.path("ready").asBoolean(true)) {
+            warn.accept(
+                    version + " is not ready, so this rollout is refused until most regions hold its files. If their"
+                            + " retention keeps only newer versions: althing alias set " + model + " NAME " + version
+                            + ", then althing artifact put FILE");
+        }
+    }
+
+    private List<RegionPolicy> forModel(ActivePolicies policies) {
+        Map<String, String> tags = new HashMap<>();
+        Listing.all(client, "/v1/models/" + model + "/tags").path("items")
+                .forEach(tag -> tags.put(Views.text(tag, "key"), Views.text(tag, "value")));
+        return policies.regions().stream().map(policy -> ModelPolicies.of(policy, model, tags)).toList();
+    }
+
+    private static List<RegionPolicy> takingPart(List<RegionPolicy> all, List<Region> regions, List<Region> idle) {
+        List<Region> known = all.stream().map(RegionPolicy::region).toList();
+        regions.stream().filter(region -> !known.contains(region)).findFirst().ifPresent(region -> {
+            throw UserError.usage("there is no region '" + region + "'; there are " + known);
+        });
+        List<RegionPolicy> its = all.stream().filter(
+                policy -> regions.isEmpty() ? !idle.contains(policy.region()) : regions.contains(policy.region()))
+                .toList();
+        if (its.isEmpty()) {
+            throw new UserError(ExitCode.REFUSED, "no region takes part in rollouts; `althing region list` shows why");
+        }
+        return its;
+    }
+
+    /** @param lacking of the regions that are still to get the version */
+    private void warnOfMonitoring(ServedVersions served, List<RegionPolicy> lacking) {
+        served.monitored().values().stream().findFirst().ifPresent(monitored -> warn
+                .accept("this rollout ends the monitoring of " + monitored + " in "
+                        + names(served.monitored().keySet())));
+        lacking.forEach(policy -> policy.gates().requiresMonitored().stream()
+                .filter(first -> version.equals(served.monitored().get(first)))
+                .forEach(first -> warn.accept(policy.region() + " requires that " + first + " has monitored " + version
+                        + ", so this rollout is refused until it has")));
+    }
+
+    private void warnOfSkew(ServedVersions served, List<RegionPolicy> its, List<Region> absent) {
+        List<Region> scope = its.stream().map(RegionPolicy::region).toList();
+        List<VersionId> others = served.stable().entrySet().stream()
+                .filter(stable -> !scope.contains(stable.getKey()) && !absent.contains(stable.getKey()))
+                .map(Map.Entry::getValue).filter(other -> !other.equals(version)).distinct().sorted().toList();
+        its.forEach(policy -> policy.gates().maxVersionSkew().filter(most -> others.size() > most)
+                .ifPresent(most -> warn.accept("regions outside serve " + names(others) + ", more than "
+                        + policy.region() + "'s maxVersionSkew of " + most + " allows, so this rollout is refused")));
+    }
+
+    private static String names(Collection<?> items) {
+        return items.stream().map(Object::toString).collect(Collectors.joining(", "));
     }
 
     /** Requests a second at the agent that passes the steps: the leader, which hands over if it has no users. Empty if nobody tells of any. */

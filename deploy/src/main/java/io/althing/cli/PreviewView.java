@@ -131,10 +131,14 @@ record PreviewView(String approval, List<Row> regions, List<Metric> metrics, Str
         if (!now.having().contains(policy.region())) {
             window(policy.gates().windows(), now.at()).ifPresent(notes::add);
         }
-        policy.monitoring().ifPresent(after -> notes.add("then keeps the version before for "
-                + Words.duration(Duration.ofMillis(after.durationMillis())) + (after.holdbackBasisPoints() == 0
-                        ? ""
-                        : " with " + Views.percent(after.holdbackBasisPoints()) + " of its users, to compare")));
+        policy.monitoring().filter(
+                after -> part.compared()).ifPresent(
+                        after -> notes.add("then keeps the version before for "
+                                + Words.duration(Duration.ofMillis(after.durationMillis()))
+                                + (after.holdbackBasisPoints() == 0
+                                        ? ""
+                                        : " with " + Views.percent(after.holdbackBasisPoints())
+                                                + " of its users, to compare")));
         return notes;
     }
 
@@ -169,7 +173,8 @@ record PreviewView(String approval, List<Row> regions, List<Metric> metrics, Str
         regions.forEach(row -> table.row(row.wave(), row.region(), row.starts(), row.steps(), row.everybody()));
         table.print(out, "no regions");
         if (metrics.isEmpty()) {
-            out.println("how long the analysis takes is told only for a canary with traffic; --rps N assumes some");
+            out.println(
+                    "how long the analysis takes is told only for a canary with a promoteWithin and traffic; --rps N assumes some");
         } else {
             TextTable analysis = new TextTable("REGION", "METRIC", "USERS/S", "A GOOD VERSION PASSES AFTER",
                     "A BAD ONE FAILS AFTER");

@@ -2,89 +2,21 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import io.althing.codec.RecordJson;
 import io.althing.policy.PolicyFile;
-import io.althing.registry.GlobalPolicy;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.rules.ActivePolicies;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
-class PolicyToolsTest {
-    private static final Path POLICIES = Path.of("policies");
-
-    @TempDir
-    Path dir = Path.of("");
-    private final FakeRegion us;
-    private final StringWriter out = new StringWriter();
-    private final StringWriter err = new StringWriter();
-
-    PolicyToolsTest() throws IOException {
-        us = new FakeRegion("us-east");
-    }
-
-    @BeforeEach
-    void begin() throws IOException {
-        new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty())
-                .write(dir.resolve("endpoints.json"));
-        var active = new ActivePolicies(1, global(), List.of(region("ap-south"), region("eu-west"), region("us-east")));
-        us.answer("GET /v1/policy-sets/active", 200,
-                new String(new RecordJson().write(ActivePolicies.class, active), StandardCharsets.UTF_8));
-        us.answer("GET /v1/models/digits/versions/v2", 200, "{}").answer("GET /v1/models/digits/tags", 200,
-                "{\"items\":[]}");
-        us.answer("GET /v1/regions", 200, """
-                {"items": [{"region": "us-east", "serving": [{"model": "digits", "stable": "v1"}]},
-                           {"region": "eu-west", "serving": [{"model": "digits", "stable": "v1"}]},
-                           {"region": "ap-south", "serving": []}]}""");
-    }
-
-    @AfterEach
-    void end() {
-        us.close();
-    }
-
-    private static RegionPolicy region(String name) {
-        return ((PolicyFile.Result.ForRegion) PolicyFile.read(POLICIES.resolve(name + ".yaml"))).policy();
-    }
-
-    private static GlobalPolicy global() {
-        return ((PolicyFile.Result.ForAll) PolicyFile.read(POLICIES.resolve("global.yaml"))).policy();
-    }
-
-    private int run(String... args) {
-        CommandLine line = Althing.commandLine(List.of(), args).setOut(new PrintWriter(out, true))
-                .setErr(new PrintWriter(err, true));
-        return line.execute(args);
-    }
-
-    private int ask(String... args) {
-        String[] all = java.util.Arrays.copyOf(args, args.length + 2);
-        all[args.length] = "--target";
-        all[args.length + 1] = dir.resolve("endpoints.json").toString();
-        return run(all);
-    }
-
-    private String edited(String name, String from, String to) throws IOException {
-        String text = Files.readString(POLICIES.resolve(name));
-        assertThat(text).contains(from);
-        return Files.writeString(dir.resolve(name), text.replace(from, to)).toString();
-    }
+class PolicyToolsTest extends PolicyCommandsSetUp {
+    PolicyToolsTest() throws IOException {}
 
     @Test
     void a_diff_names_each_field_that_changes_and_who_objects() throws IOException {
@@ -111,8 +43,7 @@ class PolicyToolsTest {
         Path path = Files.writeString(dir.resolve("us-east.yaml"), file.formatted(before));
         var active = new ActivePolicies(1, global(), List.of(region("ap-south"), region("eu-west"),
                 ((PolicyFile.Result.ForRegion) PolicyFile.read(path)).policy()));
-        us.answer("GET /v1/policy-sets/active", 200,
-                new String(new RecordJson().write(ActivePolicies.class, active), StandardCharsets.UTF_8));
+        isActive(active);
         return ask("policy", "diff", Files.writeString(path, file.formatted(after)).toString());
     }
 
@@ -143,26 +74,6 @@ class PolicyToolsTest {
         us.answer("GET /v1/blobs/" + "ab".repeat(32), 200, Files.readString(POLICIES.resolve("us-east.yaml")));
         assertThat(ask("policy", "show", "us-east")).isEqualTo(ExitCode.OK);
         assertThat(out.toString()).contains("# " + line);
-    }
-
-    @Test
-    void a_preview_warns_of_a_file_whose_region_is_misspelt() throws IOException {
-        assertThat(ask("policy", "preview", "digits", "v2", edited("eu-west.yaml", "eu-west", "eu-wset"))).isZero();
-        assertThat(err.toString()).contains("warning: eu-wset: there is no such region");
-    }
-
-    @Test
-    void a_preview_takes_the_traffic_of_the_agent_that_will_pass_the_steps() {
-        String agents = """
-                {"items": [{"role": "standby", "serving": [{"model": "digits", "requestsPerSecond": 3}]},
-                           {"role": "leader", "serving": [{"model": "digits", "requestsPerSecond": %d}]}]}""";
-        us.answer("GET /v1/agents", 200, agents.formatted(70));
-        assertThat(ask("policy", "preview", "digits", "v2", "--regions", "us-east")).isZero();
-        assertThat(out.toString()).containsPattern("us-east +error_rate +70 ");
-
-        us.answer("GET /v1/agents", 200, agents.formatted(0));
-        assertThat(ask("policy", "preview", "digits", "v2", "--regions", "us-east")).isZero();
-        assertThat(out.toString()).containsPattern("us-east +error_rate +3 ");
     }
 
     @Test
@@ -213,6 +124,17 @@ class PolicyToolsTest {
         assertThat(ask("policy", "show")).as(err.toString()).isEqualTo(ExitCode.OK);
         assertThat(out.toString()).containsPattern("us-east .* active").containsPattern("eu-west .* refused")
                 .containsPattern("ap-south .* proposed");
+    }
+
+    @Test
+    void before_the_first_agreement_no_earlier_file_is_said_to_count() {
+        us.answer("GET /v1/policies", 200,
+                "{\"items\": [" + proposed(region("eu-west"), ", \"leftOut\": {\"why\": \"ap-south objects\"}") + "]}");
+        us.answer("GET /v1/policy-sets", 200, "{\"items\": [{\"number\": 1, \"state\": \"rejected\"}]}");
+        assertThat(ask("policy", "show")).as(err.toString()).isEqualTo(ExitCode.OK);
+        assertThat(out.toString())
+                .contains("no policies are active yet", "every region must accept", "ap-south objects")
+                .doesNotContain("stays active");
     }
 
     @Test
@@ -270,34 +192,6 @@ class PolicyToolsTest {
     }
 
     @Test
-    void a_preview_shows_steps_and_times_of_each_region() {
-        assertThat(ask("policy", "preview", "digits", "v2", "--rps", "50")).as(err.toString()).isEqualTo(ExitCode.OK);
-        assertThat(out.toString()).contains("1 person with the role approver must approve within 24 h")
-                .containsPattern("1 +us-east +0 s +5 % for \\d+ s, 25 % for \\d+ s, 100 %")
-                .containsPattern("ap-south .* 100 % at once: it serves no other version to compare with")
-                .containsPattern("eu-west +accuracy +50");
-    }
-
-    @Test
-    void a_preview_takes_files_in_place_of_the_active_policies() throws IOException {
-        String slow = edited("us-east.yaml", "duration: 6s", "duration: 90s");
-        assertThat(ask("policy", "preview", "digits", "v2", slow, "--regions", "us-east")).isEqualTo(ExitCode.OK);
-        assertThat(out.toString()).contains("5 % for 90 s, 25 % for 2 s, 100 %", "--rps N assumes some")
-                .doesNotContain("eu-west");
-        assertThat(ask("policy", "preview", "digits", "v2", "--regions", "mars")).isEqualTo(ExitCode.USAGE);
-    }
-
-    @Test
-    void a_preview_asks_for_only_as_many_admins_as_a_region_wants() throws IOException {
-        String policy = "{apiVersion: althing.io/v1, kind: RegionPolicy, metadata: {region: %s},"
-                + " spec: {gates: {approvals: {%s}}}}";
-        Path eu = Files.writeString(dir.resolve("eu.yaml"), policy.formatted("eu-west", "count: 1, role: admin"));
-        Path east = Files.writeString(dir.resolve("us.yaml"), policy.formatted("us-east", "count: 3"));
-        assertThat(ask("policy", "preview", "digits", "v2", eu.toString(), east.toString())).isEqualTo(ExitCode.OK);
-        assertThat(out.toString()).contains("1 person with the role admin and 2 people with the role approver must");
-    }
-
-    @Test
     void a_bound_that_no_rate_can_pass_is_warned_of(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("eu-west.yaml"), """
                 apiVersion: althing.io/v1
@@ -315,8 +209,7 @@ class PolicyToolsTest {
     private void isAbsent(String absent, String other) {
         var active = new ActivePolicies(1, global(), List.of(region(other), region("us-east")));
         RegionPolicy its = region(absent);
-        us.answer("GET /v1/policy-sets/active", 200,
-                new String(new RecordJson().write(ActivePolicies.class, active), StandardCharsets.UTF_8));
+        isActive(active);
         us.answer("GET /v1/regions", 200,
                 """
                         {"items": [{"region": "us-east"}, {"region": "%s"}, {"region": "%s", "absent": true, "paused": true}]}"""
@@ -351,37 +244,5 @@ class PolicyToolsTest {
 
         assertThat(ask("policy", "diff", POLICIES.resolve("ap-south.yaml").toString())).isEqualTo(ExitCode.REFUSED);
         assertThat(err.toString()).contains("ap-south is absent", "built-in policy");
-    }
-
-    @Test
-    void a_preview_leaves_out_a_region_on_hold_unless_it_is_named() {
-        us.answer("GET /v1/regions", 200, """
-                {"items": [{"region": "us-east"}, {"region": "eu-west"}, {"region": "ap-south", "paused": true}]}""");
-
-        assertThat(ask("policy", "preview", "digits", "v2")).isEqualTo(ExitCode.OK);
-        assertThat(out.toString()).contains("eu-west").doesNotContain("ap-south");
-        assertThat(err.toString()).contains("ap-south is on hold");
-
-        assertThat(ask("policy", "preview", "digits", "v2", "--regions", "ap-south")).isEqualTo(ExitCode.OK);
-        assertThat(out.toString()).contains("ap-south");
-    }
-
-    @Test
-    void a_preview_does_not_promise_steps_where_one_closed_window_follows_another() throws IOException {
-        String closed = edited("us-east.yaml", "approvals: {count: 1}", """
-                approvals: {count: 1}
-                    windows:
-                      - {kind: deny, schedule: "0 0 * * *", duration: 12h}
-                      - {kind: deny, schedule: "0 12 * * *", duration: 12h}""");
-        assertThat(ask("policy", "preview", "digits", "v2", closed)).as(err.toString()).isEqualTo(ExitCode.OK);
-        assertThat(out.toString()).contains("us-east takes no steps now until further notice");
-    }
-
-    @Test
-    void a_preview_warns_that_the_version_is_quarantined() {
-        us.answer("GET /v1/models/digits/versions/v2", 200, "{\"quarantine\": \"wrong answers\"}");
-
-        assertThat(ask("policy", "preview", "digits", "v2")).isZero();
-        assertThat(err.toString()).contains("warning: v2 is quarantined (wrong answers)");
     }
 }

@@ -1,0 +1,44 @@
+package io.althing.cli;
+
+import io.althing.client.ApiClient;
+import io.althing.client.ApiRequest;
+import io.althing.client.UserError;
+import io.althing.registry.RegionPolicy;
+import io.althing.registry.Sha256;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The artifacts that policies name as {@code validation.dataset}. */
+final class RecordedRequests {
+    private static final int MISSING = 404;
+
+    private RecordedRequests() {}
+
+    /** A warning for each that every region says it lacks. Until a proposed policy names one, only the region that took it holds it. */
+    static List<String> missing(ApiClient client, List<RegionPolicy> files) {
+        Map<String, SortedSet<String>> named = new TreeMap<>();
+        files.stream().flatMap(file -> Stream.concat(Stream.of(file), file.forModels().stream()))
+                .forEach(policy -> policy.validation().map(RegionPolicy.Validation::dataset).map(Sha256::value)
+                        .ifPresent(digest -> named.computeIfAbsent(digest, first -> new TreeSet<>())
+                                .add(policy.region().value())));
+        return named.entrySet().stream()
+                .filter(dataset -> client.places().stream()
+                        .allMatch(place -> lacks(client.asking(List.of(place)), dataset.getKey())))
+                .map(dataset -> "no region holds the recorded requests sha256:" + dataset.getKey() + ", so "
+                        + String.join(", ", dataset.getValue())
+                        + " would refuse every version; store them: althing artifact put FILE")
+                .toList();
+    }
+
+    private static boolean lacks(ApiClient region, String digest) {
+        try {
+            return region.send(ApiRequest.head("/v1/artifacts/" + digest)).status() == MISSING;
+        } catch (UserError unreachable) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.client.Endpoints;
+import io.althing.codec.RecordJson;
+import io.althing.policy.PolicyFile;
+import io.althing.registry.GlobalPolicy;
+import io.althing.registry.RegionPolicy;
+import io.althing.registry.rules.ActivePolicies;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** A region that answers with the shipped policies as the active ones. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+abstract class PolicyCommandsSetUp {
+    static final Path POLICIES = Path.of("policies");
+
+    @TempDir
+    Path dir = Path.of("");
+    final FakeRegion us;
+    final StringWriter out = new StringWriter();
+    final StringWriter err = new StringWriter();
+
+    PolicyCommandsSetUp() throws IOException {
+        us = new FakeRegion("us-east");
+    }
+
+    @BeforeEach
+    void begin() throws IOException {
+        new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty())
+                .write(dir.resolve("endpoints.json"));
+        var active = new ActivePolicies(1, global(), List.of(region("ap-south"), region("eu-west"), region("us-east")));
+        isActive(active);
+        us.answer("GET /v1/models/digits/versions/v2", 200, "{}").answer("GET /v1/models/digits/tags", 200,
+                "{\"items\":[]}");
+        us.answer("GET /v1/regions", 200, """
+                {"items": [{"region": "us-east", "serving": [{"model": "digits", "stable": "v1"}]},
+                           {"region": "eu-west", "serving": [{"model": "digits", "stable": "v1"}]},
+                           {"region": "ap-south", "serving": []}]}""");
+    }
+
+    @AfterEach
+    void end() {
+        us.close();
+    }
+
+    static RegionPolicy region(String name) {
+        return ((PolicyFile.Result.ForRegion) PolicyFile.read(POLICIES.resolve(name + ".yaml"))).policy();
+    }
+
+    static GlobalPolicy global() {
+        return ((PolicyFile.Result.ForAll) PolicyFile.read(POLICIES.resolve("global.yaml"))).policy();
+    }
+
+    int run(String... args) {
+        CommandLine line = Althing.commandLine(List.of(), args).setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(err, true));
+        return line.execute(args);
+    }
+
+    int ask(String... args) {
+        String[] all = java.util.Arrays.copyOf(args, args.length + 2);
+        all[args.length] = "--target";
+        all[args.length + 1] = dir.resolve("endpoints.json").toString();
+        return run(all);
+    }
+
+    String edited(String name, String from, String to) throws IOException {
+        String text = Files.readString(POLICIES.resolve(name));
+        assertThat(text).contains(from);
+        return Files.writeString(dir.resolve(name), text.replace(from, to)).toString();
+    }
+
+    void isActive(ActivePolicies active) {
+        us.answer("GET /v1/policy-sets/active", 200,
+                new String(new RecordJson().write(ActivePolicies.class, active), StandardCharsets.UTF_8));
+    }
+}
