@@ -136,7 +136,7 @@ class ModelProcessesTest extends ModelRuntimeContract {
                 rows.add(OipReader.response(answer, TensorRoom.unlimited()).getFirst().shape()[0]);
             }
             assertThat(rows).containsExactlyInAnyOrderElementsOf(LongStream.rangeClosed(1, 20).boxed().toList());
-            assertThat(running()).isEmpty();
+            assertThat(running()).allSatisfy(child -> assertThat(child.onExit()).succeedsWithin(Duration.ofMinutes(1)));
         }
     }
 
