@@ -22,7 +22,9 @@ import java.util.stream.Stream;
 /** When a rollout could reach each region at the earliest: people act at once, validation takes no time, and nothing fails. */
 public final class RolloutPreview {
     private static final int FULL = 10_000;
-    private static final int MOST_WINDOWS = 1_000;
+    /** More than a month of windows of one minute, as a schedule with {@code *} for the minute makes them. */
+    private static final int MOST_WINDOWS = 50_000;
+    private static final Duration IN_SIGHT = Duration.ofDays(2 * 366);
 
     private final Situation now;
     private final Map<Region, Part> parts = new HashMap<>();
@@ -190,7 +192,7 @@ public final class RolloutPreview {
     /** The first time from then on at which the windows allow a step; {@link Instant#MAX} if none is in sight. */
     public static Instant opened(List<Window> windows, Instant from) {
         Instant at = from;
-        for (int i = 0; i < MOST_WINDOWS && !at.equals(Instant.MAX); i++) {
+        for (int i = 0; i < MOST_WINDOWS && !at.equals(Instant.MAX) && !at.minus(IN_SIGHT).isAfter(from); i++) {
             Optional<Windows.Closed> closed = Windows.closed(windows, at);
             if (closed.isEmpty()) {
                 return at;

@@ -100,6 +100,14 @@ class RolloutPreviewTest {
     }
 
     @Test
+    void a_weekend_that_is_denied_minute_by_minute_ends_on_monday() {
+        String weekend = ", gates: {windows: [{kind: deny, schedule: \"* * * * fri,sat,sun\", duration: 1m}]}";
+        int monday = 15 + (6 + 48) * 60;
+        assertThat(times(global(GlobalPolicy.Barrier.FREE), Set.of(EU), policy(EU, weekend)))
+                .isEqualTo(Map.of("eu-west", monday + "-" + (monday + 10)));
+    }
+
+    @Test
     void a_region_that_has_the_version_waits_for_no_window() {
         String never = ", gates: {windows: [{kind: allow, schedule: \"0 0 29 2 *\", duration: 1h}]}";
         assertThat(times(global(GlobalPolicy.Barrier.FREE), Set.of(EU), Set.of(AP), policy(AP, never), policy(EU, "")))
