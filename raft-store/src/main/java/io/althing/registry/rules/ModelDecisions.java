@@ -153,7 +153,7 @@ final class ModelDecisions {
 
     static Outcome forget(DecisionContext asked, Command.ForgetArtifacts command) {
         Optional<ModelVersion> found = Retention
-                .forgettable(asked.state(), command.region(), command.model(), asked.at().time()).stream()
+                .permitted(asked.state(), command.region(), command.model(), asked.at().time()).stream()
                 .filter(v -> v.version().equals(command.version()) && v.verifiedIn().contains(command.region()))
                 .findFirst();
         if (found.isEmpty()) {

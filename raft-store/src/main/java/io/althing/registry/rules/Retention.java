@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Which versions' files a region need not keep: by its policy, and only if no region serves them or may return to them. */
 public final class Retention {
@@ -28,8 +29,23 @@ public final class Retention {
 
     private Retention() {}
 
-    /** The model's versions whose files the region may delete at that time. */
+    /** The model's versions whose files the region deletes at that time. It spares those that a region served last before it ceased to serve the model. */
     public static List<ModelVersion> forgettable(RegistryState state, Region region, ModelName model, Instant now) {
+        List<VersionId> spared = state.all(Table.TARGETS, model + "/").stream()
+                .filter(target -> target.stable().isEmpty()).flatMap(target -> servedLast(state, target)).toList();
+        return permitted(state, region, model, now).stream().filter(version -> !spared.contains(version.version()))
+                .toList();
+    }
+
+    /** A stop retires all versions as ways back, but a person may roll one out again. */
+    private static Stream<VersionId> servedLast(RegistryState state, ServingTarget target) {
+        return state.all(Table.SERVED, Table.key(target.model(), target.region()) + "/").stream()
+                .sorted(Comparator.comparingLong(Served::lastIndex).reversed()).map(Served::version)
+                .filter(v -> WayBack.sound(state, target.model(), v)).limit(STEPS_BACK + 1);
+    }
+
+    /** Those that the registry lets the region forget, whichever build its nodes run. */
+    static List<ModelVersion> permitted(RegistryState state, Region region, ModelName model, Instant now) {
         long active = state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial).active();
         Optional<RegionPolicy.Retention> rule = ModelPolicies.of(state, active, region, model).retention();
         if (rule.isEmpty()) {
