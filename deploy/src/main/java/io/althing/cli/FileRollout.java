@@ -34,7 +34,6 @@ import java.util.stream.StreamSupport;
  * @param after the rollout that it follows, where the file asks for the same as once before; else empty
  */
 record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
-    private static final Set<String> UNDER_WAY = Set.of("awaiting-approval", "running", "paused", "monitoring");
     private static final int MISSING = 404;
 
     FileRollout(Path path, RequestedRollout asked, Blob file) {
@@ -76,19 +75,6 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
     /** The newest rollout of the version, whoever started it. */
     Optional<String> ofVersion(ApiClient client) {
         return rolloutsOfVersion(client).map(rollout -> Views.text(rollout, "id")).findFirst();
-    }
-
-    /** The version's rollouts that were stopped or have ended. */
-    Set<String> past(ApiClient client) {
-        return rolloutsOfVersion(client).filter(rollout -> !UNDER_WAY.contains(Views.text(rollout, "state")))
-                .map(rollout -> Views.text(rollout, "id")).collect(Collectors.toSet());
-    }
-
-    /** Another rollout of the version than these that was aborted, or rolled back in any region. */
-    Optional<String> failedBesides(ApiClient client, Set<String> past) {
-        return rolloutsOfVersion(client)
-                .filter(rollout -> !past.contains(Views.text(rollout, "id")) && RolloutWatch.failed(client, rollout))
-                .map(rollout -> Views.text(rollout, "id")).findFirst();
     }
 
     private Stream<JsonNode> rolloutsOfVersion(ApiClient client) {
@@ -143,7 +129,7 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
     }
 
     /** Those of the model, the newest first. */
-    private Stream<JsonNode> rollouts(ApiClient client) {
+    Stream<JsonNode> rollouts(ApiClient client) {
         String path = "/v1/rollouts?consistency=linearizable&model=" + asked.model();
         return StreamSupport.stream(Listing.newestFirst(client, path, "requestedAt").path("items").spliterator(),
                 false);
@@ -193,16 +179,18 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
                 .isPresent();
     }
 
-    private Map<String, Long> stopped(ApiClient client, Predicate<JsonNode> which) {
+    /** What each region is meant to serve of the model. */
+    Stream<JsonNode> targets(ApiClient client) {
         ApiResponse answer = client
                 .send(ApiRequest
                         .get("/v1/models/" + asked.model() + "/serving?consistency=linearizable&pageSize=1000"));
+        return answer.status() == MISSING ? Stream.empty() : answer.orThrow().json().path("items").valueStream();
+    }
+
+    private Map<String, Long> stopped(ApiClient client, Predicate<JsonNode> which) {
         Map<String, Long> stopped = new TreeMap<>();
-        if (answer.status() != MISSING) {
-            answer.orThrow().json().path("items").valueStream()
-                    .filter(target -> !target.hasNonNull("stable") && !target.hasNonNull("canary")).filter(which)
-                    .forEach(target -> stopped.put(Views.text(target, "region"), target.path("index").asLong()));
-        }
+        targets(client).filter(target -> !target.hasNonNull("stable") && !target.hasNonNull("canary")).filter(which)
+                .forEach(target -> stopped.put(Views.text(target, "region"), target.path("index").asLong()));
         stopped.keySet()
                 .removeIf(region -> !asked.regions().isEmpty() && !asked.regions().contains(new Region(region)));
         return stopped;

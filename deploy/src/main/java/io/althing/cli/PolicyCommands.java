@@ -157,7 +157,7 @@ final class PolicyCommands {
     @Command(description = "Stay and do what the files in a directory say: propose the global policy whenever its file changes, and start the rollout of each file of the kind Rollout, once. Acts as an administrator.")
     int watch(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "DIRECTORY") Path directory)
             throws InterruptedException {
-        var watch = new PolicyWatch(directory, cluster.following(cluster.client("admin")), line -> {
+        var watch = new PolicyWatch(directory, cluster.following(cluster.client("admin")), clock, line -> {
             if (cluster.json()) {
                 cluster.writeNext(JsonNodes.object().put("at", clock.instant().toString()).put("message", line));
             } else {

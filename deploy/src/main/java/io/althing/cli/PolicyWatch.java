@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +46,7 @@ final class PolicyWatch {
 
     private final Path directory;
     private final Supplier<ApiClient> cluster;
+    private final InstantSource clock;
     private final Consumer<String> say;
     private final Map<Path, Watched> files = new TreeMap<>();
     /** The newest of each, by its gist, whichever file asked: a file that is renamed or copied asks for nothing new. */
@@ -75,8 +77,7 @@ final class PolicyWatch {
     private static final class Wish {
         private final RequestedRollout asked;
         private News news;
-        /** While it waits: the rollouts of the same version that were over when the file asked. */
-        private Optional<Set<String>> past = Optional.empty();
+        private Optional<Meanwhile> waiting = Optional.empty();
 
         private Wish(RequestedRollout asked, News news) {
             this.asked = asked;
@@ -132,10 +133,11 @@ final class PolicyWatch {
      * @param cluster asked for a client at each look
      * @param say told what is done, and what goes wrong, a line each
      */
-    PolicyWatch(Path directory, Supplier<ApiClient> cluster, Consumer<String> say) {
+    PolicyWatch(Path directory, Supplier<ApiClient> cluster, InstantSource clock, Consumer<String> say) {
         this.directory = directory;
         this.cluster = cluster;
         this.client = cluster.get();
+        this.clock = clock;
         this.say = say;
     }
 
@@ -240,7 +242,7 @@ final class PolicyWatch {
         if (!its.waits) {
             its.wish.ifPresent(done -> {
                 done.news = News.NONE;
-                done.past = Optional.empty();
+                done.waiting = Optional.empty();
             });
         }
     }
@@ -265,6 +267,9 @@ final class PolicyWatch {
             case PolicyFile.Result.ForRollout rollout -> {
                 var wanted = new FileRollout(path, rollout.rollout(), rollout.file());
                 Wish wish = wish(its, rollout.rollout().gist());
+                Meanwhile meanwhile = wish.waiting.map(Meanwhile::again)
+                        .orElseGet(() -> new Meanwhile(clock.instant()));
+                wish.waiting = Optional.of(meanwhile).filter(waited -> wish.news != News.NONE);
                 Reason reason = Reason.of(wish.asked);
                 if (!overruled.containsKey(reason)) {
                     // overrules nothing if the cluster cannot be asked now, or if its age is unknown
@@ -275,11 +280,7 @@ final class PolicyWatch {
                         knownStops.put(reason, wanted.stopped(client));
                     }
                 }
-                wish.past = wish.past.or(() -> Optional.of(wanted.past(client)));
-                String done = wish.past.flatMap(past -> wanted.failedBesides(client, past))
-                        .map(id -> "starts nothing, since rollout " + id + " of " + wish.asked.version()
-                                + " was stopped while this file waited; to start another: " + wanted.command())
-                        .orElseGet(() -> start(wanted, wish.news));
+                String done = meanwhile.objection(client, wanted).orElseGet(() -> start(wanted, wish.news));
                 overruled.put(reason, Optional.empty());
                 yield done;
             }

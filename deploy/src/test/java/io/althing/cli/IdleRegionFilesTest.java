@@ -10,6 +10,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -71,7 +72,7 @@ class IdleRegionFilesTest {
 
     private PolicyWatch watch() {
         ApiClient client = ApiClient.of(endpoints, Optional.of("secret"));
-        return new PolicyWatch(dir, () -> client, told::append);
+        return new PolicyWatch(dir, () -> client, InstantSource.system(), told::append);
     }
 
     private static void look(PolicyWatch watch, int times) {

@@ -8,6 +8,7 @@ import io.althing.client.Endpoints;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +37,7 @@ class OneCommitTest {
         var endpoints = new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty());
         endpoints.write(dir.resolve("endpoints.json"));
         watch = new PolicyWatch(dir, new FollowedEndpoints(dir.resolve("endpoints.json"), Optional.empty(),
-                ApiClient.of(endpoints, Optional.of("secret"))), said::add);
+                ApiClient.of(endpoints, Optional.of("secret"))), InstantSource.system(), said::add);
         Files.copy(Path.of("policies", "global.yaml"), dir.resolve("global.yaml"));
         active("old");
     }

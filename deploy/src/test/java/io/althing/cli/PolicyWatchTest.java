@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,7 @@ class PolicyWatchTest {
     private PolicyWatch watch(Path directory) {
         var endpoints = new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty());
         ApiClient client = ApiClient.of(endpoints, Optional.of("secret"));
-        return new PolicyWatch(directory, () -> client, said::add);
+        return new PolicyWatch(directory, () -> client, InstantSource.system(), said::add);
     }
 
     private static void look(PolicyWatch watch, int times) {

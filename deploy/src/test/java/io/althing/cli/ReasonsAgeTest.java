@@ -7,6 +7,7 @@ import io.althing.client.Endpoints;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +52,7 @@ class ReasonsAgeTest {
         ApiClient client = ApiClient.of(
                 new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty()),
                 Optional.of("secret"));
-        watch = Optional.of(new PolicyWatch(dir, () -> client, told::add));
+        watch = Optional.of(new PolicyWatch(dir, () -> client, InstantSource.system(), told::add));
         assertThat(save("v2", "weekly retraining")).contains("started rollout");
         us.answer("POST /v1/rollouts", 201, "{\"id\":\"01JBBBBBBBBBBBBBBBBBBBBBBB\"}");
     }

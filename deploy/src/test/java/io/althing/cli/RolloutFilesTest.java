@@ -15,6 +15,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +66,7 @@ class RolloutFilesTest {
 
     private PolicyWatch watch() {
         ApiClient client = ApiClient.of(endpoints, Optional.of("secret"));
-        return new PolicyWatch(dir, () -> client, told::append);
+        return new PolicyWatch(dir, () -> client, InstantSource.system(), told::append);
     }
 
     private static void settle(PolicyWatch watch) {

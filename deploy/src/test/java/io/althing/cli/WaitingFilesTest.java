@@ -9,6 +9,8 @@ import io.althing.client.JsonNodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class WaitingFilesTest {
     private static final String ROLLOUTS = "GET /v1/rollouts?consistency=linearizable&model=digits";
+    private static final String SERVING = "GET /v1/models/digits/serving?consistency=linearizable&pageSize=1000";
     private static final String START = "POST /v1/rollouts";
 
     private final FakeRegion us = new FakeRegion("us-east").answer(START, 409, "{\"rule\":\"rollout-in-flight\"}");
@@ -34,7 +37,8 @@ class WaitingFilesTest {
         ApiClient client = ApiClient.of(
                 new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty()),
                 Optional.of("secret"));
-        watch = new PolicyWatch(dir, () -> client, said::add);
+        watch = new PolicyWatch(dir, () -> client, InstantSource.fixed(Instant.parse("2026-03-01T12:00:00Z")),
+                said::add);
         Files.copy(Path.of("policies", "eu-west.yaml"), dir.resolve("eu-west.yaml"));
         look();
         Files.writeString(dir.resolve("v2.yaml"), """
@@ -78,6 +82,49 @@ class WaitingFilesTest {
         rolloutsOfV2Are(then);
         look();
         rolloutsOfV2Are(last);
+        us.answer(START, 201, "{\"id\":\"NEW\"}");
+        look();
+
+        assertThat(said).last().asString().contains(outcome);
+    }
+
+    /** @param rollouts in eu-west, the oldest first: version, state and hour of the request. The file came at 12. */
+    private void euWestServes(String stable, String rollouts) {
+        ObjectNode all = JsonNodes.object();
+        for (String rollout : rollouts.split("; ", -1)) {
+            String[] its = rollout.split(" ", -1);
+            all.withArray("items").addObject().put("id", "R" + its[2]).put("version", its[0]).put("state", its[1])
+                    .put("requestedAt", "2026-03-01T" + its[2] + ":00:00Z").withArray("scope").add("eu-west");
+        }
+        us.answer(ROLLOUTS, 200, all.toString()).answer(SERVING, 200,
+                "{\"items\":[{\"region\":\"eu-west\",\"stable\":\"" + stable + "\"}]}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"v2, v1, v1 succeeded 09; v2 succeeded 10, R10 of v2 was rolled back in eu-west while",
+            "v2, v1, v1 succeeded 09; v2 succeeded 10; v1 aborted 13, R10 of v2 was rolled back in eu-west while",
+            "v1, v1, v1 succeeded 09; v2 succeeded 10, started rollout NEW",
+            "v2, v3, v1 succeeded 09; v2 succeeded 10; v3 succeeded 13, started rollout NEW"})
+    void it_does_not_undo_a_rollback_that_came_while_it_waited_after_a_rollout_had_succeeded(String first,
+            String then, String rollouts, String outcome) {
+        euWestServes(first, "v1 succeeded 09; v2 succeeded 10");
+        look();
+        euWestServes(then, rollouts);
+        us.answer(START, 201, "{\"id\":\"NEW\"}");
+        look();
+
+        assertThat(said).last().asString().contains(outcome);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"v1, v2 aborted 13, R13 of v2 was stopped", "v1, v2 aborted 11, R11 of v2 was stopped",
+            "v1, v1 succeeded 09; v2 succeeded 10, R10 of v2 was rolled back in eu-west",
+            "v3, v2 succeeded 13; v3 succeeded 14, another version has followed",
+            "v3, v2 aborted 09; v2 succeeded 10; v3 succeeded 11, started rollout NEW"})
+    void it_does_not_undo_what_people_did_while_the_token_was_refused(String stable, String rollouts, String outcome) {
+        us.answer(ROLLOUTS, 401, "{\"title\":\"Bad token\"}");
+        look();
+        euWestServes(stable, rollouts);
         us.answer(START, 201, "{\"id\":\"NEW\"}");
         look();
 
