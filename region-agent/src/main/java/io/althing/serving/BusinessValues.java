@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Reads {@code "values": {"revenue": 12.5, "converted": 1}}: business metrics by name. */
+/** Reads {@code "values": {"revenue": 12.5, "converted": 1}}: business metrics by name; {@code true} is 1 and {@code false} is 0. */
 final class BusinessValues {
     private static final int MOST = 32;
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_]{0,63}");
@@ -27,10 +27,11 @@ final class BusinessValues {
                         "'values' has '" + value.getKey()
                                 + "'; metrics have lower-case letters, digits and underscores");
             }
-            if (!value.getValue().isNumber() || !Double.isFinite(value.getValue().doubleValue())) {
+            JsonNode number = value.getValue();
+            if (!(number.isNumber() || number.isBoolean()) || !Double.isFinite(number.asDouble())) {
                 throw new IllegalArgumentException("'values." + value.getKey() + "' must be a number");
             }
-            read.put(value.getKey(), value.getValue().doubleValue());
+            read.put(value.getKey(), number.asDouble());
         }
         return read;
     }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * {@code POST /feedback} and {@code POST /v1/feedback} with {@code {"model": …, "requestId": … or "unit": …, "label"?: …, "values"?: {"revenue": 12.5}}}; answers 202 with the label's fate,
@@ -22,6 +23,10 @@ import java.util.function.Consumer;
 final class FeedbackPage {
     private static final String BATCH = "labels";
     private static final Set<String> FIELDS = Set.of("model", "requestId", "unit", "label", "values");
+    /** pandas makes a column of ids fractions if one is missing. Java writes those from ten million on with an exponent. */
+    private static final Pattern FRACTION = Pattern.compile("-?(\\d+\\.0|\\d\\.\\d+E\\d+)");
+    /** From here on a double may have lost digits. */
+    private static final double INEXACT = 0x1p53;
 
     private final FeedbackSink sink;
 
@@ -36,7 +41,7 @@ final class FeedbackPage {
             if (only.isMissingNode() || only.isArray() || only.has(BATCH)) {
                 Reply.json(request, 202, batch(values));
             } else {
-                String fate = word(sink.label(parse(only)));
+                String fate = word(label(parse(only)));
                 Reply.json(request, 202, OipWriter.object(out -> out.writeStringField("status", fate)));
             }
         } catch (IOException e) {
@@ -46,11 +51,31 @@ final class FeedbackPage {
         }
     }
 
+    /** An id such as {@code 1001.0} that names no request means {@code 1001}. */
+    private FeedbackSink.Fate label(FeedbackSink.Feedback sent) {
+        FeedbackSink.Fate fate = sink.label(sent);
+        if (fate != FeedbackSink.Fate.UNKNOWN) {
+            return fate;
+        }
+        Optional<FeedbackSink.Key> meant = switch (sent.key()) {
+            case FeedbackSink.Key.ByRequest key -> whole(key.requestId()).map(FeedbackSink.Key.ByRequest::new);
+            case FeedbackSink.Key.ByUnit key -> whole(key.unit()).map(FeedbackSink.Key.ByUnit::new);
+        };
+        return meant.map(key -> sink.label(new FeedbackSink.Feedback(sent.model(), key, sent.label(), sent.values())))
+                .orElse(fate);
+    }
+
+    private static Optional<String> whole(String id) {
+        return Optional.of(id).filter(FRACTION.asMatchPredicate()).map(Double::parseDouble)
+                .filter(number -> number == Math.rint(number) && Math.abs(number) < INEXACT)
+                .map(number -> Long.toString(number.longValue()));
+    }
+
     /** Reads it twice, so that no label counts if one is wrong. */
     private byte[] batch(JsonValues values) throws IOException {
         each(values, label -> {});
         Map<FeedbackSink.Fate, Integer> fates = new EnumMap<>(FeedbackSink.Fate.class);
-        each(values, label -> fates.merge(sink.label(label), 1, Integer::sum));
+        each(values, label -> fates.merge(label(label), 1, Integer::sum));
         return OipWriter.object(out -> {
             for (FeedbackSink.Fate fate : FeedbackSink.Fate.values()) {
                 out.writeNumberField(word(fate), fates.getOrDefault(fate, 0));
@@ -62,7 +87,7 @@ final class FeedbackPage {
         var place = new AtomicInteger();
         Consumer<JsonNode> entry = json -> take.accept(parse(json, place.getAndIncrement()));
         values.each(BATCH, value -> {
-            if (!value.has(BATCH) && !value.isArray()) {
+            if (!value.has(BATCH) && !value.isArray() && !value.isMissingNode()) {
                 entry.accept(value);
             } else if (value.has(BATCH) && (!value.get(BATCH).isArray() || value.size() > 1)) {
                 throw new IllegalArgumentException("a batch is {\"labels\": [...]} and nothing else");

@@ -12,6 +12,7 @@ import io.althing.serving.GatewaySettings;
 import io.althing.serving.OnnxRuntimeModels;
 import io.althing.telemetry.FeedbackJoin;
 import io.althing.telemetry.LabelCounts;
+import io.althing.telemetry.Measured;
 import io.althing.telemetry.Telemetry;
 import io.vertx.core.Vertx;
 import io.althing.web.SharedSecret;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Sends the bodies in {@code outside/labels} to a gateway that listens. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -130,6 +132,44 @@ class LabelsTest {
         now.set(2_000_000_000);
 
         assertThat(telemetry.drainOutsideRollouts(DIGITS).labels()).isEqualTo(new LabelCounts(2, 1, 1));
+    }
+
+    private String feedback(String observed, String body) throws Exception {
+        post("/v1/telemetry",
+                BodyPublishers.ofString(
+                        """
+                                {"model": "digits", "observations": [
+                                  {"requestId": "%1$s", "unit": "%1$s", "version": "v1", "arm": "stable", "millis": 1, "prediction": 7}]}
+                                """
+                                .formatted(observed)));
+        return post("/v1/feedback", BodyPublishers.ofString(body)).body();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1001, unit, 1001.0, joined", "12345678, requestId, 12345678.0, joined",
+            "1001, unit, '\"1001.0\"', joined", "1001.0, unit, 1001.0, joined", "1001, unit, 1001.5, unknown",
+            "9007199254740992, unit, 9007199254740993.0, unknown"})
+    void an_id_that_pandas_made_a_fraction_finds_its_request_unless_digits_are_lost(String id, String field,
+            String written, String fate) throws Exception {
+        assertThat(feedback(id, "{\"model\": \"digits\", \"label\": 7, \"%s\": %s}".formatted(field, written)))
+                .isEqualTo("{\"status\":\"" + fate + "\"}");
+    }
+
+    @Test
+    void a_business_metric_may_be_true_or_false() throws Exception {
+        feedback("ann", """
+                {"model": "digits", "unit": "ann", "values": {"bought": true, "refunded": false}}""");
+        now.set(2_000_000_000);
+
+        assertThat(telemetry.drainOutsideRollouts(DIGITS).outcomes().values()).containsExactly(
+                new Measured("bought", List.of(new Measured.ValueCount(1, 1))),
+                new Measured("refunded", List.of(new Measured.ValueCount(0, 1))));
+    }
+
+    @Test
+    void the_file_of_an_hour_without_labels_is_an_empty_batch() throws Exception {
+        assertThat(feedback("ann", "\n"))
+                .isEqualTo("{\"joined\":0,\"late\":0,\"duplicate\":0,\"unknown\":0,\"incomparable\":0}");
     }
 
     private static long count(List<String> each, String word) {
