@@ -233,8 +233,8 @@ public final class CanaryAnalysis {
     /** Why means say nothing about safety: too much of one lay below 0, and was counted as 0. */
     public Optional<String> cutAtZero() {
         return metrics.values().stream().filter(m -> m.settings().gating() && m.cut()).findFirst()
-                .map(m -> "values of " + m.settings().name() + " are below 0, and count as 0; add the same number to"
-                        + " each before it is sent, so that none is below 0");
+                .map(m -> "values of " + m.settings().name() + " are below 0, and count as 0; send gains and losses"
+                        + " as two metrics, or, only without a labelWindow, add the same number to each value");
     }
 
     /** Why quantiles say nothing about safety: one lies outside the range in which values are told apart. */

@@ -391,7 +391,7 @@ class RolloutAnalysisTest {
 
         for (RolloutAnalysis each : List.of(analysis, resumed)) {
             assertThat(each.state().finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
-            assertThat(each.state().words()).startsWith("values of profit are below 0, and count as 0");
+            assertThat(each.state().words()).startsWith("values of profit are below 0, and count as 0; send gains and");
         }
     }
 
