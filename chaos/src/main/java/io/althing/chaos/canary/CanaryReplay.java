@@ -83,6 +83,7 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
                     + " arms; leave the unit empty where it is unknown");
         }
         doubt.ifPresent(output::progress);
+        MissingRows.warnings(chosen, last).forEach(output::progress);
         if (rule.isEmpty()) {
             SmallLatencies.warnings(chosen, last).forEach(output::progress);
         }
