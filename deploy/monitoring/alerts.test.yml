@@ -75,6 +75,26 @@ tests:
             exp_annotations:
               summary: digits refuses 100% of its requests at a
               runbook: "deploy/monitoring/README.md#althingmodelrefusescallers"
+  - name: feedback that is all lost beside a canary, lost at one of two agents, and lost without a canary
+    interval: 15s
+    input_series:
+      - {series: 'althing_feedback_total{instance="a", model="digits", status="unknown"}', values: '0x8 500x52'}
+      - {series: 'althing_feedback_total{instance="a", model="digits", status="joined"}', values: '0x60'}
+      - {series: 'althing_gateway_requests_total{instance="a", model="digits", version="v2", arm="canary"}', values: '0+10x60'}
+      - {series: 'althing_feedback_total{instance="a", model="chat", status="unknown"}', values: '0+10x60'}
+      - {series: 'althing_feedback_total{instance="a", model="chat", status="joined"}', values: '0+10x60'}
+      - {series: 'althing_gateway_requests_total{instance="a", model="chat", version="v2", arm="canary"}', values: '0+10x60'}
+      - {series: 'althing_feedback_total{instance="a", model="idle", status="unknown"}', values: '0+10x60'}
+      - {series: 'althing_gateway_requests_total{instance="a", model="idle", version="v2", arm="canary"}', values: '7x60'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: AlthingFeedbackIsLost, exp_alerts: []}
+      - eval_time: 10m
+        alertname: AlthingFeedbackIsLost
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, model: digits}
+            exp_annotations:
+              summary: nearly all feedback on digits at a names no request or comes too late, while a canary runs
+              runbook: "deploy/monitoring/README.md#althingfeedbackislost"
   - name: models that are busy for all, not loaded, busy for a few, and loaded after three minutes
     interval: 15s
     input_series:

@@ -43,6 +43,16 @@ groups:
         annotations:
           summary: "{{ $labels.model }} refuses {{ $value | humanizePercentage }} of its requests at {{ $labels.instance }}"
           runbook: "deploy/monitoring/README.md#althingmodelrefusescallers"
+      - alert: AlthingFeedbackIsLost
+        expr: >-
+          sum by (job, instance, model) (increase(althing_feedback_total{status=~"unknown|late"}[15m]))
+          / (sum by (job, instance, model) (increase(althing_feedback_total[15m])) > 20) > 0.99
+          and on (job, instance, model) rate(althing_gateway_requests_total{arm="canary"}[5m]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "nearly all feedback on {{ $labels.model }} at {{ $labels.instance }} names no request or comes too late, while a canary runs"
+          runbook: "deploy/monitoring/README.md#althingfeedbackislost"
       # A model that was never loaded has no series of requests, hence the `or`.
       - alert: AlthingModelTurnsCallersAway
         expr: >-

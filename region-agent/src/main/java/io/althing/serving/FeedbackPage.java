@@ -5,7 +5,6 @@ import io.althing.registry.ModelName;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.util.EnumMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,9 +28,11 @@ final class FeedbackPage {
     private static final double INEXACT = 0x1p53;
 
     private final FeedbackSink sink;
+    private final TrafficObserver observer;
 
-    FeedbackPage(FeedbackSink sink) {
+    FeedbackPage(FeedbackSink sink, TrafficObserver observer) {
         this.sink = sink;
+        this.observer = observer;
     }
 
     void answer(HttpServerRequest request, byte[] body) {
@@ -41,7 +42,7 @@ final class FeedbackPage {
             if (only.isMissingNode() || only.isArray() || only.has(BATCH)) {
                 Reply.json(request, 202, batch(values));
             } else {
-                String fate = word(label(parse(only)));
+                String fate = label(parse(only)).word();
                 Reply.json(request, 202, OipWriter.object(out -> out.writeStringField("status", fate)));
             }
         } catch (IOException e) {
@@ -51,8 +52,14 @@ final class FeedbackPage {
         }
     }
 
-    /** An id such as {@code 1001.0} that names no request means {@code 1001}. */
     private FeedbackSink.Fate label(FeedbackSink.Feedback sent) {
+        FeedbackSink.Fate fate = join(sent);
+        observer.feedback(sent.model(), fate);
+        return fate;
+    }
+
+    /** An id such as {@code 1001.0} that names no request means {@code 1001}. */
+    private FeedbackSink.Fate join(FeedbackSink.Feedback sent) {
         FeedbackSink.Fate fate = sink.label(sent);
         if (fate != FeedbackSink.Fate.UNKNOWN) {
             return fate;
@@ -78,7 +85,7 @@ final class FeedbackPage {
         each(values, label -> fates.merge(label(label), 1, Integer::sum));
         return OipWriter.object(out -> {
             for (FeedbackSink.Fate fate : FeedbackSink.Fate.values()) {
-                out.writeNumberField(word(fate), fates.getOrDefault(fate, 0));
+                out.writeNumberField(fate.word(), fates.getOrDefault(fate, 0));
             }
         });
     }
@@ -93,10 +100,6 @@ final class FeedbackPage {
                 throw new IllegalArgumentException("a batch is {\"labels\": [...]} and nothing else");
             }
         }, entry);
-    }
-
-    private static String word(FeedbackSink.Fate fate) {
-        return fate.name().toLowerCase(Locale.ROOT);
     }
 
     private static FeedbackSink.Feedback parse(JsonNode json, int place) {

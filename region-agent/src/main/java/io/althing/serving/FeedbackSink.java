@@ -1,6 +1,7 @@
 package io.althing.serving;
 
 import io.althing.registry.ModelName;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -54,7 +55,12 @@ public interface FeedbackSink {
         /** No such request with a prediction is remembered; ignored. */
         UNKNOWN,
         /** The label cannot be the right answer to a prediction of this kind, say a name for a number; another may follow. */
-        INCOMPARABLE
+        INCOMPARABLE;
+
+        /** As answers and meters name it. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     /** Takes a label. */

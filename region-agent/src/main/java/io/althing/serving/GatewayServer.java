@@ -80,7 +80,7 @@ final class GatewayServer extends VerticleBase {
         this.shared = shared;
         this.listener = listener;
         this.pages = new ModelPages(shared.hosting, shared.routes, shared.gateway);
-        this.feedback = new FeedbackPage(shared.telemetry.feedback());
+        this.feedback = new FeedbackPage(shared.telemetry.feedback(), shared.parts.observer());
     }
 
     @Override

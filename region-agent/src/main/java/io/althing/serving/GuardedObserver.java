@@ -76,6 +76,11 @@ final class GuardedObserver implements TrafficObserver {
     }
 
     @Override
+    public void feedback(ModelName model, FeedbackSink.Fate fate) {
+        tell(name -> observer.feedback(name, fate), model);
+    }
+
+    @Override
     public void forget(ArmKey key) {
         tell(observer::forget, key);
     }

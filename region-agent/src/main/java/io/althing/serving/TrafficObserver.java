@@ -19,6 +19,9 @@ public interface TrafficObserver {
     /** A request got no answer, and is neither its caller's mistake nor a version's failure: the model was busy, away or not loaded. */
     default void turnedAway(ModelName model) {}
 
+    /** What the sender of a label or of business metrics was answered. The model is any that the sender named. */
+    default void feedback(ModelName model, FeedbackSink.Fate fate) {}
+
     /** Nobody tells of this arm any more. */
     default void forget(ArmKey key) {}
 
@@ -111,6 +114,12 @@ public interface TrafficObserver {
             public void turnedAway(ModelName model) {
                 first.turnedAway(model);
                 other.turnedAway(model);
+            }
+
+            @Override
+            public void feedback(ModelName model, FeedbackSink.Fate fate) {
+                first.feedback(model, fate);
+                other.feedback(model, fate);
             }
 
             @Override

@@ -9,6 +9,7 @@ import io.althing.serving.CanaryShare;
 import io.althing.serving.Answered;
 import io.althing.serving.ArmKey;
 import io.althing.serving.ActualWeights;
+import io.althing.serving.FeedbackSink.Fate;
 import io.althing.serving.TrafficObserver;
 import io.althing.serving.TrafficSplit.Cause;
 import io.micrometer.core.instrument.Counter;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +33,7 @@ import java.util.stream.Stream;
  * {@code althing_gateway_latency_seconds} by model, version and arm ({@code stable}, {@code canary}, {@code explicit}), and
  * {@code althing_gateway_answering_seconds}, the version's own part of it, with {@link Thinning} and without {@link QuickFailures};
  * {@code althing_gateway_overloaded_total} and {@code althing_gateway_turned_away_total} by model; {@code althing_gateway_mirrored_total} by model, and whether both versions answered the same; {@code althing_traffic_weight}, the share of each version between 0 and 1.
+ * {@code althing_feedback_total} counts labels and business metrics by model and by the status that their sender got.
  * Testers count as {@code explicit}, for they choose their version. Rollouts are not a tag, and of the versions that are no longer loaded only each model's last has
  * series, so that their number stays small.
  */
@@ -56,6 +59,8 @@ public final class TrafficMeters implements TrafficObserver {
 
     private final Map<ModelName, Thinning> thinnings = new ConcurrentHashMap<>();
     private final Map<ModelName, QuickFailures> failures = new ConcurrentHashMap<>();
+    /** Made with a model's first arm: Prometheus sees no increase in a series that begins above 0, and senders may name any model. */
+    private final Map<ModelName, Map<Fate, Counter>> feedback = new ConcurrentHashMap<>();
 
     private record ArmMeters(Counter requests, Counter errors, Counter refused, Timer latency, Timer answering) {
         void answered(Answered request, boolean compared) {
@@ -91,6 +96,7 @@ public final class TrafficMeters implements TrafficObserver {
     @Override
     public ArmObserver arm(ArmKey key) {
         counted.add(key);
+        feedback.computeIfAbsent(key.model(), this::feedbackCounters);
         ArmMeters own = meters(key, key.arm());
         Thinning thinning = thinnings.computeIfAbsent(key.model(), model -> new Thinning());
         QuickFailures quick = failures.computeIfAbsent(key.model(), model -> new QuickFailures());
@@ -181,6 +187,17 @@ public final class TrafficMeters implements TrafficObserver {
     @Override
     public void turnedAway(ModelName model) {
         meters.counter("althing.gateway.turned.away", "model", model.value()).increment();
+    }
+
+    private Map<Fate, Counter> feedbackCounters(ModelName model) {
+        return Stream.of(Fate.values()).collect(Collectors.toMap(fate -> fate,
+                fate -> Counter.builder("althing.feedback").tags("model", model.value(), "status", fate.word())
+                        .description("labels and business metrics, by the answer to their sender").register(meters)));
+    }
+
+    @Override
+    public void feedback(ModelName model, Fate fate) {
+        Optional.ofNullable(feedback.get(model)).map(counters -> counters.get(fate)).ifPresent(Counter::increment);
     }
 
     @Override

@@ -14,6 +14,9 @@ import io.althing.telemetry.FeedbackJoin;
 import io.althing.telemetry.LabelCounts;
 import io.althing.telemetry.Measured;
 import io.althing.telemetry.Telemetry;
+import io.althing.telemetry.TrafficMeters;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Vertx;
 import io.althing.web.SharedSecret;
 import java.io.IOException;
@@ -50,6 +53,7 @@ class LabelsTest {
     Path directory = Path.of("");
     private final AtomicLong now = new AtomicLong();
     private final Telemetry telemetry = new Telemetry(new FeedbackJoin.Settings(Duration.ofSeconds(1), 100), now::get);
+    private final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final Vertx vertx = Vertx.vertx();
     private final HttpClient http = HttpClient.newHttpClient();
     private Optional<Gateway> gateway = Optional.empty();
@@ -62,7 +66,8 @@ class LabelsTest {
                         new GatewaySettings.Operations(new GatewaySettings.Address("127.0.0.1", 0),
                                 SharedSecret.of(TOKEN))),
                 new GatewayParts(vertx, new OnnxRuntimeModels(),
-                        FileFenceStore.open(directory.resolve("fences.json")), telemetry, telemetry,
+                        FileFenceStore.open(directory.resolve("fences.json")), telemetry.and(new TrafficMeters(meters)),
+                        telemetry,
                         GatewayParts.Chance.system(), Optional.empty())));
         gateway.get().start();
         url = "http://127.0.0.1:" + gateway.get().operationsPort().orElseThrow();
@@ -153,6 +158,19 @@ class LabelsTest {
             String written, String fate) throws Exception {
         assertThat(feedback(id, "{\"model\": \"digits\", \"label\": 7, \"%s\": %s}".formatted(field, written)))
                 .isEqualTo("{\"status\":\"" + fate + "\"}");
+    }
+
+    @Test
+    void feedback_that_names_no_request_shows_in_the_meters_of_a_served_model() throws Exception {
+        feedback("1001", """
+                {"model": "digits", "unit": "user-1001", "values": {"refunded": 1}}
+                {"model": "digits", "requestId": "0001", "label": 7}
+                {"model": "digits", "unit": 1001.0, "label": 7}
+                {"model": "misspelt", "unit": "1001", "label": 7}""");
+
+        assertThat(meters.scrape()).contains("althing_feedback_total{model=\"digits\",status=\"unknown\"} 2.0",
+                "althing_feedback_total{model=\"digits\",status=\"joined\"} 1.0",
+                "althing_feedback_total{model=\"digits\",status=\"late\"} 0.0").doesNotContain("misspelt");
     }
 
     @Test
