@@ -16,11 +16,17 @@ final class LimitedBody implements BodySubscriber<byte[]> {
     private final AtomicReference<Flow.Subscription> source = new AtomicReference<>();
     private final AnswerRoom room;
     private final long announced;
+    private final boolean last;
+    private long received;
 
-    /** @param announced how long it will be; 0 if nobody says */
-    LimitedBody(AnswerRoom room, long announced) {
+    /**
+     * @param announced how long it will be; 0 if nobody says
+     * @param last whether its connection is to be closed, which needs an announced length
+     */
+    LimitedBody(AnswerRoom room, long announced, boolean last) {
         this.room = room;
         this.announced = announced;
+        this.last = last;
     }
 
     @Override
@@ -42,16 +48,27 @@ final class LimitedBody implements BodySubscriber<byte[]> {
     @Override
     public void onNext(List<ByteBuffer> parts) {
         try {
-            room.take(parts.stream().mapToLong(ByteBuffer::remaining).sum());
+            long length = parts.stream().mapToLong(ByteBuffer::remaining).sum();
+            room.take(length);
             whole.onNext(parts);
+            received += length;
+            if (last && announced > 0 && received == announced) {
+                // by the time that the client tells of the end, it has offered the connection to others
+                whole.onComplete();
+                cancel();
+            }
         } catch (IOException e) {
             giveUp(e);
         }
     }
 
     private void giveUp(IOException why) {
-        Optional.ofNullable(source.get()).ifPresent(Flow.Subscription::cancel);
+        cancel();
         whole.onError(why);
+    }
+
+    private void cancel() {
+        Optional.ofNullable(source.get()).ifPresent(Flow.Subscription::cancel);
     }
 
     @Override

@@ -39,6 +39,8 @@ public final class UpstreamRuntime implements ModelRuntime {
     private static final Logger LOG = LoggerFactory.getLogger(UpstreamRuntime.class);
     private static final String VERSION = "$version";
     private static final int TOO_LONG = 413;
+    /** After it uvicorn, which runs MLServer and KServe, may close the connection without having said so. */
+    private static final int FAILED = 500;
     /** A server that is there accepts sooner, also if one packet is lost. */
     private static final Duration CONNECTING = Duration.ofSeconds(2);
     /** Shorter than the time between two rounds of a rollback's questions. */
@@ -234,7 +236,8 @@ public final class UpstreamRuntime implements ModelRuntime {
         try {
             answer = http.sendAsync(request, head -> {
                 status.accept(head.statusCode());
-                return new LimitedBody(room, head.headers().firstValueAsLong("content-length").orElse(0));
+                return new LimitedBody(room, head.headers().firstValueAsLong("content-length").orElse(0),
+                        head.statusCode() == FAILED);
             });
         } catch (RejectedExecutionException e) {
             // this runtime was closed meanwhile, as when the server of a command ends

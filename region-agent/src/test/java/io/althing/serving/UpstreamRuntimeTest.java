@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.althing.registry.VersionId;
 import io.althing.serving.InferenceException.Fault;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpConnection;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -27,6 +28,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -332,6 +335,31 @@ class UpstreamRuntimeTest extends ModelRuntimeContract {
                     .isInstanceOf(InferenceException.class).hasMessageContaining("no whole answer within 300 ms")
                     .extracting(late -> ((InferenceException) late).fault())
                     .isEqualTo(InferenceException.Fault.LATE);
+        }
+    }
+
+    /** As uvicorn, which runs MLServer and KServe: it logs the exception after its answer, and then closes without having said so. */
+    @Test
+    void a_request_is_not_lost_with_the_connection_on_which_another_has_failed() throws Exception {
+        Set<HttpConnection> closing = ConcurrentHashMap.newKeySet();
+        int port = vertx.createHttpServer().requestHandler(request -> request.body().onSuccess(body -> {
+            if (closing.contains(request.connection())) {
+                request.connection().close();
+            } else if (body.length() == 0) {
+                closing.add(request.connection());
+                request.response().setStatusCode(500).end("ValueError: no rows");
+            } else {
+                request.response().end("answered");
+            }
+        })).listen(0, "127.0.0.1").await().actualPort();
+        URI at = URI.create("http://127.0.0.1:" + port);
+        Duration patience = Duration.ofSeconds(5);
+        try (var runtime = new UpstreamRuntime(at, patience)) {
+            assertThat(runtime.infer(at, OipMessage.json(new byte[0]), patience, AnswerRoom.alone()).body())
+                    .asString(StandardCharsets.UTF_8).isEqualTo("ValueError: no rows");
+
+            assertThat(runtime.infer(at, OipMessage.json(new byte[1]), patience, AnswerRoom.alone()).body())
+                    .asString(StandardCharsets.UTF_8).isEqualTo("answered");
         }
     }
 
