@@ -4,6 +4,8 @@ import io.althing.serving.InferenceException.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** A version whose server speaks the protocol itself: it gets requests as they came, and its answers are passed on. */
@@ -37,7 +39,7 @@ interface UpstreamRelay extends LoadedModel {
 
     /** Answers a question, which may take two messages. */
     default List<Tensor> inferThrough(InferRequest request, Sender sender) throws InferenceException {
-        List<Tensor> outputs = ask(request, sender).outputs();
+        List<Tensor> outputs = ask(named(request), sender).outputs();
         List<String> given = outputs.stream().map(Tensor::name).toList();
         List<String> due = OutputCheck.due(schema(), blame(), request.outputs(), given);
         List<Tensor> ordered = new ArrayList<>();
@@ -47,6 +49,12 @@ interface UpstreamRelay extends LoadedModel {
                             "the model leaves out output '" + name + "'")));
         }
         return ordered;
+    }
+
+    /** KServe fails where a model passes on an id that is not there. A new one each time, so that no cache answers for another version. */
+    private static InferRequest named(InferRequest request) {
+        return new InferRequest(request.id().or(() -> Optional.of("althing-" + UUID.randomUUID())), request.inputs(),
+                request.outputs());
     }
 
     /** MLServer reads JSON only. Triton takes neither {@code null} nor fractions of 16 bits there, but both as binary data. */

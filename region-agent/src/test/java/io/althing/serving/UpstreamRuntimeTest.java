@@ -363,6 +363,22 @@ class UpstreamRuntimeTest extends ModelRuntimeContract {
         }
     }
 
+    /** As KServe does with a model that passes the request's id on. */
+    @Test
+    void a_server_that_fails_without_an_id_answers_the_agents_own_questions() throws Exception {
+        int port = vertx.createHttpServer().requestHandler(request -> request.body().onSuccess(body -> request
+                .response().setStatusCode(body.toJsonObject().containsKey("id") ? 200 : 500)
+                .end("{\"outputs\":[{\"name\":\"y\",\"datatype\":\"INT64\",\"shape\":[1],\"data\":[2]}]}")))
+                .listen(0, "127.0.0.1").await().actualPort();
+        URI at = URI.create("http://127.0.0.1:" + port);
+        try (var runtime = new UpstreamRuntime(at, Duration.ofSeconds(5))) {
+            var model = new UpstreamModel(runtime, DIGITS, at, ModelSchema.UNKNOWN, Optional.empty());
+
+            assertThat(model.infer(InferRequest.of(), Duration.ofSeconds(5))).extracting(Tensor::name)
+                    .containsExactly("y");
+        }
+    }
+
     private static void begin(ServerSocket server) {
         try (Socket caller = server.accept()) {
             caller.getOutputStream()
