@@ -31,12 +31,13 @@ import java.util.stream.Stream;
  * @param modelMemory how many MiB of memory the process of a model's version may use; 4096 by default
  * @param prometheus where requests, errors and latencies are asked for, in place of the agent's own counts
  * @param name of this agent, where its region has several
+ * @param upstreamRequests how many requests {@code upstream} gets at a time for each version, 1 to 64; 64 by default
  */
 public record AgentConfig(String region, URI api, Path token, Path key, Path policy, Path data, Gateway gateway,
         Optional<Operations> operations,
         Optional<URI> upstream, Optional<URI> router,
         Optional<Prometheus> prometheus, Optional<Path> authorities, Optional<List<String>> command,
-        Optional<Integer> modelMemory, Optional<String> name) {
+        Optional<Integer> modelMemory, Optional<String> name, Optional<Integer> upstreamRequests) {
     /** @throws IllegalArgumentException if a name or an address is none, or a model could not live in its memory */
     public AgentConfig {
         var unused = new Region(region);
@@ -52,6 +53,7 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
         if (modelMemory.filter(mebibytes -> mebibytes < 256).isPresent()) {
             throw new IllegalArgumentException("modelMemory must be 256 (MiB) or more, not " + modelMemory.get());
         }
+        upstreamRequests.ifPresent(requests -> requireUpstreamRequests(requests, upstream));
     }
 
     /** Fields that were given and say how the agent serves models, which it does not where a router of the user's own splits the traffic. */
@@ -59,7 +61,15 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
         return router.isEmpty()
                 ? List.of()
                 : Stream.of(upstream.map(given -> "upstream"), command.map(given -> "command"),
+                        upstreamRequests.map(given -> "upstreamRequests"),
                         modelMemory.map(given -> "modelMemory")).flatMap(Optional::stream).toList();
+    }
+
+    /** How the gateway behaves, as far as no other file is needed for it. */
+    GatewaySettings gatewaySettings() {
+        GatewaySettings usual = GatewaySettings.standard(new Region(region), gateway.address());
+        return usual.with(GatewaySettings.Patience.of(gateway.timeout()))
+                .with(upstreamRequests.map(usual.limits()::withUpstreamRequests).orElse(usual.limits()));
     }
 
     /**
@@ -132,6 +142,16 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
         if (!Endpoints.isAddress(address)) {
             throw new IllegalArgumentException(
                     field + " is '" + address + "'; it must be an address that begins with http:// or https://");
+        }
+    }
+
+    private static void requireUpstreamRequests(int requests, Optional<URI> upstream) {
+        if (upstream.isEmpty()) {
+            throw new IllegalArgumentException("upstreamRequests has no effect without upstream; give both or neither");
+        }
+        if (requests < 1 || requests > GatewaySettings.Limits.AT_AN_UPSTREAM) {
+            throw new IllegalArgumentException(
+                    "upstreamRequests must be 1 to " + GatewaySettings.Limits.AT_AN_UPSTREAM + ", not " + requests);
         }
     }
 
@@ -219,6 +239,6 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
                 config.gateway.beside(here), config.operations.map(own -> own.beside(here)),
                 config.upstream, config.router, config.prometheus.map(own -> own.beside(here)),
                 config.authorities.map(here::resolveSibling),
-                config.command, config.modelMemory, config.name);
+                config.command, config.modelMemory, config.name, config.upstreamRequests);
     }
 }

@@ -157,8 +157,7 @@ public final class AgentMain implements AutoCloseable {
     }
 
     private static GatewaySettings gateway(AgentConfig config) throws ConfigException {
-        GatewaySettings settings = GatewaySettings.standard(new Region(config.region()), config.gateway().address())
-                .with(namers(config.gateway())).with(GatewaySettings.Patience.of(config.gateway().timeout()));
+        GatewaySettings settings = config.gatewaySettings().with(namers(config.gateway()));
         if (config.operations().isEmpty()) {
             return settings;
         }

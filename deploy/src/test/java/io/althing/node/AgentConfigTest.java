@@ -67,6 +67,18 @@ class AgentConfigTest {
     }
 
     @Test
+    void an_upstream_gets_64_requests_at_a_time_or_as_many_as_the_file_says() throws Exception {
+        String upstream = GOOD + "upstream: http://mlserver:8080\n";
+        assertThat(read(upstream).gatewaySettings().limits().upstreamRequests()).isEqualTo(64);
+        assertThat(read(upstream + "upstreamRequests: 1").gatewaySettings().limits().upstreamRequests()).isOne();
+        for (int wrong : List.of(0, 65)) {
+            assertThatThrownBy(() -> read(upstream + "upstreamRequests: " + wrong))
+                    .hasMessageContaining("upstreamRequests must be 1 to 64, not " + wrong);
+        }
+        assertThatThrownBy(() -> read(GOOD + "upstreamRequests: 1")).hasMessageContaining("without upstream");
+    }
+
+    @Test
     void of_prometheus_only_the_server_must_be_named() throws Exception {
         assertThat(prometheus("server: 'http://127.0.0.1:9090'"))
                 .isEqualTo(PrometheusSource.Settings.ofGateway(URI.create("http://127.0.0.1:9090")));

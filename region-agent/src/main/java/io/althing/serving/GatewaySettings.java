@@ -91,8 +91,23 @@ public record GatewaySettings(Region region, Address address, Patience patience,
      * @param threadsPerVersion threads that ask one version that runs on this machine
      * @param queuePerVersion requests that may wait for one version; more get 503, or stable's answer
      * @param bodyBytes the longest request body; longer ones get 413
+     * @param upstreamRequests requests that another server has at the same time for one version; only the wait of the others is known
      */
-    public record Limits(int eventLoops, int threadsPerVersion, int queuePerVersion, int bodyBytes) {}
+    public record Limits(int eventLoops, int threadsPerVersion, int queuePerVersion, int bodyBytes,
+            int upstreamRequests) {
+        /** The most, and the usual number: another server's processors are not this machine's. */
+        public static final int AT_AN_UPSTREAM = 64;
+
+        /** With {@link #AT_AN_UPSTREAM}. */
+        public Limits(int eventLoops, int threadsPerVersion, int queuePerVersion, int bodyBytes) {
+            this(eventLoops, threadsPerVersion, queuePerVersion, bodyBytes, AT_AN_UPSTREAM);
+        }
+
+        /** The same for a server that works on so many requests at a time. */
+        public Limits withUpstreamRequests(int other) {
+            return new Limits(eventLoops, threadsPerVersion, queuePerVersion, bodyBytes, other);
+        }
+    }
 
     /** What fits most: {@link Patience#USUAL}, as many threads as processors, 128 waiting, 16 MiB. */
     public static GatewaySettings standard(Region region, Address address) {
@@ -110,6 +125,11 @@ public record GatewaySettings(Region region, Address address, Patience patience,
     /** The same with another patience. */
     public GatewaySettings with(Patience other) {
         return new GatewaySettings(region, address, other, breaker, limits, operations, namers);
+    }
+
+    /** The same with other limits. */
+    public GatewaySettings with(Limits other) {
+        return new GatewaySettings(region, address, patience, breaker, other, operations, namers);
     }
 
     /** The same believing others on whom a request is for. */

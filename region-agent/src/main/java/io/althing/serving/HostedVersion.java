@@ -103,9 +103,6 @@ final class HostedVersion {
         record Failed(int status, String message) implements Outcome {}
     }
 
-    /** Requests that another server has at the same time; its processors are not this machine's. */
-    static final int AT_AN_UPSTREAM = 64;
-
     private final ModelName model;
     private final VersionId version;
     private final LoadedModel loaded;
@@ -138,7 +135,7 @@ final class HostedVersion {
         this.version = version;
         this.loaded = loaded;
         this.check = new OutputCheck(loaded.schema(), loaded.blame());
-        this.most = loaded instanceof UpstreamRelay ? AT_AN_UPSTREAM : limits.threadsPerVersion();
+        this.most = loaded instanceof UpstreamRelay ? limits.upstreamRequests() : limits.threadsPerVersion();
         this.threads = chance.workers().of(model + "-" + version, most, limits.queuePerVersion());
         this.nanoClock = chance.nanoClock();
         this.room = room;

@@ -60,18 +60,63 @@ class HostedVersionTest {
     void another_server_gets_more_requests_at_a_time_than_this_machine_has_processors() throws Exception {
         BlockingQueue<HostedVersion.Outcome> outcomes = new LinkedBlockingQueue<>();
         var hosted = new HostedVersion(new ModelName("digits"), new VersionId("v1"),
-                new Together(new CountDownLatch(HostedVersion.AT_AN_UPSTREAM)),
+                new Together(new CountDownLatch(GatewaySettings.Limits.AT_AN_UPSTREAM)),
                 Gateways.settings(Duration.ofSeconds(1)).limits());
 
-        for (int i = 0; i < HostedVersion.AT_AN_UPSTREAM; i++) {
+        for (int i = 0; i < GatewaySettings.Limits.AT_AN_UPSTREAM; i++) {
             assertThat(ask(hosted, outcomes::add)).isEqualTo(HostedVersion.Admission.TAKEN);
         }
 
-        for (int i = 0; i < HostedVersion.AT_AN_UPSTREAM; i++) {
+        for (int i = 0; i < GatewaySettings.Limits.AT_AN_UPSTREAM; i++) {
             assertThat(outcomes.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS))
                     .isInstanceOf(HostedVersion.Outcome.Answer.class);
         }
         assertThat(hosted.close(PATIENCE)).isTrue();
+    }
+
+    /** Has one worker, which needs a second for a request. */
+    private record OneWorker(AtomicLong clock, Semaphore goesOn) implements UpstreamRelay {
+        @Override
+        public ModelSchema schema() {
+            return ModelSchema.UNKNOWN;
+        }
+
+        @Override
+        public synchronized Answer relay(OipMessage request, Duration patience, AnswerRoom room) {
+            goesOn.acquireUninterruptibly();
+            clock.addAndGet(Duration.ofSeconds(1).toNanos());
+            return new Answer(request, List.of());
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    @Test
+    void the_wait_for_a_server_with_one_worker_is_known_if_it_gets_one_request_at_a_time() {
+        var server = new OneWorker(new AtomicLong(), new Semaphore(0));
+        var system = GatewayParts.Chance.system();
+        var hosted = new HostedVersion(new ModelName("digits"), new VersionId("v1"), server,
+                Gateways.settings(Duration.ofSeconds(1)).limits().withUpstreamRequests(1),
+                new GatewayParts.Chance(system.requestIds(), server.clock()::get, system.workers()),
+                BodyRoom.ofThisProcess());
+        BlockingQueue<Long> seconds = new LinkedBlockingQueue<>();
+
+        for (int i = 0; i < 4; i++) {
+            ask(hosted, new HostedVersion.Caller() {
+                @Override
+                public void waited(long nanos) {
+                    seconds.add(Duration.ofNanos(nanos).toSeconds());
+                }
+
+                @Override
+                public void outcome(HostedVersion.Outcome outcome) {}
+            });
+        }
+        server.goesOn().release(4);
+
+        assertThat(hosted.close(PATIENCE)).isTrue();
+        assertThat(seconds).containsExactly(0L, 1L, 2L, 3L);
     }
 
     /** Cannot be stopped, and gives up by a timer of whole milliseconds: one too early. */
