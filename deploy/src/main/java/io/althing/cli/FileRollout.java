@@ -16,6 +16,7 @@ import io.althing.registry.Blob;
 import io.althing.registry.Region;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,7 @@ import java.util.stream.StreamSupport;
  */
 record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
     private static final int MISSING = 404;
+    private static final String ROLLED_BACK = "model-rolled-back";
 
     FileRollout(Path path, RequestedRollout asked, Blob file) {
         this(path, asked, file, "");
@@ -133,6 +135,24 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
         String path = "/v1/rollouts?consistency=linearizable&model=" + asked.model();
         return StreamSupport.stream(Listing.newestFirst(client, path, "requestedAt").path("items").spliterator(),
                 false);
+    }
+
+    /** The regions in which a person has rolled the version back since then. Only the audit log tells of that once another rollout has followed. */
+    List<String> rolledBackSince(ApiClient client, Instant time) {
+        String first = "/v1/audit/entries?consistency=linearizable&event=" + ROLLED_BACK + "&model=" + asked.model()
+                + "&since=" + time;
+        List<String> regions = new ArrayList<>();
+        Optional<String> next = Optional.of(first);
+        while (next.isPresent()) {
+            ApiResponse answer = client.send(ApiRequest.get(next.get()));
+            JsonNode page = answer.status() == MISSING ? JsonNodes.object() : answer.orThrow().json();
+            page.path("items").valueStream().flatMap(item -> item.at("/entry/events").valueStream())
+                    .filter(event -> Views.text(event, "type").equals(ROLLED_BACK)
+                            && Views.text(event, "version").equals(asked.version().value()))
+                    .forEach(event -> event.path("regions").forEach(region -> regions.add(region.asText())));
+            next = Optional.ofNullable(page.get("nextPageToken")).map(token -> first + "&pageToken=" + token.asText());
+        }
+        return regions;
     }
 
     /** The command that starts the same whatever was before. */

@@ -21,7 +21,7 @@ final class Meanwhile {
     /** The setbacks that are older than the file. */
     private Optional<Set<Setback>> known = Optional.empty();
 
-    /** @param region that went back after the rollout had succeeded; empty if the rollout itself failed */
+    /** @param region that has gone back from the version; empty if the rollout itself failed */
     private record Setback(String rollout, boolean over, String region) {}
 
     Meanwhile(Instant came) {
@@ -39,7 +39,10 @@ final class Meanwhile {
         VersionId version = file.asked().version();
         List<JsonNode> all = file.rollouts(client).toList();
         List<JsonNode> its = all.stream().filter(rollout -> isOf(rollout, version.value())).toList();
-        List<Setback> setbacks = its.stream().flatMap(rollout -> setbacks(client, file, rollout, all)).toList();
+        List<Setback> setbacks = Stream.concat(its.stream().flatMap(rollout -> setbacks(client, file, rollout, all)),
+                its.stream().limit(1).flatMap(newest -> file.rolledBackSince(client, came).stream()
+                        .map(region -> new Setback(Views.text(newest, "id"), true, region))))
+                .toList();
         // if the cluster could not be asked when the file came, the newest rollout may have failed since
         boolean unsure = retried && known.isEmpty();
         Set<Setback> before = known.orElseGet(() -> setbacks.stream().filter(Setback::over)

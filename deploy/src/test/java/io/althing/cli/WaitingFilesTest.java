@@ -27,6 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WaitingFilesTest {
     private static final String ROLLOUTS = "GET /v1/rollouts?consistency=linearizable&model=digits";
     private static final String SERVING = "GET /v1/models/digits/serving?consistency=linearizable&pageSize=1000";
+    private static final String ROLLBACKS = "GET /v1/audit/entries?consistency=linearizable&event=model-rolled-back"
+            + "&model=digits&since=2026-03-01T12:00:00Z";
     private static final String START = "POST /v1/rollouts";
 
     private final FakeRegion us = new FakeRegion("us-east").answer(START, 409, "{\"rule\":\"rollout-in-flight\"}");
@@ -129,6 +131,43 @@ class WaitingFilesTest {
         look();
 
         assertThat(said).last().asString().contains(outcome);
+    }
+
+    /** The log has the rollback on its second page. */
+    private void somebodyRollsBackInEuWest(String version) {
+        us.answer(ROLLBACKS, 200, "{\"items\":[],\"nextPageToken\":\"7\"}").answer(ROLLBACKS + "&pageToken=7", 200,
+                """
+                        {"items": [{"entry": {"events": [{"type": "model-rolled-back", "version": "%s", "regions": ["eu-west"]}]}}]}
+                        """
+                        .formatted(version));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"v2, v1, v2 succeeded-partly 10, '', R10 of v2 was rolled back in eu-west",
+            "v2, v3, v2 succeeded 10, ; v3 succeeded 13, R10 of v2 was rolled back in eu-west",
+            "v2, v1, v2 succeeded 10; v1 awaiting-approval 11, '', R10 of v2 was rolled back in eu-west",
+            "v3, v2, v2 succeeded 10, ; v3 succeeded 13, started rollout NEW"})
+    void it_does_not_undo_a_rollback_of_which_rollouts_and_targets_tell_nothing(String takenBack, String stable,
+            String first, String later, String outcome) {
+        euWestServes("v2", first);
+        look();
+        somebodyRollsBackInEuWest(takenBack);
+        euWestServes(stable, first + later);
+        us.answer(START, 201, "{\"id\":\"NEW\"}");
+        look();
+
+        assertThat(said).last().asString().contains(outcome);
+    }
+
+    @Test
+    void a_rollback_from_before_it_came_does_not_count_when_the_clock_of_the_service_is_slow() {
+        euWestServes("v3", "v2 succeeded 10; v3 succeeded 11");
+        somebodyRollsBackInEuWest("v2");
+        look();
+        us.answer(START, 201, "{\"id\":\"NEW\"}");
+        look();
+
+        assertThat(said).last().asString().contains("started rollout NEW");
     }
 
     @ParameterizedTest
