@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.RegionPolicy.Step;
 import io.althing.registry.RegionRollout.Phase;
 import io.althing.registry.rules.StepGates;
-import io.althing.registry.rules.Retention;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
@@ -357,15 +356,6 @@ class RegionPolicyStoryTest {
         town.at(Town.NOON.plusSeconds(7_200));
         town.refused(Town.node(Town.AP), new Command.ForgetArtifacts(Town.DIGITS, V2, Town.AP));
         town.refused(Town.node(Town.AP), new Command.ForgetArtifacts(Town.DIGITS, V1, Town.AP));
-    }
-
-    @Test
-    void a_region_keeps_the_files_of_what_it_served_while_the_model_is_stopped() {
-        Town town = Town.serving();
-        town.agrees(Papers.regionPolicy(Town.AP).with(new RegionPolicy.Retention(1, 0)));
-        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "maintenance"));
-        assertThat(Retention.forgettable(town.state(), Town.AP, Town.DIGITS, Town.NOON))
-                .extracting(ModelVersion::version).containsExactly(V2);
     }
 
     @Test

@@ -29,10 +29,10 @@ public final class Retention {
 
     private Retention() {}
 
-    /** The model's versions whose files the region deletes at that time. It spares those that a region served last before it ceased to serve the model. */
+    /** The model's versions whose files the region deletes at that time. It spares those that any region served last, also before a stop. */
     public static List<ModelVersion> forgettable(RegistryState state, Region region, ModelName model, Instant now) {
         List<VersionId> spared = state.all(Table.TARGETS, model + "/").stream()
-                .filter(target -> target.stable().isEmpty()).flatMap(target -> servedLast(state, target)).toList();
+                .flatMap(target -> Stream.concat(servedLast(state, target), cutShort(state, target).stream())).toList();
         return permitted(state, region, model, now).stream().filter(version -> !spared.contains(version.version()))
                 .toList();
     }
@@ -42,6 +42,12 @@ public final class Retention {
         return state.all(Table.SERVED, Table.key(target.model(), target.region()) + "/").stream()
                 .sorted(Comparator.comparingLong(Served::lastIndex).reversed()).map(Served::version)
                 .filter(v -> WayBack.sound(state, target.model(), v)).limit(STEPS_BACK + 1);
+    }
+
+    /** A version that is stopped while it is monitored has had nearly all users, but never was the stable one. */
+    private static Optional<VersionId> cutShort(RegistryState state, ServingTarget target) {
+        return Rollbacks.latest(state, target.model()).map(Rollout::version)
+                .filter(v -> target.stable().isEmpty() && WayBack.sound(state, target.model(), v));
     }
 
     /** Those that the registry lets the region forget, whichever build its nodes run. */
