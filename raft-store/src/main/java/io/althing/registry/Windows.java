@@ -9,6 +9,8 @@ import java.util.OptionalLong;
 public final class Windows {
     /** Allowing windows that follow one another without a gap. */
     private static final int MOST = 1_000;
+    /** More than a week of windows of one minute. */
+    private static final int MOST_CHANGES = 11_000;
 
     private Windows() {}
 
@@ -68,10 +70,10 @@ public final class Windows {
         return end;
     }
 
-    /** When steps are forbidden next, seen from a time at which they are allowed; empty if not within a year. */
+    /** When steps are forbidden next, seen from a time at which they are allowed; empty if not within a year, or within 11,000 windows. */
     public static Optional<Instant> closes(List<Window> windows, Instant from) {
         Instant at = from;
-        for (int i = 0; i < MOST; i++) {
+        for (int i = 0; i < MOST_CHANGES; i++) {
             Instant last = at;
             OptionalLong change = windows.stream()
                     .mapToLong(w -> w.kind() == Window.Kind.DENY

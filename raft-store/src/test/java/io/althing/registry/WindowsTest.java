@@ -58,6 +58,13 @@ class WindowsTest {
         assertThat(Windows.closes(List.of(), ten)).isEmpty();
     }
 
+    @Test
+    void working_days_that_are_allowed_minute_by_minute_end_on_saturday() {
+        Window minutes = window(Window.Kind.ALLOW, "* * * * mon-fri", Duration.ofMinutes(1));
+        assertThat(Windows.closes(List.of(minutes), Instant.parse("2026-02-09T00:00:00Z")))
+                .contains(Instant.parse("2026-02-14T00:00:00Z"));
+    }
+
     /** Clocks in Dublin skip 1:00 to 2:00 in March and show it twice in October. */
     @ParameterizedTest
     @CsvSource({"30 1 * * *, 20, 2026-03-29T01:00:00Z, 2026-03-29T01:20:00Z",
