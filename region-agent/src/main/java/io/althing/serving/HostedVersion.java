@@ -8,9 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -29,8 +27,7 @@ import org.slf4j.LoggerFactory;
 final class HostedVersion {
     private static final Logger LOG = LoggerFactory.getLogger(HostedVersion.class);
     private static final int CLOSED = Integer.MIN_VALUE / 2;
-    /** A model that can be stopped has stopped by then. */
-    private static final Duration GRACE = Duration.ofSeconds(1);
+    private static final int LATE = 504;
     /** Timers count whole milliseconds. A version that gave up before its caller would be blamed for the time in the queue. */
     private static final Duration MARGIN = Duration.ofMillis(10);
 
@@ -43,7 +40,7 @@ final class HostedVersion {
         TAKEN,
         /** Too many are waiting. */
         FULL,
-        /** No earlier request ends, though their time is over, and no thread is left for another. */
+        /** No thread is left, and earlier requests do not end or only run out of time. */
         STUCK,
         /** Its process ended after it had run well, and starts again. */
         RESTARTING,
@@ -107,13 +104,12 @@ final class HostedVersion {
     private final VersionId version;
     private final LoadedModel loaded;
     private final OutputCheck check;
-    private final int most;
     private final ExecutorService threads;
     private final LongSupplier nanoClock;
     private final BodyRoom room;
     private final AtomicInteger inFlight = new AtomicInteger();
     private final CountDownLatch freed = new CountDownLatch(1);
-    private final Map<Thread, Run> running = new ConcurrentHashMap<>();
+    private final Runs runs;
 
     /** What is asked, for whom, and the room that its answer takes. */
     private record Question(OipMessage message, Duration patience, Caller caller, AnswerRoom room) {
@@ -121,9 +117,6 @@ final class HostedVersion {
             return relay.relay(message, patience, room);
         }
     }
-
-    /** When a request began, and when the version will have had its whole time: a request that has waited may outlast its caller. */
-    private record Run(long began, long end) {}
 
     HostedVersion(ModelName model, VersionId version, LoadedModel loaded, GatewaySettings.Limits limits) {
         this(model, version, loaded, limits, GatewayParts.Chance.system(), BodyRoom.ofThisProcess());
@@ -135,7 +128,8 @@ final class HostedVersion {
         this.version = version;
         this.loaded = loaded;
         this.check = new OutputCheck(loaded.schema(), loaded.blame());
-        this.most = loaded instanceof UpstreamRelay ? limits.upstreamRequests() : limits.threadsPerVersion();
+        int most = loaded instanceof UpstreamRelay ? limits.upstreamRequests() : limits.threadsPerVersion();
+        this.runs = new Runs(most);
         this.threads = chance.workers().of(model + "-" + version, most, limits.queuePerVersion());
         this.nanoClock = chance.nanoClock();
         this.room = room;
@@ -168,7 +162,7 @@ final class HostedVersion {
         if (loaded.restarting()) {
             return Admission.RESTARTING;
         }
-        if (stuck(now)) {
+        if (runs.stuck(now)) {
             return Admission.STUCK;
         }
         if (inFlight.incrementAndGet() <= 0) {
@@ -217,22 +211,13 @@ final class HostedVersion {
         }
     }
 
-    private boolean stuck(long now) {
-        int overdue = 0;
-        for (Run run : running.values()) {
-            overdue += now - run.end() > GRACE.toNanos() ? 1 : 0;
-        }
-        return overdue >= most;
-    }
-
     boolean restarting() {
         return loaded.restarting();
     }
 
     /** Whether a request that runs takes longer than that: then the model is slow, and not only asked too often. */
     boolean slowerThan(Duration usual) {
-        long now = nanoClock.getAsLong();
-        return running.values().stream().anyMatch(run -> now - run.began() > usual.toNanos());
+        return runs.slowerThan(usual, nanoClock.getAsLong());
     }
 
     /** The last one that ends after the version was stopped frees the model. */
@@ -268,14 +253,18 @@ final class HostedVersion {
         Duration left = Duration.ofNanos(end - now);
         if (left.isPositive() && caller.begins()) {
             var own = new AnswerRoom(room);
-            running.put(Thread.currentThread(), new Run(now, now + patience.toNanos()));
+            // another server goes on with a request that is given up, so the next one would wait inside it
+            boolean whole = loaded instanceof UpstreamRelay;
+            var question = new Question(message, (whole ? patience : left).plus(MARGIN), caller, own);
+            runs.begin(now, patience);
             try {
-                Outcome outcome = answered(() -> answer(new Question(message, left.plus(MARGIN), caller, own)));
+                Outcome outcome = answered(() -> answer(question));
+                runs.hung(whole && outcome instanceof Outcome.Failed failed && failed.status() == LATE);
                 if (nanoClock.getAsLong() - end < 0) {
                     caller.outcome(outcome);
                 }
             } finally {
-                running.remove(Thread.currentThread());
+                runs.end();
                 release(own, caller);
             }
         }
@@ -317,7 +306,7 @@ final class HostedVersion {
             return switch (e.fault()) {
                 case REQUEST -> new Outcome.Rejected(e.getMessage());
                 case MODEL -> new Outcome.Failed(500, e.getMessage());
-                case LATE -> new Outcome.Failed(504, e.getMessage());
+                case LATE -> new Outcome.Failed(LATE, e.getMessage());
                 case UPSTREAM -> new Outcome.Failed(502, e.getMessage());
                 case AWAY -> new Outcome.Away(e.getMessage());
                 case BUSY -> new Outcome.Busy(e.getMessage());

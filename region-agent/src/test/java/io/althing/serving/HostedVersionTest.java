@@ -74,32 +74,70 @@ class HostedVersionTest {
         assertThat(hosted.close(PATIENCE)).isTrue();
     }
 
-    /** Has one worker, which needs a second for a request. */
-    private record OneWorker(AtomicLong clock, Semaphore goesOn) implements UpstreamRelay {
+    /** Has one worker, which needs so long for a request and goes on with it whoever has given up. */
+    private record OneWorker(AtomicLong needs, AtomicLong clock, Semaphore begun, Semaphore goesOn,
+            AtomicLong abandoned) implements UpstreamRelay {
+        OneWorker(Duration needs) {
+            this(new AtomicLong(needs.toNanos()), new AtomicLong(), new Semaphore(0), new Semaphore(0),
+                    new AtomicLong());
+        }
+
         @Override
         public ModelSchema schema() {
             return ModelSchema.UNKNOWN;
         }
 
         @Override
-        public synchronized Answer relay(OipMessage request, Duration patience, AnswerRoom room) {
+        public synchronized Answer relay(OipMessage request, Duration patience, AnswerRoom room)
+                throws InferenceException {
+            begun.release();
             goesOn.acquireUninterruptibly();
-            clock.addAndGet(Duration.ofSeconds(1).toNanos());
+            clock.addAndGet(Math.min(patience.toNanos(), needs.get()));
+            if (patience.toNanos() < needs.get()) {
+                abandoned.incrementAndGet();
+                throw new InferenceException(InferenceException.Fault.LATE, "no answer in time");
+            }
             return new Answer(request, List.of());
         }
 
         @Override
         public void close() {}
+
+        HostedVersion hosted() {
+            var system = GatewayParts.Chance.system();
+            return new HostedVersion(new ModelName("digits"), new VersionId("v1"), this,
+                    Gateways.settings(Duration.ofSeconds(1)).limits().withUpstreamRequests(1),
+                    new GatewayParts.Chance(system.requestIds(), clock::get, system.workers()),
+                    BodyRoom.ofThisProcess());
+        }
+
+        /** Works on one request; what becomes of another that comes meanwhile, and whose caller does not stay. */
+        HostedVersion.Admission meanwhile(HostedVersion hosted) throws InterruptedException {
+            var first = new Leaver(true, new Semaphore(0));
+            var second = new Leaver(false, new Semaphore(0));
+            assertThat(ask(hosted, first)).isEqualTo(HostedVersion.Admission.TAKEN);
+            begun.acquire();
+            HostedVersion.Admission admission = ask(hosted, second);
+            goesOn.release();
+            (admission == HostedVersion.Admission.TAKEN ? second : first).gone().acquire();
+            return admission;
+        }
+    }
+
+    private record Leaver(boolean begins, Semaphore gone) implements HostedVersion.Caller {
+        @Override
+        public void outcome(HostedVersion.Outcome outcome) {}
+
+        @Override
+        public void finished() {
+            gone.release();
+        }
     }
 
     @Test
     void the_wait_for_a_server_with_one_worker_is_known_if_it_gets_one_request_at_a_time() {
-        var server = new OneWorker(new AtomicLong(), new Semaphore(0));
-        var system = GatewayParts.Chance.system();
-        var hosted = new HostedVersion(new ModelName("digits"), new VersionId("v1"), server,
-                Gateways.settings(Duration.ofSeconds(1)).limits().withUpstreamRequests(1),
-                new GatewayParts.Chance(system.requestIds(), server.clock()::get, system.workers()),
-                BodyRoom.ofThisProcess());
+        var server = new OneWorker(Duration.ofSeconds(1));
+        HostedVersion hosted = server.hosted();
         BlockingQueue<Long> seconds = new LinkedBlockingQueue<>();
 
         for (int i = 0; i < 4; i++) {
@@ -117,6 +155,36 @@ class HostedVersionTest {
 
         assertThat(hosted.close(PATIENCE)).isTrue();
         assertThat(seconds).containsExactly(0L, 1L, 2L, 3L);
+    }
+
+    @Test
+    void a_flood_leaves_no_requests_behind_in_a_server_with_one_worker() {
+        var server = new OneWorker(PATIENCE.multipliedBy(2).dividedBy(3));
+        HostedVersion hosted = server.hosted();
+        BlockingQueue<HostedVersion.Outcome> outcomes = new LinkedBlockingQueue<>();
+
+        for (int i = 0; i < 3; i++) {
+            ask(hosted, outcomes::add);
+        }
+        server.goesOn().release(3);
+
+        assertThat(hosted.close(PATIENCE)).isTrue();
+        assertThat(server.abandoned()).hasValue(0);
+        assertThat(outcomes).singleElement().isInstanceOf(HostedVersion.Outcome.Answer.class);
+    }
+
+    @Test
+    void nobody_waits_for_a_server_that_has_let_two_requests_in_a_row_hang_until_it_answers_one() throws Exception {
+        var server = new OneWorker(Duration.ofDays(1));
+        HostedVersion hosted = server.hosted();
+
+        assertThat(server.meanwhile(hosted)).isEqualTo(HostedVersion.Admission.TAKEN);
+        assertThat(server.meanwhile(hosted)).isEqualTo(HostedVersion.Admission.TAKEN);
+        assertThat(server.meanwhile(hosted)).isEqualTo(HostedVersion.Admission.STUCK);
+        server.needs().set(Duration.ofSeconds(1).toNanos());
+        assertThat(server.meanwhile(hosted)).isEqualTo(HostedVersion.Admission.STUCK);
+        assertThat(server.meanwhile(hosted)).isEqualTo(HostedVersion.Admission.TAKEN);
+        assertThat(hosted.close(PATIENCE)).isTrue();
     }
 
     /** Cannot be stopped, and gives up by a timer of whole milliseconds: one too early. */
