@@ -11,6 +11,10 @@ final class RestartedRelay extends RestartedModel<UpstreamRelay> implements Upst
 
     @Override
     public Answer relay(OipMessage request, Duration patience, AnswerRoom room) throws InferenceException {
+        if (restarting()) {
+            throw new InferenceException(InferenceException.Fault.AWAY,
+                    "the model's server has ended and starts again; try again");
+        }
         return model().relay(request, patience, room);
     }
 }

@@ -16,8 +16,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -70,6 +73,29 @@ class ModelCommandTest {
             assertThat(answer(model)).containsExactly(7.5f);
             servers().forEach(ProcessHandle::destroyForcibly);
             ModelProcessesTest.awaitAnswer(model, QUESTION);
+        }
+    }
+
+    @Test
+    void a_request_that_waited_while_its_server_died_meets_a_restart_and_is_no_failure() throws Exception {
+        URI nobody = URI.create("http://127.0.0.1:" + FreePorts.one());
+        var runtime = new UpstreamRuntime(nobody, Duration.ofSeconds(1));
+        var end = new CompletableFuture<String>();
+        var first = new AtomicBoolean(true);
+        var next = new CompletableFuture<RestartedModel.Life<UpstreamRelay>>();
+        var life = new RestartedModel.Life<UpstreamRelay>(
+                new UpstreamModel(runtime, PRICES, nobody, ModelSchema.UNKNOWN, Optional.empty()), end, end::complete);
+        try (var clock = Executors.newSingleThreadScheduledExecutor();
+                var model = new RestartedRelay(() -> first.getAndSet(false) ? life : next.join(), "prices v1", clock)) {
+            runtime.close();
+            end.complete("it ended with exit code 137");
+
+            assertThatThrownBy(
+                    () -> model.relay(OipMessage.json(new byte[0]), Duration.ofSeconds(1), AnswerRoom.alone()))
+                    .isInstanceOfSatisfying(InferenceException.class,
+                            e -> assertThat(e.fault()).isEqualTo(InferenceException.Fault.AWAY));
+        } finally {
+            next.complete(life);
         }
     }
 
