@@ -33,6 +33,8 @@ public final class ModelCommand implements ModelRuntime {
     private final ScheduledThreadPoolExecutor clock;
     private final StartedServers started;
     private final Set<Server> running = ConcurrentHashMap.newKeySet();
+    /** A server binds its port only seconds after its start; until then the system takes it for free. */
+    private final Set<Integer> given = ConcurrentHashMap.newKeySet();
 
     /**
      * A server that was started.
@@ -40,7 +42,7 @@ public final class ModelCommand implements ModelRuntime {
      * @param end completing it ends the server
      * @param gone completed when its processes have ended or were killed
      */
-    private record Server(CompletableFuture<String> end, CompletableFuture<Void> gone) {}
+    private record Server(int port, CompletableFuture<String> end, CompletableFuture<Void> gone) {}
 
     /**
      * @param command program and arguments; {@code $port}, {@code $model}, {@code $version}, {@code $directory} (of the version's files) and
@@ -84,23 +86,28 @@ public final class ModelCommand implements ModelRuntime {
     private RestartedModel.Life<UpstreamRelay> start(Hosting.Wanted wanted, Path directory) throws ModelLoadException {
         UpstreamRuntime server;
         Process process;
+        int port = 0;
         try {
-            String port = "" + freePort();
-            server = new UpstreamRuntime(URI.create(address.replace(PORT, port)), timeout);
-            process = new ProcessBuilder(words(wanted, directory, port)).redirectErrorStream(true)
+            port = freePort();
+            server = new UpstreamRuntime(URI.create(address.replace(PORT, "" + port)), timeout);
+            process = new ProcessBuilder(words(wanted, directory, "" + port)).redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.INHERIT).start();
         } catch (IOException e) {
+            given.remove(port);
             throw new ModelLoadException(wanted.model(), wanted.version(),
                     "the agent's 'command' does not start: " + e.getMessage(), e);
         }
         var end = new CompletableFuture<String>();
         started.note(process.toHandle());
-        var own = new Server(end, end.thenCompose(why -> {
+        var own = new Server(port, end, end.thenCompose(why -> {
             server.close();
             return started.end(process.toHandle());
         }));
         running.add(own);
-        var unusedRemoval = own.gone().thenRun(() -> running.remove(own));
+        var unusedRemoval = own.gone().thenRun(() -> {
+            running.remove(own);
+            given.remove(own.port());
+        });
         var unusedExit = process.onExit()
                 .thenAccept(ended -> end.complete("it ended with exit code " + ended.exitValue()));
         if (clock.isShutdown()) {
@@ -129,9 +136,10 @@ public final class ModelCommand implements ModelRuntime {
         }).toList();
     }
 
-    private static int freePort() throws IOException {
+    /** One that no other of its servers has been given. */
+    int freePort() throws IOException {
         try (var probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return probe.getLocalPort();
+            return given.add(probe.getLocalPort()) ? probe.getLocalPort() : freePort();
         }
     }
 

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -180,6 +181,18 @@ class ModelCommandTest {
             do {
                 assertThatThrownBy(() -> runtime.ready(nobody)).isInstanceOf(IOException.class);
             } while (!closing.isDone());
+        }
+    }
+
+    @Test
+    void servers_that_start_together_get_different_ports() throws Exception {
+        try (ModelCommand runtime = command(Server.class.getName())) {
+            List<Integer> ports = new ArrayList<>();
+            for (int i = 0; i < 1000; i++) {
+                ports.add(runtime.freePort());
+            }
+
+            assertThat(ports).doesNotHaveDuplicates();
         }
     }
 
