@@ -74,6 +74,14 @@ public record GatewaySettings(Region region, Address address, Patience patience,
             return new Patience(deadline, half.compareTo(second) < 0 ? half : second);
         }
 
+        /**
+         * After a longer wait, running out of time is not a version's failure. A candidate therefore begins no such request that stable has answered: with a
+         * queue that never empties, it would work on no others and never be judged.
+         */
+        Duration tellingWait() {
+            return deadline.dividedBy(2);
+        }
+
         /** @throws IllegalArgumentException if nothing is left for stable */
         public Patience {
             if (candidate.isNegative() || candidate.isZero() || candidate.compareTo(deadline) >= 0) {

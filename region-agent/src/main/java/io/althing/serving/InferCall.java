@@ -7,7 +7,6 @@ import io.althing.serving.HostedVersion.Admission;
 import io.althing.serving.HostedVersion.Outcome;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpServerResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -53,9 +52,8 @@ final class InferCall {
     }
 
     void start(byte[] received) {
-        HttpServerResponse response = request.response();
-        response.putHeader(Headers.REGION, shared.settings.region().value());
-        response.putHeader(Headers.REQUEST_ID, facts.requestId());
+        request.response().putHeader(Headers.REGION, shared.settings.region().value());
+        request.response().putHeader(Headers.REQUEST_ID, facts.requestId());
         if (facts.fault().isPresent()) {
             Reply.error(request, 400, facts.fault().get());
             return;
@@ -342,6 +340,7 @@ final class InferCall {
             report.ifPresent(own -> own.answeredFor(fallback.get(), version));
         } else {
             replied = Optional.of(version);
+            late.get().waitsAtMost(shared.settings.patience().tellingWait().toNanos());
             report.ifPresent(RequestReport::answeredMeanwhile);
         }
         fallback.ifPresent(why -> request.response().putHeader(Headers.FALLBACK, why.word()));

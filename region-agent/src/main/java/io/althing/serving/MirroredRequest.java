@@ -27,7 +27,7 @@ final class MirroredRequest {
     private @Nullable Answered copy;
     @SuppressWarnings("NullableOptional") // null until the stable version has answered
     private @Nullable Optional<String> stable;
-    private Optional<VersionId> servedBy = Optional.empty();
+    private volatile Optional<VersionId> servedBy = Optional.empty();
     private long allowed;
     /** The candidate's usual time is over, and stable has not answered either. */
     private boolean bothLate;
@@ -54,8 +54,8 @@ final class MirroredRequest {
         Admission admission = candidate.ask(context.nettyEventLoop(), message, patience, new HostedVersion.Caller() {
             @Override
             public boolean begins() {
-                begun = true;
-                return true;
+                begun = servedBy.isEmpty() || waited <= shared.settings.patience().tellingWait().toNanos();
+                return begun;
             }
 
             @Override

@@ -14,6 +14,7 @@ final class Turn implements HostedVersion.Caller {
     private final BodyLease lease;
     private final BiConsumer<Turn, Outcome> then;
     private volatile long waited;
+    private volatile long longestWait = Long.MAX_VALUE;
     private volatile boolean begun;
     private volatile boolean over;
     /** 0 is the id of somebody else's timer. */
@@ -64,10 +65,15 @@ final class Turn implements HostedVersion.Caller {
         return !begun || 2 * waited > nanos;
     }
 
+    /** It does not begin after a longer wait than so many nanoseconds. */
+    void waitsAtMost(long nanos) {
+        longestWait = nanos;
+    }
+
     @Override
     public boolean begins() {
-        begun = true;
-        return !over;
+        begun = waited <= longestWait;
+        return begun && !over;
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A gateway over fake models v1 and v2 of digits, a client, and a record of what the gateway reported. */
 final class GatewayBed implements AutoCloseable {
@@ -28,6 +29,7 @@ final class GatewayBed implements AutoCloseable {
     private final MemoryFences fences = new MemoryFences();
     private final List<Seen> seen = new CopyOnWriteArrayList<>();
     private final List<ModelName> turnedAway = new CopyOnWriteArrayList<>();
+    private final AtomicLong skipped = new AtomicLong();
     private final GatewaySettings settings;
     private final Gateway gateway;
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -44,8 +46,15 @@ final class GatewayBed implements AutoCloseable {
     }
 
     Gateway second(GatewaySettings other) {
+        var system = GatewayParts.Chance.system();
         return new Gateway(other, new GatewayParts(vertx, models, fences, observer(), FeedbackSink.none(),
-                GatewayParts.Chance.system(), Optional.of(() -> "# metrics\n")));
+                new GatewayParts.Chance(system.requestIds(), () -> System.nanoTime() + skipped.get(), system.workers()),
+                Optional.of(() -> "# metrics\n")));
+    }
+
+    /** Moves the gateway's clock on, but not its timers. */
+    void skip(Duration time) {
+        skipped.addAndGet(time.toNanos());
     }
 
     private TrafficObserver observer() {

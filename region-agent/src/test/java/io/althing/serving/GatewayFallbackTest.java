@@ -24,6 +24,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A candidate on all traffic that misbehaves in every way must not cost one request. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -169,6 +171,29 @@ class GatewayFallbackTest {
         assertThat(bed.seen().stream().map(GatewayBed.Seen::request).filter(seen -> !seen.failed()))
                 .hasSize((int) turnedAway)
                 .allMatch(seen -> !seen.counts() && seen.prediction().isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0, 3", "false, 3, 2", "true, 0, 3", "true, 3, 2"})
+    void a_candidate_begins_no_request_that_stable_has_answered_and_whose_failure_could_not_count_any_more(
+            boolean mirrored, int waitedSeconds, int begun) throws Exception {
+        bed.gateway().apply(new RouteTarget(TrafficRouterContract.DIGITS, 3, Optional.of(V1),
+                Optional.of(new CanaryShare(FIRST, V2, 10_000, "salt", mirrored))));
+        bed.models().asked.clear();
+        bed.models().mood(V2, FakeModels.Mood.HANGS);
+        for (int i = 0; i <= bed.settings().limits().threadsPerVersion(); i++) {
+            assertThat(GatewayBed.version(bed.infer())).isEqualTo("v1");
+        }
+        while (bed.models().asked.getOrDefault(V2, new AtomicInteger()).get() < 2) {
+            Thread.onSpinWait();
+        }
+
+        bed.skip(Duration.ofSeconds(waitedSeconds));
+        bed.models().free();
+        bed.gateway().apply(stable(4, V1));
+        assertThat(bed.gateway().uninstall(TrafficRouterContract.DIGITS, V2)).isTrue();
+
+        assertThat(bed.models().asked.get(V2)).hasValue(begun);
     }
 
     @Test
