@@ -153,8 +153,9 @@ final class InferCall {
             lease.release();
         }
         switch (admission) {
-            case TAKEN -> turn.after(candidate ? Math.min(left, candidatesTime().toNanos()) : left,
-                    () -> timedOut(turn));
+            case TAKEN ->
+                turn.after(candidate ? Math.min(left, shared.settings.patience().candidate().toNanos()) : left,
+                        () -> timedOut(turn));
             case STUCK -> stuck(candidate);
             case RESTARTING -> restarting(candidate);
             case FULL -> full(candidate, WAITING);
@@ -164,10 +165,6 @@ final class InferCall {
 
     private long left() {
         return Math.max(1, shared.settings.patience().deadline().toNanos() - elapsed());
-    }
-
-    private Duration candidatesTime() {
-        return shared.settings.patience().candidate();
     }
 
     /** The version was removed between the look at the route and the question: the route is another by now, unless the gateway stops. */
@@ -190,7 +187,7 @@ final class InferCall {
         if (!turn.question().candidate()) {
             turn.end();
             stableTimedOut(turn);
-        } else if (turn.begun() || turn.question().version().slowerThan(candidatesTime())) {
+        } else if (turn.begun() || turn.question().version().slowerThan(shared.settings.patience().candidate())) {
             late = Optional.of(turn);
             turn.endAfter(left(), () -> candidateTimedOut(turn));
             askStable(Fallback.TIMEOUT);
@@ -200,13 +197,11 @@ final class InferCall {
         }
     }
 
-    /** In a rollout, time that ran out in a queue says how many requests came. */
     private void stableTimedOut(Turn turn) {
         String message = "no answer within " + shared.settings.patience().deadline().toMillis()
                 + " ms, which is the gateway's timeoutSeconds";
-        if (turn.queued(elapsed()) && report.filter(RequestReport::compares).isPresent()) {
-            report.ifPresent(RequestReport::stableFailed);
-            settle(() -> withoutRoom(504, message));
+        if (turn.queued(elapsed())) {
+            failBlameless(504, message);
         } else {
             report.ifPresent(RequestReport::stableHung);
             fail(504, message);
@@ -221,11 +216,15 @@ final class InferCall {
         lateEnded(turn, Optional.empty());
     }
 
+    /** One caller's request can hold stable up, and would hide the candidate's failures. Where both hung, either may be the last to come back. */
     private void stuck(boolean candidate) {
-        if (candidate) {
-            askStable(Fallback.TIMEOUT);
+        if (!candidate) {
+            report.ifPresent(RequestReport::stableHung);
+            failBlameless(503, "the model is busy with a request that does not end; try again");
+        } else if (report.filter(RequestReport::stableHangs).isPresent()) {
+            full(true, WAITING);
         } else {
-            fail(503, "the model is busy with a request that does not end; try again");
+            askStable(Fallback.TIMEOUT);
         }
     }
 
@@ -263,18 +262,21 @@ final class InferCall {
      * request: only stable could tell whose mistake that was.
      */
     private void stableAway(int status, String message) {
-        boolean candidateFailed = fallback.isPresent() && !refused;
-        if (candidateFailed || report.filter(RequestReport::compares).isEmpty()) {
+        if (fallback.isPresent() && !refused) {
             fail(status, message);
         } else {
-            report.ifPresent(RequestReport::stableFailed);
-            settle(() -> turnAway(status, message));
+            failBlameless(status, message);
         }
     }
 
-    private void turnAway(int status, String message) {
-        report.ifPresent(RequestReport::turnedAway);
-        error(status, message);
+    /** Stable never got to the request, which in a rollout says nothing of the version. */
+    private void failBlameless(int status, String message) {
+        if (report.filter(RequestReport::compares).isEmpty()) {
+            fail(status, message);
+        } else {
+            report.ifPresent(RequestReport::stableFailed);
+            settle(() -> withoutRoom(status, message));
+        }
     }
 
     private void outcome(Turn turn, Outcome outcome) {
@@ -368,7 +370,7 @@ final class InferCall {
     private void fail(int status, String message) {
         report.ifPresent(RequestReport::stableFailed);
         long stable = elapsed() - asked.map(turn -> turn.question().after()).orElse(0L);
-        long waited = asked.map(turn -> turn.waitedHere()).orElse(0L);
+        long waited = asked.map(Turn::waitedHere).orElse(0L);
         settle(() -> {
             report.ifPresent(own -> own.waited(waited));
             report.ifPresent(own -> own.failed(fallback, stable));

@@ -88,8 +88,17 @@ final class MirroredRequest {
         }
         switch (admission) {
             case TAKEN -> waitUntil(shared.settings.patience().candidate().toNanos());
-            case STUCK -> failed();
+            case STUCK -> stuck();
             case FULL, CLOSED, RESTARTING -> arrived();
+        }
+    }
+
+    /** Where both versions hung, either may be the last to come back. */
+    private void stuck() {
+        if (route.side(Arm.CANARY).breaker().filter(Breaker::stableHangs).isPresent()) {
+            arrived();
+        } else {
+            failed();
         }
     }
 

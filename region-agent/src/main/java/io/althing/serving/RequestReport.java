@@ -80,8 +80,12 @@ final class RequestReport {
 
     /** After such a wait a request that hangs does not count. While some do, neither does one that is answered: stable would look better than it is. */
     private boolean couldNotHaveHung() {
-        return 2 * waited > shared.settings.patience().deadline().toNanos()
-                && placement.breaker().filter(Breaker::stableHangs).isPresent();
+        return 2 * waited > shared.settings.patience().deadline().toNanos() && stableHangs();
+    }
+
+    /** Whether stable has let a request hang a short while ago. */
+    boolean stableHangs() {
+        return placement.breaker().filter(Breaker::stableHangs).isPresent();
     }
 
     /** The candidate's own time until its outcome, in nanoseconds. */

@@ -10,6 +10,7 @@ import static io.althing.serving.TrafficRouterContract.stable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.canary.Arm;
+import io.althing.registry.VersionId;
 import io.althing.serving.FakeModels.Mood;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -43,7 +45,8 @@ class BlamelessCanaryTest {
         bed.start(directory);
         bed.gateway().apply(stable(1, V1));
         bed.gateway().apply(canary(2, FIRST, 10_000));
-        bed.gateway().place(DIGITS, List.of(new ArmOverride(TESTER, "yes", Arm.CANARY)));
+        bed.gateway().place(DIGITS,
+                List.of(new ArmOverride(TESTER, "yes", Arm.CANARY), new ArmOverride(TESTER, "no", Arm.STABLE)));
         bed.models().asked.clear();
     }
 
@@ -279,6 +282,47 @@ class BlamelessCanaryTest {
         assertThat(bed.seen()).noneMatch(seen -> seen.request().counts());
         bed.models().free();
         CompletableFuture.allOf(flood).get(20, TimeUnit.SECONDS);
+    }
+
+    /** All threads of the version have a tester's request that is long overdue. */
+    private void letHang(VersionId version) throws Exception {
+        bed.models().mood(version, Mood.HANGS);
+        int threads = bed.settings().limits().threadsPerVersion();
+        for (int i = 0; i < threads; i++) {
+            var unused = bed.inferAsync(TESTER, version.equals(V2) ? "yes" : "no");
+        }
+        for (VersionId each : List.of(version, V1)) {
+            await(() -> bed.models().asked.getOrDefault(each, new AtomicInteger()).get() >= threads);
+        }
+        bed.skip(bed.settings().patience().deadline().multipliedBy(2));
+    }
+
+    @Test
+    void users_whom_a_hanging_stable_turns_away_do_not_make_the_candidate_look_good() throws Exception {
+        bed.gateway().apply(canary(3, FIRST, 0));
+        letHang(V1);
+
+        assertThat(asked()).isEqualTo("503");
+
+        assertThat(bed.seen().getLast().request().counts()).isFalse();
+    }
+
+    @Test
+    void a_candidate_that_hangs_a_little_longer_than_stable_is_not_blamed_for_those_who_find_no_place()
+            throws Exception {
+        letHang(V2);
+        assertThat(asked()).as("it hangs alone").isEqualTo("v1 timeout");
+        bed.models().asked.clear();
+        letHang(V1);
+        assertThat(asked()).isEqualTo("503");
+
+        bed.models().free(V1);
+        String answer;
+        do {
+            answer = asked();
+        } while (answer.equals("503"));
+
+        assertThat(answer).isEqualTo("v1 overloaded");
     }
 
     private void assertTurnedAwayForNobody() throws Exception {

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A runtime without models: each version gives fixed probabilities, and can be told to misbehave. */
@@ -24,7 +24,8 @@ final class FakeModels implements ModelRuntime {
 
     private final Map<VersionId, Mood> moods = new ConcurrentHashMap<>();
     private final Map<VersionId, ModelSchema> schemas = new ConcurrentHashMap<>();
-    private final CountDownLatch freed = new CountDownLatch(1);
+    private final CompletableFuture<Void> freed = new CompletableFuture<>();
+    private final Map<VersionId, CompletableFuture<Void>> freedAlone = new ConcurrentHashMap<>();
     final AtomicInteger open = new AtomicInteger();
     final Map<VersionId, AtomicInteger> asked = new ConcurrentHashMap<>();
 
@@ -38,7 +39,16 @@ final class FakeModels implements ModelRuntime {
 
     /** Lets hanging requests go. */
     void free() {
-        freed.countDown();
+        freed.complete(null);
+    }
+
+    /** Lets those of one version go. */
+    void free(VersionId version) {
+        freed(version).complete(null);
+    }
+
+    private CompletableFuture<Void> freed(VersionId version) {
+        return freedAlone.computeIfAbsent(version, name -> freed.copy());
     }
 
     @Override
@@ -113,11 +123,7 @@ final class FakeModels implements ModelRuntime {
         }
 
         private void hang() {
-            try {
-                freed.await();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+            freed(version).join();
         }
 
         @Override

@@ -128,17 +128,20 @@ final class GatewayBed implements AutoCloseable {
     }
 
     HttpResponse<String> infer(String... headers) throws IOException, InterruptedException {
+        return http.send(inference(headers), HttpResponse.BodyHandlers.ofString());
+    }
+
+    private HttpRequest inference(String... headers) {
         HttpRequest.Builder request = HttpRequest.newBuilder(uri("/v2/models/digits/infer"))
                 .POST(HttpRequest.BodyPublishers.ofString(BODY));
         if (headers.length > 0) {
             request.headers(headers);
         }
-        return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        return request.build();
     }
 
-    CompletableFuture<HttpResponse<String>> inferAsync() {
-        return http.sendAsync(HttpRequest.newBuilder(uri("/v2/models/digits/infer"))
-                .POST(HttpRequest.BodyPublishers.ofString(BODY)).build(), HttpResponse.BodyHandlers.ofString());
+    CompletableFuture<HttpResponse<String>> inferAsync(String... headers) {
+        return http.sendAsync(inference(headers), HttpResponse.BodyHandlers.ofString());
     }
 
     static String header(HttpResponse<String> answer, String name) {
