@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +39,10 @@ final class IdentityProvider {
     private static final Duration KEYS_LAST = Duration.ofMinutes(5);
     private static final Duration KEYS_APART = Duration.ofSeconds(5);
     private static final JsonMapper JSON = JsonMapper.builder().build();
+    /** RFC 6750 section 3. Too short for a signed token, which some providers repeat there. */
+    private static final Pattern DESCRIPTION = Pattern.compile("error_description=\"([ -~&&[^\"\\\\]]{1,120})\"");
+    /** Keycloak, from 26.6.2 on, refuses for this reason only after it has found token, session, user and client good. */
+    private static final String LIGHTWEIGHT = "Lightweight access token not allowed for userinfo endpoint";
 
     private final URI issuer;
     private final HttpClient http;
@@ -63,6 +68,13 @@ final class IdentityProvider {
         ACCEPTED, REFUSED,
         /** Refused as made for another audience, which AD FS and Microsoft Graph say of every token for another program. */
         FOREIGN, NOTHING
+    }
+
+    /** Its word on a token, and the reason that it gives for a refusal. */
+    record Said(Word word, Optional<String> reason) {
+        Said(Word word) {
+            this(word, Optional.empty());
+        }
     }
 
     IdentityProvider(URI issuer, HttpClient http) {
@@ -206,18 +218,27 @@ final class IdentityProvider {
      *
      * @param answerable whether the provider answers for such tokens, so that the lack of an answer is logged
      */
-    CompletableFuture<Word> ask(URI userinfo, String token, boolean answerable) {
+    CompletableFuture<Said> ask(URI userinfo, String token, boolean answerable) {
         return send(() -> HttpRequest.newBuilder(userinfo).header("Authorization", "Bearer " + token))
                 .handle((answer, failure) -> {
                     if (failure != null) {
                         return unanswered(userinfo, answerable, reason(failure));
                     }
                     return switch (answer.statusCode()) {
-                        case 200 -> Word.ACCEPTED;
-                        case 401 -> namesAudience(answer) ? Word.FOREIGN : Word.REFUSED;
+                        case 200 -> new Said(Word.ACCEPTED);
+                        case 401 -> unauthorized(answer);
                         default -> unanswered(userinfo, answerable, "status " + answer.statusCode());
                     };
                 });
+    }
+
+    private static Said unauthorized(HttpResponse<String> refusal) {
+        Optional<String> reason = refusal.headers().allValues("WWW-Authenticate").stream()
+                .flatMap(challenge -> DESCRIPTION.matcher(challenge).results()).map(found -> found.group(1))
+                .findFirst();
+        return reason.equals(Optional.of(LIGHTWEIGHT))
+                ? new Said(Word.ACCEPTED)
+                : new Said(namesAudience(refusal) ? Word.FOREIGN : Word.REFUSED, reason);
     }
 
     private static boolean namesAudience(HttpResponse<String> refusal) {
@@ -225,12 +246,12 @@ final class IdentityProvider {
                 .contains("audience");
     }
 
-    private Word unanswered(URI userinfo, boolean answerable, String why) {
+    private Said unanswered(URI userinfo, boolean answerable, String why) {
         if (answerable && warnings.says("userinfo")) {
             LOG.warn("{} does not say whether tokens are still good ({}), so whoever is shut out there keeps access"
                     + " until their token expires; check that this node can reach that address", userinfo, why);
         }
-        return Word.NOTHING;
+        return new Said(Word.NOTHING);
     }
 
     /** The whole answer in time, or a failure: a client's own time-out ends with the answer's head. Never throws. */

@@ -81,24 +81,31 @@ public final class OpenId implements Authenticator {
      *
      * @param keys what the provider published then; the token is verified anew if one of them is withdrawn
      * @param heard completes when the last question about it is answered, or changes have waited long enough for that
+     * @param refusal what its holder is told once the provider has shut it out
      */
     private record Session(String token, Holder holder, List<JWK> keys, Instant used, Instant asked,
-            CompletableFuture<Void> heard, boolean revoked) {
+            CompletableFuture<Void> heard, Optional<String> refusal) {
+        boolean revoked() {
+            return refusal.isPresent();
+        }
+
         boolean verified(String shown) {
             return MessageDigest.isEqual(shown.getBytes(StandardCharsets.UTF_8),
                     token.getBytes(StandardCharsets.UTF_8));
         }
 
         Session usedAt(Instant now) {
-            return new Session(token, holder, keys, now, asked, heard, revoked);
+            return new Session(token, holder, keys, now, asked, heard, refusal);
         }
 
         Session askedAt(Instant now, CompletableFuture<Void> answer) {
-            return new Session(token, holder, keys, used, now, answer, revoked);
+            return new Session(token, holder, keys, used, now, answer, refusal);
         }
 
-        Session shutOut() {
-            return new Session("", holder, keys, used, asked, heard, true);
+        Session shutOut(Optional<String> reason) {
+            return new Session("", holder, keys, used, asked, heard,
+                    Optional.of("the identity provider does not accept this token any more"
+                            + reason.map(words -> " (it says: " + words + ")").orElse("") + "; sign in again"));
         }
 
         /** From then on the token is refused by its own claims. */
@@ -152,7 +159,7 @@ public final class OpenId implements Authenticator {
 
     private static Judgement judge(Session session, Instant now) {
         if (session.revoked()) {
-            return new Judgement.Refused("the identity provider does not accept this token any more; sign in again");
+            return new Judgement.Refused(session.refusal().orElseThrow());
         }
         return now.isBefore(session.end())
                 ? new Judgement.Known(session.holder().actor())
@@ -170,7 +177,7 @@ public final class OpenId implements Authenticator {
             if (sessions.size() < MOST) {
                 sessions.putIfAbsent(digest,
                         new Session(token, holder, known.keys().getKeys(), now, Instant.MIN,
-                                CompletableFuture.completedFuture(null), false));
+                                CompletableFuture.completedFuture(null), Optional.empty()));
             }
             return new Judgement.Known(holder.actor());
         } catch (BadJOSEException e) {
@@ -239,12 +246,13 @@ public final class OpenId implements Authenticator {
         questions.incrementAndGet();
         var heard = new CompletableFuture<Void>().completeOnTimeout(null, CONFIRMING_SECONDS, TimeUnit.SECONDS);
         sessions.computeIfPresent(digest, (key, present) -> present.askedAt(now, heard));
-        var unused = provider.ask(userinfo, session.token(), isAnswerable(session.holder())).thenAccept(word -> {
+        var unused = provider.ask(userinfo, session.token(), isAnswerable(session.holder())).thenAccept(said -> {
+            Word word = said.word();
             if (word == Word.ACCEPTED && taken.size() < MOST_SORTS) {
                 taken.add(session.holder().sort());
             } else if ((word == Word.REFUSED && isAnswerable(session.holder()))
                     || (word == Word.FOREIGN && taken.contains(session.holder().sort()))) {
-                sessions.computeIfPresent(digest, (key, present) -> present.shutOut());
+                sessions.computeIfPresent(digest, (key, present) -> present.shutOut(said.reason()));
             }
         }).whenComplete((done, failure) -> {
             questions.decrementAndGet();
