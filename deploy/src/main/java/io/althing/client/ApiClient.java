@@ -14,13 +14,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
-import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -238,15 +236,11 @@ public final class ApiClient {
 
     private static String why(Place place, IOException failure) {
         return "\n" + place.label() + switch (failure) {
-            case ConnectException nobody -> isUnresolved(nobody) ? "the host's name is not known" : "nobody listens";
+            case ConnectException nobody ->
+                Unreached.byName(nobody) ? "the host's name is not known" : "nobody listens";
             case HttpTimeoutException late -> "no answer in time";
-            default -> failure.getMessage();
+            default -> Unreached.byTrust(failure).orElse(failure.getMessage());
         };
-    }
-
-    private static boolean isUnresolved(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .anyMatch(UnresolvedAddressException.class::isInstance);
     }
 
     /**

@@ -5,12 +5,12 @@ import io.althing.cli.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ExitCode;
 import io.althing.client.Trouble;
+import io.althing.client.Unreached;
 import io.althing.client.UserError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;
-import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -86,12 +86,11 @@ final class Failing {
             case AccessDeniedException file -> file.getFile() + ": permission denied";
             case FileAlreadyExistsException file -> file.getFile() + " is there already, and is no directory";
             case FileSystemException file -> String.valueOf(file.getMessage());
-            case ConnectException refused -> refused.getCause() != null
-                    && refused.getCause().getCause() instanceof UnresolvedAddressException
-                            ? "there is no such host"
-                            : "nothing listens there";
+            case ConnectException refused ->
+                Unreached.byName(refused) ? "there is no such host" : "nothing listens there";
             case HttpTimeoutException late -> "no answer in time";
-            default -> e.getMessage() == null || e.getMessage().isBlank() ? e.toString() : e.getMessage();
+            default -> Unreached.byTrust(e)
+                    .orElse(e.getMessage() == null || e.getMessage().isBlank() ? e.toString() : e.getMessage());
         };
     }
 }

@@ -1,0 +1,29 @@
+package io.althing.client;
+
+import java.nio.channels.UnresolvedAddressException;
+import java.security.cert.CertPathBuilderException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Causes of a failed connection that Java's client hides behind others. */
+public final class Unreached {
+    private Unreached() {}
+
+    /** Whether the host's name is not known. */
+    public static boolean byName(Throwable failure) {
+        return causes(failure).anyMatch(UnresolvedAddressException.class::isInstance);
+    }
+
+    /** Cause and remedy, if the server's certificate is by an authority that is not trusted. */
+    public static Optional<String> byTrust(Throwable failure) {
+        return causes(failure).filter(CertPathBuilderException.class::isInstance).findAny()
+                .map(cause -> "its certificate is by an authority that is not trusted here. For a node, use the"
+                        + " cluster's current endpoints.json and ca/authorities.pem (--target); for another server,"
+                        + " add its authority to Java's trust store (deploy/INSTALL.md, \"People\")");
+    }
+
+    private static Stream<Throwable> causes(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
+    }
+}
