@@ -2,6 +2,7 @@ package io.althing.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.history.Happened;
+import io.althing.registry.Alias;
 import io.althing.registry.Clock;
 import io.althing.registry.Leftover;
 import io.althing.registry.Model;
@@ -94,6 +95,7 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
         state.all(Table.TARGETS, "").stream()
                 .filter(t -> state.get(Table.REGIONS, t.region().value()).filter(r -> !r.absent()).isPresent())
                 .forEach(target -> need(state, target, past).ifPresent(needs::add));
+        state.all(Table.ALIASES, "").forEach(alias -> need(state, alias).ifPresent(needs::add));
         state.all(Table.REGIONS, "").forEach(region -> Regions.advice(state, region)
                 .ifPresent(advice -> needs.add(new Need(advice, "/console/cluster"))));
         state.all(Table.AGENTS, "")
@@ -190,6 +192,15 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
             case RUNNING, MONITORING, SUCCEEDED, SUCCEEDED_PARTLY, ROLLING_BACK, ROLLED_BACK, RECOVERED, ABORTED ->
                 Optional.empty();
         };
+    }
+
+    /** Whoever sets an alias after the quarantine means it. */
+    private static Optional<Need> need(RegistryState state, Alias alias) {
+        return state.get(Table.VERSIONS, Table.key(alias.model(), alias.version()))
+                .filter(version -> version.quarantine().isPresent() && alias.revision() < version.revision())
+                .map(version -> new Need("the alias " + alias.name() + " still points to " + alias.model() + " "
+                        + alias.version() + ", which is quarantined. To move or keep it: althing alias set "
+                        + alias.model() + " " + alias.name() + " VERSION", "/console/models/" + alias.model()));
     }
 
     /** The rollout that escalated because this one began while its rollback was watched; only its reason links the two. */

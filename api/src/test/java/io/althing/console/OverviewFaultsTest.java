@@ -2,8 +2,10 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.AliasName;
 import io.althing.registry.Command;
 import io.althing.registry.Region;
+import io.althing.registry.Table;
 import io.althing.registry.Town;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +13,7 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-/** What the overview says of a region that is to serve nothing, and could not serve its version before. */
+/** What the overview says is left to do after a fault, a stop or a rollback. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class OverviewFaultsTest {
     private final Town town = Town.serving();
@@ -82,6 +84,21 @@ class OverviewFaultsTest {
         town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "harm"));
         town.confirmAll();
 
+        assertThat(needs()).isEmpty();
+    }
+
+    @Test
+    void an_alias_of_a_version_that_was_rolled_back_needs_a_person_until_somebody_sets_it() {
+        var production = new Command.MoveAlias(Town.DIGITS, new AliasName("production"), Town.V2);
+        town.live(Town.V2);
+        town.doesAt(Town.OPERATOR, 0, production);
+        assertThat(needs()).isEmpty();
+
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        town.confirmAll();
+        assertThat(needs()).singleElement().asString().contains("the alias production still points to digits v2");
+
+        town.doesAt(Town.OPERATOR, town.state().all(Table.ALIASES, "").getFirst().revision(), production);
         assertThat(needs()).isEmpty();
     }
 

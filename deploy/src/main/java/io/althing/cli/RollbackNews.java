@@ -47,6 +47,7 @@ final class RollbackNews {
     /** Waits a little for the regions' word, names those that do not give it, and tells what the others serve. */
     void printLate(JsonNode back, PrintWriter out) throws InterruptedException {
         printLate((model + " " + back.path("version").asText()).strip(), among(back.path("regions")), out);
+        printAliases(back.path("version"), out);
     }
 
     /** The same after an abort, also for regions outside the rollout that have yet to leave its version. */
@@ -54,6 +55,17 @@ final class RollbackNews {
         JsonNode version = rollout.path("version");
         printLate(model + " " + version.asText(), among(rollout.path("scope")).or(target -> leaves(target, version)),
                 out);
+        printAliases(version, out);
+    }
+
+    /** Gateways follow no alias, but a program that loads by one goes on getting the version. */
+    private void printAliases(JsonNode version, PrintWriter out) {
+        read("/v1/models/" + model + "/aliases?pageSize=1000&consistency=local").filter(ApiResponse::ok).stream()
+                .flatMap(answer -> answer.json().path("items").valueStream())
+                .filter(alias -> alias.path("version").equals(version)).map(alias -> Views.text(alias, "name"))
+                .forEach(name -> out.println("the alias " + name + " still points to " + version.asText()
+                        + ". If programs load by it: althing alias set " + model + " " + name + " VERSION"));
+        out.flush();
     }
 
     private static Predicate<JsonNode> among(JsonNode regions) {

@@ -9,6 +9,7 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -42,8 +43,13 @@ class RolloutAbortTest {
     private String said(String command, String target) {
         // the refusal of the second read ends the wait early
         us.answer(SERVING, 401, "{}").answerOnce(SERVING, 200, "{\"items\": [" + target + "]}");
+        return run("rollout", command, ID);
+    }
+
+    private String run(String... command) {
         var said = new StringWriter();
-        String[] words = {"rollout", command, ID, "--token=secret", "--target=" + endpoints};
+        String[] words = Stream.concat(Stream.of(command), Stream.of("--token=secret", "--target=" + endpoints))
+                .toArray(String[]::new);
         assertThat(Althing.commandLine(List.of(), words).setOut(new PrintWriter(said)).execute(words)).isZero();
         return said.toString();
     }
@@ -60,6 +66,17 @@ class RolloutAbortTest {
         assertThat(said("abort", """
                 {"region": "ap-south", "stable": "v1", "confirmed": false, "actual": {"stable": "v3"}}"""))
                 .doesNotContain("ap-south");
+    }
+
+    @Test
+    void an_abort_and_a_rollback_name_the_aliases_that_still_point_to_the_version() {
+        us.answer("GET /v1/models/m/aliases?pageSize=1000&consistency=local", 200, """
+                {"items": [{"name": "production", "version": "v2"}, {"name": "fallback", "version": "v1"}]}""")
+                .answer("POST /v1/models/m/rollback", 200, "{\"version\": \"v2\", \"regions\": [\"us-east\"]}");
+
+        assertThat(List.of(said("abort", ""), run("rollback", "m", "--reason=harm")))
+                .allSatisfy(said -> assertThat(said).doesNotContain("fallback")
+                        .contains("the alias production still points to v2", "althing alias set m production"));
     }
 
     @Test
