@@ -74,12 +74,9 @@ public record GatewaySettings(Region region, Address address, Patience patience,
             return new Patience(deadline, half.compareTo(second) < 0 ? half : second);
         }
 
-        /**
-         * After a longer wait, running out of time is not a version's failure. A candidate therefore begins no such request that stable has answered: with a
-         * queue that never empties, it would work on no others and never be judged.
-         */
-        Duration tellingWait() {
-            return deadline.dividedBy(2);
+        /** Whether a request has waited for others for so many nanoseconds that running out of time is not its version's failure. */
+        boolean excuses(long waited) {
+            return 2 * waited > deadline.toNanos();
         }
 
         /** @throws IllegalArgumentException if nothing is left for stable */

@@ -119,9 +119,9 @@ final class InferCall {
         now.split().canary()
                 .ifPresent(share -> request.response().putHeader(Headers.ROLLOUT, share.rollout().value()));
         if (choice.cause() == TrafficSplit.Cause.MIRRORED && now.canary().isPresent()) {
-            var copy = new MirroredRequest(shared, context, facts, now, receivedAt);
+            var copy = new MirroredRequest(shared, context, facts, now, receivedAt, lease);
             own.mirrored(copy);
-            copy.send(message, lease);
+            copy.send(message);
         }
         if (choice.arm() == Arm.STABLE) {
             ask(side.hosted(), false);
@@ -143,8 +143,8 @@ final class InferCall {
 
     private void ask(HostedVersion version, boolean candidate) {
         long waited = asked.map(Turn::waited).orElse(0L);
-        var turn = new Turn(new Turn.Question(version, candidate, elapsed(), waited), context, facts, lease,
-                this::outcome);
+        var turn = new Turn(new Turn.Question(version, candidate, elapsed(), waited), shared.settings.patience(),
+                context, facts, lease::release, this::outcome);
         asked = Optional.of(turn);
         long left = left();
         lease.hold();
@@ -200,7 +200,7 @@ final class InferCall {
     private void stableTimedOut(Turn turn) {
         String message = "no answer within " + shared.settings.patience().deadline().toMillis()
                 + " ms, which is the gateway's timeoutSeconds";
-        if (turn.queued(elapsed())) {
+        if (turn.queued()) {
             failBlameless(504, message);
         } else {
             report.ifPresent(RequestReport::stableHung);
@@ -209,7 +209,7 @@ final class InferCall {
     }
 
     private void candidateTimedOut(Turn turn) {
-        if (turn.queued(elapsed())) {
+        if (turn.queued()) {
             report.ifPresent(RequestReport::undecided);
             fallback = Optional.of(Fallback.OVERLOADED);
         }
@@ -342,7 +342,7 @@ final class InferCall {
             report.ifPresent(own -> own.answeredFor(fallback.get(), version));
         } else {
             replied = Optional.of(version);
-            late.get().waitsAtMost(shared.settings.patience().tellingWait().toNanos());
+            late.get().replaced();
             report.ifPresent(RequestReport::answeredMeanwhile);
         }
         fallback.ifPresent(why -> request.response().putHeader(Headers.FALLBACK, why.word()));

@@ -8,7 +8,6 @@ import io.vertx.core.internal.ContextInternal;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,12 +21,12 @@ final class MirroredRequest {
     private final ModelRoute route;
     private final long receivedAt;
     private final TrafficObserver.ArmObserver observer;
-    private volatile boolean begun;
-    private volatile long waited;
+    private final BodyLease lease;
+    private final Turn turn;
     private @Nullable Answered copy;
     @SuppressWarnings("NullableOptional") // null until the stable version has answered
     private @Nullable Optional<String> stable;
-    private volatile Optional<VersionId> servedBy = Optional.empty();
+    private Optional<VersionId> servedBy = Optional.empty();
     private long allowed;
     /** The candidate's usual time is over, and stable has not answered either. */
     private boolean bothLate;
@@ -35,54 +34,25 @@ final class MirroredRequest {
     private boolean refused;
 
     MirroredRequest(GatewayServer.Shared shared, ContextInternal context, RequestFacts facts, ModelRoute route,
-            long receivedAt) {
+            long receivedAt, BodyLease lease) {
         this.shared = shared;
         this.context = context;
         this.facts = facts;
         this.route = route;
         this.receivedAt = receivedAt;
         this.observer = route.side(Arm.CANARY).observer().begins(facts.unit());
+        this.lease = lease;
+        this.turn = new Turn(new Turn.Question(route.side(Arm.CANARY).hosted(), true, 0, 0), shared.settings.patience(),
+                context, facts, lease::releaseCopy, (ended, outcome) -> outcome(outcome));
     }
 
-    void send(OipMessage message, BodyLease lease) {
+    void send(OipMessage message) {
         if (!lease.holdForCopy()) {
             arrived();
             return;
         }
         Duration patience = shared.settings.patience().deadline();
-        HostedVersion candidate = route.side(Arm.CANARY).hosted();
-        Admission admission = candidate.ask(context.nettyEventLoop(), message, patience, new HostedVersion.Caller() {
-            @Override
-            public boolean begins() {
-                begun = servedBy.isEmpty() || waited <= shared.settings.patience().tellingWait().toNanos();
-                return begun;
-            }
-
-            @Override
-            public void waited(long nanos) {
-                waited = nanos;
-            }
-
-            @Override
-            public void named(String id) {
-                facts.name(id);
-            }
-
-            @Override
-            public void outcome(Outcome outcome) {
-                context.runOnContext(back -> MirroredRequest.this.outcome(outcome));
-            }
-
-            @Override
-            public void afterwards(Runnable act) {
-                context.runOnContext(back -> act.run());
-            }
-
-            @Override
-            public void finished() {
-                lease.releaseCopy();
-            }
-        });
+        Admission admission = turn.question().version().ask(context.nettyEventLoop(), message, patience, turn);
         if (admission != Admission.TAKEN) {
             lease.releaseCopy();
         }
@@ -103,13 +73,13 @@ final class MirroredRequest {
     }
 
     private void waitUntil(long nanos) {
-        context.owner().setTimer(Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos - elapsed())), fired -> {
+        turn.after(nanos - elapsed(), () -> {
             if (stable == null) {
                 bothLate = true;
             } else if (nanos < allowed) {
                 waitUntil(allowed);
             } else {
-                late(route.side(Arm.CANARY).hosted());
+                late(turn.question().version());
             }
         });
     }
@@ -124,9 +94,8 @@ final class MirroredRequest {
     }
 
     private void late(HostedVersion candidate) {
-        if (copy == null && (begun || candidate.slowerThan(shared.settings.patience().candidate()))) {
-            long left = shared.settings.patience().deadline().toNanos() - elapsed();
-            context.owner().setTimer(Math.max(1, TimeUnit.NANOSECONDS.toMillis(left)), fired -> timedOut());
+        if (copy == null && (turn.begun() || candidate.slowerThan(shared.settings.patience().candidate()))) {
+            turn.after(shared.settings.patience().deadline().toNanos() - elapsed(), this::timedOut);
         } else {
             arrived();
         }
@@ -134,7 +103,7 @@ final class MirroredRequest {
 
     /** Time that ran out in the queue says how many requests came. */
     private void timedOut() {
-        if (!begun || 2 * waited > elapsed()) {
+        if (turn.queued()) {
             arrived();
         } else {
             failed();
@@ -166,7 +135,7 @@ final class MirroredRequest {
         if (copy == null) {
             copy = new Answered(facts.key(), facts.unit(), TrafficSplit.Cause.BUCKET, failed,
                     elapsed(), Optional.empty(), prediction,
-                    facts.name(), measures, new Answered.Part(counts, waited, route.split().canary(), refused));
+                    facts.name(), measures, new Answered.Part(counts, turn.waited(), route.split().canary(), refused));
             compare();
         }
     }
@@ -180,6 +149,7 @@ final class MirroredRequest {
     void answered(Optional<VersionId> version, Optional<String> prediction, boolean queued) {
         if (stable == null) {
             servedBy = version;
+            version.ifPresent(given -> turn.replaced());
             stableQueued = queued;
             stable = prediction;
             allowed = allowed(shared.settings.patience(), elapsed());

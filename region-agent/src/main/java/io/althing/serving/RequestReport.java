@@ -80,7 +80,7 @@ final class RequestReport {
 
     /** After such a wait a request that hangs does not count. While some do, neither does one that is answered: stable would look better than it is. */
     private boolean couldNotHaveHung() {
-        return 2 * waited > shared.settings.patience().deadline().toNanos() && stableHangs();
+        return shared.settings.patience().excuses(waited) && stableHangs();
     }
 
     /** Whether stable has let a request hang a short while ago. */

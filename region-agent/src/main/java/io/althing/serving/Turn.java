@@ -9,12 +9,13 @@ import java.util.function.BiConsumer;
 /** A version's turn to answer a request. On the request's event loop, but for what the version tells. */
 final class Turn implements HostedVersion.Caller {
     private final Question question;
+    private final GatewaySettings.Patience patience;
     private final ContextInternal context;
     private final RequestFacts facts;
-    private final BodyLease lease;
+    private final Runnable release;
     private final BiConsumer<Turn, Outcome> then;
     private volatile long waited;
-    private volatile long longestWait = Long.MAX_VALUE;
+    private volatile boolean replaced;
     private volatile boolean begun;
     private volatile boolean over;
     /** 0 is the id of somebody else's timer. */
@@ -28,13 +29,17 @@ final class Turn implements HostedVersion.Caller {
      */
     record Question(HostedVersion version, boolean candidate, long after, long waited) {}
 
-    /** @param then takes the outcome, if the turn is not over by then */
-    Turn(Question question, ContextInternal context, RequestFacts facts, BodyLease lease,
-            BiConsumer<Turn, Outcome> then) {
+    /**
+     * @param release gives the request's body back
+     * @param then takes the outcome, if the turn is not over by then
+     */
+    Turn(Question question, GatewaySettings.Patience patience, ContextInternal context, RequestFacts facts,
+            Runnable release, BiConsumer<Turn, Outcome> then) {
         this.question = question;
+        this.patience = patience;
         this.context = context;
         this.facts = facts;
-        this.lease = lease;
+        this.release = release;
         this.then = then;
     }
 
@@ -60,19 +65,22 @@ final class Turn implements HostedVersion.Caller {
         return waited;
     }
 
-    /** Whether it waited for others for most of this time. */
-    boolean queued(long nanos) {
-        return !begun || 2 * waited > nanos;
+    /** Whether its time, if it runs out, has run out in the queue. */
+    boolean queued() {
+        return !begun || patience.excuses(waited);
     }
 
-    /** It does not begin after a longer wait than so many nanoseconds. */
-    void waitsAtMost(long nanos) {
-        longestWait = nanos;
+    /**
+     * Stable has answered, so the candidate does not begin it after a wait that excuses: with a queue that never empties, it would work on no other
+     * requests and never be judged.
+     */
+    void replaced() {
+        replaced = true;
     }
 
     @Override
     public boolean begins() {
-        begun = waited <= longestWait;
+        begun = !replaced || !patience.excuses(waited);
         return begun && !over;
     }
 
@@ -103,7 +111,7 @@ final class Turn implements HostedVersion.Caller {
 
     @Override
     public void finished() {
-        lease.release();
+        release.run();
     }
 
     void after(long nanos, Runnable act) {

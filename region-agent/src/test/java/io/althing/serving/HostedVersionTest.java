@@ -270,9 +270,10 @@ class HostedVersionTest {
                 Gateways.settings(Duration.ofSeconds(1)).limits());
         try {
             long renewal = vertx.setPeriodic(PATIENCE.toMillis(), fired -> {});
-            var turn = new Turn(new Turn.Question(hosted, false, 0, 0), (ContextInternal) vertx.getOrCreateContext(),
+            var turn = new Turn(new Turn.Question(hosted, false, 0, 0), GatewaySettings.Patience.of(PATIENCE),
+                    (ContextInternal) vertx.getOrCreateContext(),
                     new RequestFacts("r", "r", "r", new AtomicReference<>(""), Optional.empty()),
-                    new BodyLease(new BodyRoom(0)), (ended, outcome) -> {});
+                    () -> {}, (ended, outcome) -> {});
 
             turn.end();
 
