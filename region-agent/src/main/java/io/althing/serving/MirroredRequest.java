@@ -133,6 +133,7 @@ final class MirroredRequest {
 
     private void done(boolean failed, Optional<String> prediction, Measures measures, boolean counts) {
         if (copy == null) {
+            turn.end();
             copy = new Answered(facts.key(), facts.unit(), TrafficSplit.Cause.BUCKET, failed,
                     elapsed(), Optional.empty(), prediction,
                     facts.name(), measures, new Answered.Part(counts, turn.waited(), route.split().canary(), refused));

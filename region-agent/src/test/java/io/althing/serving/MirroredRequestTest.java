@@ -11,12 +11,12 @@ import io.althing.canary.Arm;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -93,6 +93,33 @@ class MirroredRequestTest {
             Thread.sleep(5);
         }
         assertThat(seen(Arm.CANARY)).hasSize((int) copied).anyMatch(copy -> !copy.request().failed());
+    }
+
+    @Test
+    void a_busy_candidate_spends_no_time_on_a_copy_that_has_counted_as_an_arrival() throws Exception {
+        bed.gateway().apply(new RouteTarget(DIGITS, 3, Optional.of(V1),
+                Optional.of(new CanaryShare(FIRST, V2, 10_000, "salt", true))));
+        var begun = new AtomicInteger();
+        bed.models().asked.put(V2, begun);
+        bed.models().mood(V2, FakeModels.Mood.HANGS);
+        bed.infer();
+        bed.infer();
+        while (begun.get() < 2) {
+            Thread.onSpinWait();
+        }
+        // its two threads stay on requests that have only just begun, as those of a quick model with a queue do
+        bed.skip(Duration.ofMinutes(-1));
+
+        bed.infer();
+        while (seen(Arm.CANARY).isEmpty()) {
+            Thread.onSpinWait();
+        }
+        bed.models().free();
+        bed.gateway().apply(stable(4, V1));
+        assertThat(bed.gateway().uninstall(DIGITS, V2)).isTrue();
+
+        assertThat(seen(Arm.CANARY).getFirst().request().counts()).isFalse();
+        assertThat(begun).hasValue(2);
     }
 
     @Test
