@@ -259,7 +259,9 @@ final class HostedVersion {
             runs.begin(now, patience);
             try {
                 Outcome outcome = answered(() -> answer(question));
-                runs.hung(whole && outcome instanceof Outcome.Failed failed && failed.status() == LATE);
+                if (!(outcome instanceof Outcome.Malformed)) {
+                    runs.hung(whole && outcome instanceof Outcome.Failed failed && failed.status() == LATE);
+                }
                 if (nanoClock.getAsLong() - end < 0) {
                     caller.outcome(outcome);
                 }

@@ -187,6 +187,21 @@ class HostedVersionTest {
         assertThat(hosted.close(PATIENCE)).isTrue();
     }
 
+    @Test
+    void a_malformed_request_which_the_server_never_sees_does_not_end_its_hanging() throws Exception {
+        var server = new OneWorker(Duration.ofDays(1));
+        HostedVersion hosted = server.hosted();
+        var malformed = new Leaver(true, new Semaphore(0));
+        server.meanwhile(hosted);
+        server.meanwhile(hosted);
+
+        hosted.ask(new DefaultEventLoop(), OipMessage.json(new byte[]{'{'}), PATIENCE, malformed);
+        malformed.gone().acquire();
+
+        assertThat(server.meanwhile(hosted)).isEqualTo(HostedVersion.Admission.STUCK);
+        assertThat(hosted.close(PATIENCE)).isTrue();
+    }
+
     /** Cannot be stopped, and gives up by a timer of whole milliseconds: one too early. */
     private record Slow(AtomicLong clock, Semaphore begun, Semaphore goesOn) implements LoadedModel {
         Slow() {
