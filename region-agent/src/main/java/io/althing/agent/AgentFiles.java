@@ -1,7 +1,6 @@
 package io.althing.agent;
 
 import io.althing.files.GitWorkTree;
-import io.althing.files.Reread;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.Blob;
 import io.althing.registry.GitCommit;
@@ -11,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -69,8 +67,7 @@ public interface AgentFiles {
 
     /** Files on disk: the policy file and a directory for the analyses, made when it is needed. */
     static AgentFiles onDisk(Path policyFile, Path memory) {
-        var policy = new Reread<PolicyFile.Result, RuntimeException>(List.of(policyFile), InstantSource.system(),
-                () -> PolicyFile.read(policyFile));
+        Supplier<PolicyFile.Result> policy = PolicyFile.following(policyFile);
         return new AgentFiles() {
             @Override
             public String policyName() {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The file laid over its profile laid over the defaults. Groups of fields are merged field by field; lists and the choice of a
@@ -18,6 +19,7 @@ import java.util.TreeSet;
  */
 final class Layers {
     private static final String STRATEGY = "spec.strategy";
+    private static final Map<String, ObjectNode> RESOURCES = new ConcurrentHashMap<>();
 
     private final ObjectNode file;
     private final ObjectNode profile;
@@ -53,6 +55,10 @@ final class Layers {
     }
 
     private static ObjectNode resource(String name) {
+        return RESOURCES.computeIfAbsent(name, Layers::parse).deepCopy();
+    }
+
+    private static ObjectNode parse(String name) {
         try (InputStream in = Layers.class.getResourceAsStream(name)) {
             if (in == null) {
                 throw new IllegalStateException("the jar lacks " + name);

@@ -1,5 +1,6 @@
 package io.althing.policy;
 
+import java.util.HashMap;
 import java.util.Iterator;
 import io.althing.registry.Window;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -18,6 +19,7 @@ import io.althing.registry.rules.PolicyRules;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -26,8 +28,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Reads policy files. A file is either good as a whole or refused with all its faults: first what the YAML reader finds, else
@@ -78,9 +82,23 @@ public final class PolicyFile {
 
     /** Reads a file from disk; one that cannot be read is faulty. */
     public static Result read(Path path) {
+        return read(path, bytes -> read(path.toString(), bytes));
+    }
+
+    /** Reads a file from disk at each call, and parses it if its bytes have changed. For one thread at a time. */
+    public static Supplier<Result> following(Path path) {
+        var last = new HashMap<ByteBuffer, Result>();
+        return () -> read(path, bytes -> {
+            ByteBuffer now = ByteBuffer.wrap(bytes);
+            last.keySet().retainAll(Set.of(now));
+            return last.computeIfAbsent(now, changed -> read(path.toString(), bytes));
+        });
+    }
+
+    private static Result read(Path path, Function<byte[], Result> parser) {
         String name = path.toString();
         try (InputStream in = Files.newInputStream(path)) {
-            return read(name, in.readNBytes(YamlDocument.MOST_BYTES + 1));
+            return parser.apply(in.readNBytes(YamlDocument.MOST_BYTES + 1));
         } catch (NoSuchFileException e) {
             return faulty(name, "does not exist; check the path");
         } catch (AccessDeniedException e) {
