@@ -70,6 +70,7 @@
     <!-- tests are over before the JDK's second compiler would pay; the simulations of module chaos are not. With the first
          compiler alone the JDK keeps so little room for code that it collects garbage again and again to find more -->
     <althing.test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</althing.test.jvm>
+    <althing.test.tls/>
     <lint.skip>false</lint.skip>
     <!-- soak, idle, long matrices: run by name, not in the test run -->
     <excluded.groups>long</excluded.groups>
@@ -530,7 +531,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <argLine>${althing.jvm.flags} ${althing.test.jvm} ${althing.test.native}</argLine>
+          <argLine>${althing.jvm.flags} ${althing.test.jvm} ${althing.test.tls} ${althing.test.native}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <excludedGroups>${excluded.groups}</excludedGroups>

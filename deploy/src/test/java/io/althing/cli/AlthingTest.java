@@ -6,11 +6,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import io.althing.client.Tokens;
+import io.althing.local.Processes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,9 +154,8 @@ class AlthingTest {
 
     @Test
     void contexts_lie_in_the_home_that_the_environment_names_and_say_that_its_target_outweighs_them() throws Exception {
-        var process = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-cp",
-                System.getProperty("java.class.path"), Althing.class.getName(), "context", "set", "test",
-                target().toString()).redirectErrorStream(true);
+        var process = new ProcessBuilder(Processes.java(List.of("-XX:TieredStopAtLevel=1"), Althing.class.getName(),
+                "context", "set", "test", target().toString())).redirectErrorStream(true);
         process.environment().remove("XDG_CONFIG_HOME");
         process.environment().put("HOME", dir.toString());
         process.environment().put("ALTHING_TARGET", "production.json");

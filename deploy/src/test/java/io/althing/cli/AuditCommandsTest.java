@@ -119,7 +119,7 @@ class AuditCommandsTest {
     private int run(String... args) {
         out.getBuffer().setLength(0);
         err.getBuffer().setLength(0);
-        CommandLine line = Althing.commandLine(List.of());
+        CommandLine line = Althing.commandLine(List.of(), "audit");
         line.setOut(new PrintWriter(out, true));
         line.setErr(new PrintWriter(err, true));
         String[] all = new String[args.length + 3];

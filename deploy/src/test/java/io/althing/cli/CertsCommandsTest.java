@@ -34,7 +34,7 @@ class CertsCommandsTest {
     }
 
     private int certs(String... args) {
-        CommandLine line = Althing.commandLine(List.of());
+        CommandLine line = Althing.commandLine(List.of(), "certs");
         line.setOut(new PrintWriter(out));
         line.setErr(new PrintWriter(err));
         String[] all = new String[args.length + 1];
@@ -125,7 +125,7 @@ class CertsCommandsTest {
     void a_new_cluster_comes_with_certificates_unless_it_brings_its_own() {
         String[] init = {"cluster", "init", dir.resolve("own").toString(), "--cluster-id", "town", "--seed",
                 "a-1.us@127.0.0.1:9001"};
-        CommandLine line = Althing.commandLine(List.of());
+        CommandLine line = Althing.commandLine(List.of(), "cluster");
         line.setOut(new PrintWriter(out));
         assertThat(line.execute(init)).isEqualTo(ExitCode.OK);
         assertThat(dir.resolve("own/certs/a-1/node.pem")).exists();

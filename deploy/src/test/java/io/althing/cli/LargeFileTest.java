@@ -6,6 +6,7 @@ import io.althing.client.ArtifactFile;
 import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import io.althing.client.Tokens;
+import io.althing.local.Processes;
 import java.io.PrintWriter;
 import java.io.RandomAccessFile;
 import java.io.StringWriter;
@@ -41,11 +42,12 @@ class LargeFileTest {
             new Endpoints("test", List.of(region.endpoint()), Optional.empty(), Optional.empty())
                     .write(dir.resolve("endpoints.json"));
             new Tokens(Map.of("operator", "secret")).write(dir.resolve("tokens.json"));
-            int exit = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-Xmx48m", "-cp", System.getProperty("java.class.path"), "io.althing.cli.Althing", "version",
-                    "register", "large", "1.0", model.toString(), "--io-schema", schema.toString(),
-                    "--untried",
-                    "--target", dir.resolve("endpoints.json").toString()).redirectErrorStream(true)
+            int exit = new ProcessBuilder(
+                    Processes.java(List.of("-Xmx48m", "-XX:+UseSerialGC"), "io.althing.cli.Althing", "version",
+                            "register", "large", "1.0", model.toString(), "--io-schema", schema.toString(),
+                            "--untried",
+                            "--target", dir.resolve("endpoints.json").toString()))
+                    .redirectErrorStream(true)
                     .redirectOutput(told.toFile()).start().waitFor();
             assertThat(exit).as(Files.readString(told)).isZero();
             assertThat(Files.readString(told)).contains("sent 50 % of model.onnx (150 MiB)",

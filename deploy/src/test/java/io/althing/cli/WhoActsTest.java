@@ -9,6 +9,7 @@ import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
+import io.althing.local.Processes;
 import io.althing.web.SharedSecret;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -49,9 +50,9 @@ class WhoActsTest {
 
     /** A process of its own, since only one can be given other variables. */
     private int listModels(String... options) throws IOException, InterruptedException {
-        var command = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElseThrow(), "-cp",
-                System.getProperty("java.class.path"), Althing.class.getName(), "model", "list", "--target",
-                dir.resolve("endpoints.json").toString()));
+        var command = new ArrayList<>(
+                Processes.java(List.of("-XX:TieredStopAtLevel=1"), Althing.class.getName(), "model", "list", "--target",
+                        dir.resolve("endpoints.json").toString()));
         command.addAll(List.of(options));
         var process = new ProcessBuilder(command).redirectErrorStream(true);
         process.environment().put("ALTHING_TOKEN", "operator-secret");

@@ -17,6 +17,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
@@ -38,9 +39,11 @@ class TlsEnginesTest {
     private static final String PROPERTY = "jdk.tls.server.cipherSuites";
     private static final List<String> CHOSEN = List.of("TLS_CHACHA20_POLY1305_SHA256", "TLS_AES_256_GCM_SHA384");
 
+    private final Optional<String> before = Optional.ofNullable(System.clearProperty(PROPERTY));
+
     @AfterEach
-    void forget() {
-        System.clearProperty(PROPERTY);
+    void restore() {
+        before.ifPresentOrElse(suites -> System.setProperty(PROPERTY, suites), () -> System.clearProperty(PROPERTY));
     }
 
     private static List<String> suites(boolean client) throws GeneralSecurityException, SSLException {

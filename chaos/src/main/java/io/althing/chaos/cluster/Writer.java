@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Writes tags from several threads without pause and records which writes were acknowledged. It stands outside the cluster, so that what
+ * Writes tags from several threads, at first without pause, and records which writes were acknowledged. It stands outside the cluster, so that what
  * it recorded outlives every node. A write that fails is tried again at the next node under the same request id until it is
  * acknowledged or the writer is closed.
  */
@@ -37,6 +37,7 @@ public final class Writer implements AutoCloseable {
     private final BitSet acknowledged = new BitSet();
     private volatile Optional<Watch> watch = Optional.empty();
     private volatile OptionalLong firstAfter = OptionalLong.empty();
+    private volatile Duration pause = Duration.ZERO;
 
     /**
      * Starts writing.
@@ -60,6 +61,11 @@ public final class Writer implements AutoCloseable {
     /** Begins each request id, before the write's number. */
     public String requestId() {
         return requestId;
+    }
+
+    /** From now on each thread rests so long between its writes. */
+    public void pause(Duration between) {
+        pause = between;
     }
 
     /** How many writes were acknowledged so far. */
@@ -114,6 +120,7 @@ public final class Writer implements AutoCloseable {
             }
             if (!ending.get()) {
                 note(number, begun);
+                LockSupport.parkNanos(pause.toNanos());
             }
         }
     }

@@ -2,6 +2,7 @@ package io.althing.chaos.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.local.Processes;
 import java.io.BufferedWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,9 +41,10 @@ class LargeRecordingTest {
                       - {name: error_rate, kind: rate, bad: increase, promoteWithin: {absolute: 0.005}, share: 1}
                 """);
         Path answer = directory.resolve("answer");
-        int exit = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx48m",
-                "-cp", System.getProperty("java.class.path"), "io.althing.cli.Althing", "canary", "replay",
-                recording.toString(), "--policy", policy.toString(), "-o", "json").redirectErrorStream(true)
+        int exit = new ProcessBuilder(
+                Processes.java(List.of("-Xmx48m", "-XX:+UseSerialGC"), "io.althing.cli.Althing", "canary", "replay",
+                        recording.toString(), "--policy", policy.toString(), "-o", "json"))
+                .redirectErrorStream(true)
                 .redirectOutput(answer.toFile()).start().waitFor();
         List<String> lines = Files.readAllLines(answer).stream().filter(line -> line.startsWith("{")).toList();
         assertThat(exit).as(Files.readString(answer)).isZero();

@@ -10,6 +10,8 @@ import java.time.Duration;
 final class KillDrill {
     private static final int WRITERS = 3;
     private static final Duration PATIENCE = Duration.ofMinutes(5);
+    /** At full speed the writers leave a starting node so little of two cores that it hardly catches up. */
+    private static final Duration WHILE_STARTING = Duration.ofMillis(150);
 
     static Outcome on(LoopbackCluster cluster, int acknowledgements) throws IOException, InterruptedException {
         Acknowledged acknowledged;
@@ -18,8 +20,10 @@ final class KillDrill {
                 awaitMore(writer, acknowledgements);
                 cluster.process(node).kill();
                 awaitMore(writer, 1);
+                writer.pause(WHILE_STARTING);
                 cluster.start(node);
                 cluster.awaitReady(node);
+                writer.pause(Duration.ZERO);
             }
             awaitMore(writer, acknowledgements);
             cluster.killAll();

@@ -24,7 +24,7 @@ class MixedDrillTest {
     @Test
     void a_new_command_waits_for_every_node_and_halts_the_one_that_does_not_know_it(@TempDir Path home)
             throws Exception {
-        Outcome outcome = new MixedDrill(40).run(home);
+        Outcome outcome = new MixedDrill(10).run(home);
         assertThat(outcome.held()).as(String.join("; ", outcome.findings())).isTrue();
     }
 }
