@@ -22,7 +22,7 @@ public final class Contract {
     private static final String SCHEMAS = "\n  schemas:\n";
 
     /** Without its schemas: half of the document, which takes long to read at each start and says nothing of where operations are. */
-    private final JsonObject document = tree(text().substring(0, text().indexOf(SCHEMAS)));
+    private static final JsonObject OPERATIONS = tree(text().substring(0, text().indexOf(SCHEMAS)));
     private final Map<String, Place> places = new HashMap<>();
 
     /** Where an operation is: its path has parameters as Vert.x writes them. */
@@ -30,7 +30,7 @@ public final class Contract {
 
     /** Reads the document. Paths marked {@code x-plain} carry other things than JSON; their resources bind them by path. */
     Contract() {
-        document.getJsonObject("paths").forEach(path -> {
+        OPERATIONS.getJsonObject("paths").forEach(path -> {
             JsonObject methods = (JsonObject) path.getValue();
             if (!methods.getBoolean(PLAIN, false)) {
                 String pattern = path.getKey().replaceAll("\\{(.*?)}", ":$1");
@@ -58,7 +58,7 @@ public final class Contract {
     }
 
     PathTree paths() {
-        return PathTree.of(document);
+        return PathTree.of(OPERATIONS);
     }
 
     /** The document's text. */

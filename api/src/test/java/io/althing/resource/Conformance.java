@@ -7,6 +7,7 @@ import io.althing.http.Problem;
 import io.althing.registry.Actor;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
@@ -23,10 +24,12 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /** Holds every answer against the OpenAPI document, and remembers which operations were answered well. */
-final class Conformance implements AutoCloseable {
-    private final Vertx vertx = Vertx.vertx();
-    private final OpenAPIContract contract = await(OpenAPIContract.from(vertx, checkable()));
-    private final ResponseValidator validator = ResponseValidator.create(vertx, contract);
+final class Conformance {
+    /** One for all tests: reading the document takes longer than most of them. */
+    private static final Vertx VERTX = Vertx.vertx(new VertxOptions().setUseDaemonThread(true));
+    private static final OpenAPIContract CONTRACT = await(OpenAPIContract.from(VERTX, checkable()));
+
+    private final ResponseValidator validator = ResponseValidator.create(VERTX, CONTRACT);
     private final Set<String> answered = new TreeSet<>();
     private final Set<String> guarded = new TreeSet<>();
     private List<Actor> callers = List.of();
@@ -51,7 +54,7 @@ final class Conformance implements AutoCloseable {
     }
 
     OpenAPIContract contract() {
-        return contract;
+        return CONTRACT;
     }
 
     /** From now on each change is first asked for by every one of these whom the document does not let make it. */
@@ -80,7 +83,7 @@ final class Conformance implements AutoCloseable {
     }
 
     private Optional<Operation> operation(String method, String path) {
-        return Optional.ofNullable(contract.findOperation(path.replaceFirst("\\?.*", ""), HttpMethod.valueOf(method)));
+        return Optional.ofNullable(CONTRACT.findOperation(path.replaceFirst("\\?.*", ""), HttpMethod.valueOf(method)));
     }
 
     /** Operations that were answered with success so far. */
@@ -127,10 +130,5 @@ final class Conformance implements AutoCloseable {
         } catch (Exception e) {
             throw new AssertionError(e.getMessage(), e);
         }
-    }
-
-    @Override
-    public void close() {
-        await(vertx.close());
     }
 }

@@ -207,7 +207,6 @@ public final class TestRegion implements AutoCloseable {
     public void close() {
         checkpoints.close();
         server.close();
-        conformance.close();
         memory.close();
         try {
             cosigned.close();
