@@ -254,18 +254,32 @@ async function aborted({model, version, scope}) {
   }
 }
 
-// Names the regions of the awaited targets that do not confirm in time, and silent agents; empty if there are none.
+// Names the regions of the awaited targets that do not confirm in time, silent agents, and the version's aliases; empty if there are none.
 async function mayStillServe(model, version, awaited) {
+  const pointing = aliases(model, version);
   const late = await unconfirmed(model, awaited);
-  return late
+  const serving = late
     ? (late.length ? `Not confirmed yet by ${late.join(', ')}, where users may still get ${version}. The overview tells more. ` : '') + await silentAgents(version)
     : `The regions' confirmations could not be read, so users may still get ${version}. Look at the model's page. `;
+  return serving + await pointing;
+}
+
+// Gateways follow no alias, but a program that loads by one goes on getting the version.
+async function aliases(model, version) {
+  const all = await read(`/v1/models/${model}/aliases?pageSize=1000&consistency=local`);
+  if (!all?.items) return `This node does not say whether an alias points to ${version}. To check: althing alias list ${model}. `;
+  return all.items.filter(alias => alias.version === version)
+    .map(({name}) => `The alias ${name} still points to ${version}. If programs load by it: althing alias set ${model} ${name} VERSION. `).join('');
+}
+
+// Undefined if the node gives no JSON in time.
+function read(path, signal = AbortSignal.timeout(PATIENCE)) {
+  return fetch(path, {headers: {'X-Requested-With': 'console'}, signal}).then(answer => answer.json()).catch(() => undefined);
 }
 
 // A region confirms without its silent agents. One of them may have the version even if its region left that long ago.
 async function silentAgents(version) {
-  const regions = await fetch('/v1/regions?consistency=local', {headers: {'X-Requested-With': 'console'}, signal: AbortSignal.timeout(PATIENCE)})
-    .then(answer => answer.json()).catch(() => undefined);
+  const regions = await read('/v1/regions?consistency=local');
   if (!regions?.items) return `This node does not say whether an agent is silent and may still serve ${version}. Look at the overview. `;
   return regions.items.flatMap(({region, agents}) => agents.members.filter(member => member.silent)
     .map(({report}) => `Agent ${report.name} of ${region} is silent, and may still serve ${version}: start it, or take it out of the load balancer. `)).join('');
@@ -276,8 +290,7 @@ async function unconfirmed(model, awaited) {
   const signal = AbortSignal.timeout(PATIENCE);
   let late;
   while (!signal.aborted) {
-    const serving = await fetch(`/v1/models/${model}/serving`, {headers: {'X-Requested-With': 'console'}, signal})
-      .then(answer => answer.json()).catch(() => undefined);
+    const serving = await read(`/v1/models/${model}/serving`, signal);
     late = serving?.items?.filter(target => awaited(target) && !target.confirmed).map(target => target.region) ?? late;
     if (late?.length === 0) break;
     await new Promise(resolve => setTimeout(resolve, PAUSE / 2));

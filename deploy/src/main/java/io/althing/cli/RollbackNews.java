@@ -60,8 +60,12 @@ final class RollbackNews {
 
     /** Gateways follow no alias, but a program that loads by one goes on getting the version. */
     private void printAliases(JsonNode version, PrintWriter out) {
-        read("/v1/models/" + model + "/aliases?pageSize=1000&consistency=local").filter(ApiResponse::ok).stream()
-                .flatMap(answer -> answer.json().path("items").valueStream())
+        Optional<ApiResponse> all = read("/v1/models/" + model + "/aliases?pageSize=1000&consistency=local")
+                .filter(ApiResponse::ok);
+        if (all.isEmpty()) {
+            out.println("the model's aliases could not be read. To check: althing alias list " + model);
+        }
+        all.stream().flatMap(answer -> answer.json().path("items").valueStream())
                 .filter(alias -> alias.path("version").equals(version)).map(alias -> Views.text(alias, "name"))
                 .forEach(name -> out.println("the alias " + name + " still points to " + version.asText()
                         + ". If programs load by it: althing alias set " + model + " " + name + " VERSION"));

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RolloutAbortTest {
     private static final String ID = "01JB0000000000000000000000";
     private static final String SERVING = "GET /v1/models/m/serving";
+    private static final String ALIASES = "GET /v1/models/m/aliases?pageSize=1000&consistency=local";
     private static final String ROLLOUT = """
             {"id": "%s", "model": "m", "version": "v2", "state": "aborted", "scope": ["us-east"]}""".formatted(ID);
 
@@ -50,7 +51,8 @@ class RolloutAbortTest {
         var said = new StringWriter();
         String[] words = Stream.concat(Stream.of(command), Stream.of("--token=secret", "--target=" + endpoints))
                 .toArray(String[]::new);
-        assertThat(Althing.commandLine(List.of(), words).setOut(new PrintWriter(said)).execute(words)).isZero();
+        assertThat(Althing.commandLine(List.of(), words).setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
+                .execute(words)).isZero();
         return said.toString();
     }
 
@@ -70,13 +72,31 @@ class RolloutAbortTest {
 
     @Test
     void an_abort_and_a_rollback_name_the_aliases_that_still_point_to_the_version() {
-        us.answer("GET /v1/models/m/aliases?pageSize=1000&consistency=local", 200, """
+        us.answer(ALIASES, 200, """
                 {"items": [{"name": "production", "version": "v2"}, {"name": "fallback", "version": "v1"}]}""")
                 .answer("POST /v1/models/m/rollback", 200, "{\"version\": \"v2\", \"regions\": [\"us-east\"]}");
 
         assertThat(List.of(said("abort", ""), run("rollback", "m", "--reason=harm")))
                 .allSatisfy(said -> assertThat(said).doesNotContain("fallback")
                         .contains("the alias production still points to v2", "althing alias set m production"));
+    }
+
+    @Test
+    void aliases_that_cannot_be_read_do_not_pass_for_none() {
+        us.answer(ALIASES, 403, "{}");
+        assertThat(said("abort", "")).contains("althing alias list m");
+    }
+
+    @Test
+    void whoever_moves_an_alias_to_a_quarantined_version_is_told() {
+        us.answer("GET /v1/models/m/aliases/production", 200, "{\"revision\": 7}")
+                .answer("PUT /v1/models/m/aliases/production", 200, "{}")
+                .answer("GET /v1/models/m/versions/v1?consistency=local", 200,
+                        "{\"quarantine\": \"rolled back: slow\"}")
+                .answer("GET /v1/models/m/versions/v0?consistency=local", 200, "{\"quarantine\": null}");
+
+        assertThat(run("alias", "set", "m", "production", "v1")).contains("v1 is quarantined: rolled back: slow");
+        assertThat(run("alias", "set", "m", "production", "v0")).doesNotContain("quarantined");
     }
 
     @Test
