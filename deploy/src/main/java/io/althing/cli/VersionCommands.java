@@ -152,6 +152,10 @@ final class VersionCommands {
             @Mixin About about) {
         SortedMap<String, ArtifactFile> files = about.files(file, cluster::progress);
         RegisteredModel.Schemas schemas = about.schemas(model, version, file);
+        if (about.tried() && about.examples.isEmpty()) {
+            cluster.progress("warning: without --examples nothing checks that " + file + " answers as the library that"
+                    + " trained it. Exporters get some settings wrong; deploy/AGENT.md lists them and has a recipe");
+        }
         Optional.ofNullable(files.get(ReferenceBlob.NAME)).filter(given -> about.profile.isPresent())
                 .map(profile -> json(profile.file()).path("sketches").findValuesAsText("name"))
                 .ifPresent(columns -> UncomparedColumns.warnings(columns, schemas.served()).forEach(cluster::progress));

@@ -65,6 +65,7 @@ class RegisterTest {
 
             JsonNode body = new ObjectMapper().readTree(List.copyOf(region.asked).getLast().body());
             assertThat(body.at("/artifacts/1/name").asText()).isEqualTo("model.onnx.data");
+            assertThat(told.toString()).contains("without --examples nothing checks");
             assertThat(body.path("ioSchema")).hasToString("{\"inputs\":[{\"name\":\"x\",\"datatype\":\"FP32\","
                     + "\"shape\":[-1,4]}],\"outputs\":[{\"name\":\"scores\",\"datatype\":\"FP32\",\"shape\":[-1,3]}]}");
         }
@@ -122,6 +123,7 @@ class RegisterTest {
             assertThat(told.toString()).contains("1 of 2 examples are answered otherwise",
                     "in example 2 'output_label' is 2, not 1");
             assertThat(register(region, model, "--examples", right.toString())).as(told.toString()).isZero();
+            assertThat(told.toString()).doesNotContain("without --examples");
 
             JsonNode sent = new ObjectMapper().readTree(List.copyOf(region.asked).getLast().body()).path("artifacts");
             assertThat(sent.findValuesAsText("name")).containsExactly("model.onnx", "reference-answers.json");
