@@ -190,8 +190,9 @@ final class Counting implements TrafficObserver.ArmObserver {
         }
     }
 
+    /** A copy whose original failed is like a failure of stable: its user has nothing to label. */
     private FeedbackJoin.Prediction prediction(Answered request) {
-        boolean answered = request.counts() && !request.failed();
+        boolean answered = request.counts() && !request.failed() && request.servedBy().isPresent();
         return new FeedbackJoin.Prediction(request.requestId(), request.unit(), key.rollout(),
                 key.arm().orElseThrow(), answered ? request.prediction() : Optional.empty(),
                 request.name(), request.measures().values(), answered);

@@ -58,7 +58,7 @@ public final class FeedbackJoin {
      *
      * @param name what its caller calls it, if anything; several may have the same name
      * @param known business metrics that came with it
-     * @param answered whether its version answered it, with or without a prediction
+     * @param answered whether its version answered it, with or without a prediction, and its caller got an answer
      */
     public record Prediction(String requestId, String unit, Optional<RolloutId> rollout, Arm arm,
             Optional<String> value, Optional<String> name, Map<String, Double> known, boolean answered) {

@@ -164,6 +164,23 @@ class FairVerdictsTest {
         assertThat(first.stable().labels().labelled() + first.canary().labels().labelled()).isEqualTo(30);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.9, CONTINUE", "0.7, ROLLBACK"})
+    void a_shadow_is_judged_by_its_answers_although_users_whom_stable_fails_send_no_labels(double right,
+            Finding found) {
+        var users = new JudgedUsers("{shadow: {mirror: 50}}", "{name: accuracy, kind: rate, bad: decrease,"
+                + " promoteWithin: {absolute: 0.001}, labelWindow: 1m}");
+        users.step(0, 5_000, true);
+
+        assertThat(decided(users, 10, user -> {
+            if (random.nextDouble() < 0.2) {
+                users.originalFails(user);
+            } else {
+                users.label(users.ask(user), random.nextDouble() < (users.onCanary(user) ? right : 0.9));
+            }
+        }).finding()).isEqualTo(found);
+    }
+
     @Test
     void a_version_beyond_the_margin_is_not_promoted_because_its_users_rate_less_often() {
         var users = new JudgedUsers(STEPS, "{name: value, kind: mean, cap: 5, bad: decrease,"

@@ -113,6 +113,11 @@ final class JudgedUsers {
         ask(user, 10, room, room, Optional.empty());
     }
 
+    /** Stable fails a request of a mirrored step, and the canary answers the copy if it gets one. */
+    void originalFails(String user) {
+        ask(user, 10, true, !onCanary(user), Optional.empty());
+    }
+
     void fail(String user, double millis) {
         ask(user, millis, true, true, Optional.empty());
     }
