@@ -94,7 +94,7 @@ final class InferCall {
     }
 
     private RequestReport report(RequestReport.Placement placement) {
-        var own = new RequestReport(shared, facts, receivedAt, placement);
+        var own = new RequestReport(shared, facts, receivedAt, placement, request.response()::closed);
         report = Optional.of(own);
         return own;
     }

@@ -5,6 +5,7 @@ import io.althing.registry.VersionId;
 import io.althing.serving.HostedVersion.Outcome;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +20,7 @@ final class RequestReport {
     private final RequestFacts facts;
     private final long receivedAt;
     private final Placement placement;
+    private final BooleanSupplier callerGone;
     private final TrafficObserver.ArmObserver observer;
     private Optional<MirroredRequest> mirrored = Optional.empty();
     private boolean tried;
@@ -39,7 +41,9 @@ final class RequestReport {
     record Placement(String model, TrafficSplit.Cause cause, TrafficObserver.ArmObserver observer,
             Optional<Breaker> breaker, Optional<CanaryShare> share) {}
 
-    RequestReport(GatewayServer.Shared shared, RequestFacts facts, long receivedAt, Placement placement) {
+    RequestReport(GatewayServer.Shared shared, RequestFacts facts, long receivedAt, Placement placement,
+            BooleanSupplier callerGone) {
+        this.callerGone = callerGone;
         this.shared = shared;
         this.facts = facts;
         this.receivedAt = receivedAt;
@@ -73,9 +77,18 @@ final class RequestReport {
     /** The version it was meant for answered. */
     void answered(boolean candidate, VersionId version, Outcome.Answer answer) {
         placement.breaker().ifPresent(candidate ? Breaker::succeeded : own -> own.stable(false));
+        if (!candidate && givenUp()) {
+            turnedAway();
+            return;
+        }
         mirrored.ifPresent(copy -> copy.answered(Optional.of(version), answer.prediction(), queued()));
         tell(false, Optional.of(version), answer.prediction(), new Measures(Map.of(), answer.sight()),
                 candidate || !couldNotHaveHung());
+    }
+
+    /** Whether its caller left while it waited for others. Such a user buys nothing, and stable, with the longer queue, would look worse than it is. */
+    private boolean givenUp() {
+        return compares() && callerGone.getAsBoolean() && queued();
     }
 
     /** After such a wait a request that hangs does not count. While some do, neither does one that is answered: stable would look better than it is. */
@@ -137,6 +150,10 @@ final class RequestReport {
      * @param nanos how long stable took; the candidate's users waited for the candidate before that, and are no worse off for it
      */
     void failed(Optional<Fallback> fallback, long nanos) {
+        if (fallback.isEmpty() && givenUp()) {
+            turnedAway();
+            return;
+        }
         undecided();
         mirrored.ifPresent(copy -> copy.answered(Optional.empty(), Optional.empty(), false));
         boolean counts = fallback.filter(Fallback::excused).isEmpty();

@@ -22,14 +22,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What is not the candidate's doing is not held against it. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -132,6 +134,26 @@ class BlamelessCanaryTest {
                 .filter(seen -> seen.part().waited() > Duration.ofMillis(200).toNanos()))
                 .as("all that were queued").hasSizeGreaterThanOrEqualTo(queue)
                 .allMatch(seen -> seen.worked() < seen.nanos());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ANSWERS", "FAILS"})
+    void a_caller_who_gives_up_in_the_queue_of_stable_is_an_arrival_only(Mood afterwards) throws Exception {
+        bed.gateway().apply(canary(3, FIRST, 0));
+        bed.models().mood(V1, Mood.HANGS);
+        int running = bed.settings().limits().threadsPerVersion();
+        List<CompletableFuture<HttpResponse<String>>> patient = Stream.generate(bed::inferAsync).limit(running)
+                .toList();
+        await(() -> bed.models().asked.getOrDefault(V1, new AtomicInteger()).get() == running);
+
+        bed.inferAndLeave();
+        long left = System.nanoTime();
+        await(() -> System.nanoTime() - left > Duration.ofMillis(300).toNanos());
+        bed.models().mood(V1, afterwards);
+        bed.models().free();
+
+        await(() -> bed.seen().size() == running + 1 && patient.stream().allMatch(CompletableFuture::isDone));
+        assertThat(bed.seen()).filteredOn(seen -> seen.request().counts()).hasSize(running);
     }
 
     @Test

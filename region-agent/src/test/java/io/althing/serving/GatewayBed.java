@@ -3,10 +3,14 @@ package io.althing.serving;
 import io.althing.registry.ModelName;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -142,6 +146,17 @@ final class GatewayBed implements AutoCloseable {
 
     CompletableFuture<HttpResponse<String>> inferAsync(String... headers) {
         return http.sendAsync(inference(headers), HttpResponse.BodyHandlers.ofString());
+    }
+
+    /** Returns once the gateway has seen the connection end. */
+    void inferAndLeave() throws IOException {
+        try (var socket = new Socket(InetAddress.getLoopbackAddress(), port())) {
+            socket.getOutputStream()
+                    .write(("POST /v2/models/digits/infer HTTP/1.1\r\nHost: localhost\r\nContent-Length: "
+                            + BODY.length() + "\r\n\r\n" + BODY).getBytes(StandardCharsets.UTF_8));
+            socket.shutdownOutput();
+            socket.getInputStream().transferTo(OutputStream.nullOutputStream());
+        }
     }
 
     static String header(HttpResponse<String> answer, String name) {
