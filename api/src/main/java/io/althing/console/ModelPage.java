@@ -36,6 +36,8 @@ import java.util.stream.Stream;
 public record ModelPage(Frame frame, Recall recall, Model model, List<ModelVersion> versions, boolean more,
         List<Place> serving, String history, List<SuccessRate> rates, String unread) {
     private static final int HALF = 5_000;
+    /** The width of a digit in the chart's labels, in pixels. */
+    private static final double LETTER = 8.5;
     private static final List<String> COLORS = List.of("#0072b2", "#a85b00", "#00745a", "#a3457d", "#4a5fb0", "#b03a00",
             "#5f6b76");
 
@@ -175,7 +177,9 @@ public record ModelPage(Frame frame, Recall recall, Model model, List<ModelVersi
         double whole = Math.max(1, Duration.between(from, now).toMillis());
         List<VersionId> known = regions.values().stream().flatMap(List::stream)
                 .sorted(Comparator.comparing(Span::from)).flatMap(span -> span.version().stream()).distinct().toList();
-        var svg = new Svg(700, 34 * regions.size() + 22);
+        int margin = (int) Math.max(100,
+                10 + LETTER * regions.keySet().stream().mapToInt(String::length).max().orElse(0));
+        var svg = new Svg(margin + 600, 34 * regions.size() + 22);
         int row = 0;
         for (Map.Entry<String, List<Span>> region : regions.entrySet()) {
             double top = row++ * 34.0;
@@ -187,18 +191,23 @@ public record ModelPage(Frame frame, Recall recall, Model model, List<ModelVersi
                 }
                 VersionId version = spans.get(i).version().orElseThrow();
                 Instant end = i + 1 < spans.size() ? spans.get(i + 1).from() : now;
-                double left = 100 + 590 * Duration.between(from, spans.get(i).from()).toMillis() / whole;
+                double left = margin + 590 * Duration.between(from, spans.get(i).from()).toMillis() / whole;
                 double width = 590 * Duration.between(spans.get(i).from(), end).toMillis() / whole;
                 svg.bar(new Svg.Point(left, top + 4), Math.max(2, width - 1), 24,
                         COLORS.get(known.indexOf(version) % COLORS.size()));
                 if (width > 30) {
-                    svg.text(new Svg.Point(left + 6, top + 20), "on-color", version.value());
+                    svg.text(new Svg.Point(left + 6, top + 20), "on-color", fitted(version.value(), width - 4));
                 }
             }
         }
         double foot = 34.0 * regions.size() + 16;
-        svg.text(new Svg.Point(100, foot), "tick", Words.time(from));
-        svg.text(new Svg.Point(690, foot), "tick end", "now");
+        svg.text(new Svg.Point(margin, foot), "tick", Words.time(from));
+        svg.text(new Svg.Point(margin + 590, foot), "tick end", "now");
         return svg.toString();
+    }
+
+    private static String fitted(String name, double width) {
+        int room = (int) (width / LETTER);
+        return name.length() <= room ? name : name.substring(0, room - 1) + "…";
     }
 }

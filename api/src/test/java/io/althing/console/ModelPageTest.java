@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.history.Happened;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
+import io.althing.registry.Region;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Town;
+import io.althing.registry.VersionId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,6 +69,27 @@ class ModelPageTest {
 
         assertThat(page().with(List.of(new Happened.Dated(Instant.EPOCH, report)), Instant.ofEpochSecond(100))
                 .history()).contains(">v2<").doesNotContain(">v1<");
+    }
+
+    private static Happened.Dated serves(Region region, String version, long second) {
+        var actual = new ServingTarget.Actual(1, Optional.of(new VersionId(version)), Optional.empty(), 0,
+                Instant.EPOCH);
+        return new Happened.Dated(Instant.ofEpochSecond(second),
+                new Event.ActualReported(Town.DIGITS, region, actual, Town.signed(Town.AP)));
+    }
+
+    @Test
+    void a_band_does_not_cover_the_end_of_a_long_regions_name() {
+        String chart = page().with(List.of(serves(new Region("australia-southeast2"), "v1", 0)),
+                Instant.ofEpochSecond(100)).history();
+
+        assertThat(Double.parseDouble(chart.replaceFirst("(?s).*<rect x='([0-9.]+)'.*", "$1"))).isGreaterThan(150);
+    }
+
+    @Test
+    void a_version_whose_name_is_longer_than_its_band_does_not_read_as_another() {
+        assertThat(page().with(List.of(serves(Town.AP, "2026.12.10", 0), serves(Town.AP, "2026.12.11", 12)),
+                Instant.ofEpochSecond(100)).history()).contains("…<", ">2026.12.11<").doesNotContain(">2026.12.10<");
     }
 
     @Test
