@@ -153,7 +153,7 @@ async function send() {
   const {field, post, seen} = pressed.dataset;
   const body = JSON.stringify({...JSON.parse(pressed.dataset.body), ...field && {[field]: dialog.querySelector('#ask-words').value}});
   // the same again after no answer, or after one that does not know the outcome, is the same request, which takes effect once
-  if (sent.body !== body) sent = {body, key: newKey()};
+  if (sent.body !== body) sent = {...sent, body, key: newKey()};
   const request = sent;
   ok.disabled = true;
   fault.textContent = '';
@@ -180,7 +180,8 @@ async function send() {
   if (done || (answer?.status >= 400 && answer.status < 500 && ![401, 429].includes(answer.status))) sent = {};
   if (!done) {
     reopen();
-    fault.textContent = failure(answer, said);
+    fault.textContent = failure(answer, said, sent.unsettled);
+    sent.unsettled ||= leavesOpen(answer, said);
   } else if (post.endsWith('/rollback')) {
     await rolledBack(said, post.split('/')[3], !JSON.parse(body).version);
   } else if (post.endsWith('/abort')) {
@@ -298,11 +299,22 @@ async function unconfirmed(model, awaited) {
   return late;
 }
 
-function failure(answer, said) {
-  if (!answer) return 'This node does not answer; try again, or in the console of another region';
-  if (answer.ok) return 'The answer is not one of this node, so this may not have been done. If a proxy wants you to sign in, do so in another tab; then press the button once more';
+// Of the server errors, only the node's own 503 and 507 promise that nothing was changed.
+function leavesOpen(answer, said) {
+  return !answer || answer.ok || (answer.status >= 500 && !(said?.detail && [503, 507].includes(answer.status)));
+}
+
+// A refusal speaks for its own try only, not for an unsettled one before it.
+function failure(answer, said, unsettled) {
+  if (answer?.ok) return 'The answer is not one of this node, so this may not have been done. If a proxy wants you to sign in, do so in another tab; then press the button once more';
+  const doubt = 'may have taken effect, or may still take effect, even if you cancel';
+  if (leavesOpen(answer, said)) {
+    const cause = !answer ? 'This node does not answer' : answer.status === 504 ? 'No result came in time' : said?.detail ?? `The node answers ${answer.status}`;
+    return `${cause}. The change ${doubt}. Press the button once more, or open the console of another region`;
+  }
   const words = REFUSALS[answer.status] ?? said?.detail ?? `The node answers ${answer.status}`;
-  return [503, 507].includes(answer.status) ? `${words}. If it cannot wait, open the console of another region` : words;
+  const advice = answer.status >= 500 ? '. If it cannot wait, open the console of another region' : '';
+  return (unsettled ? `Your earlier try ${doubt}. This one was refused: ` : '') + words + advice;
 }
 
 async function signOut(button) {

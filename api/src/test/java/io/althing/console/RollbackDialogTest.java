@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The buttons that take a version back. In a real browser, where one is installed. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -245,12 +246,39 @@ class RollbackDialogTest {
         browser.await("document.body.innerText.includes('Sign out failed')");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"await Promise.reject(new Error('timed out'))",
+            "Response.json({detail: 'ask again with the same Idempotency-Key'}, {status: 504})",
+            "new Response('<h1>Bad Gateway</h1>', {status: 502})", "new Response('connection reset', {status: 503})"})
+    void a_change_whose_outcome_is_unknown_is_not_told_as_failed_nor_is_its_refused_repetition(String answer)
+            throws Exception {
+        press(Town.OPERATOR.id(), MODEL, "Roll back");
+        changesGet("keys.length === 1 ? " + answer
+                + " : Response.json({detail: 'nothing was changed'}, {status: 503})");
+        for (int presses = 1; presses <= 2; presses++) {
+            browser.value(CONFIRM);
+            browser.await("keys.length === " + presses + " && " + ANSWERED);
+            assertThat(browser.value(FAULT).asText()).contains("may still take effect", "console of another region")
+                    .doesNotContain("Idempotency-Key");
+        }
+    }
+
+    @Test
+    void a_version_that_is_named_by_a_digest_fits_into_the_dialog() throws Exception {
+        var digest = new VersionId(Sha256.of("weights").value());
+        Moves.register(region, digest);
+        press(Town.OPERATOR.id(), Moves.rollOut(region, digest, "[\"ap-south\"]", Town.AP, 0), "Emergency rollback");
+        assertThat(browser.value("ask.innerText").asText()).contains(digest.value());
+        assertThat(browser.value("ask.scrollWidth - ask.clientWidth").asInt()).isZero();
+    }
+
     @Test
     void a_region_without_a_quorum_sends_the_person_to_another_one() throws Exception {
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
         changesGet("Response.json({detail: 'no leader is known'}, {status: 503})");
         browser.value(CONFIRM);
         browser.await(ANSWERED);
-        assertThat(browser.text()).contains("no leader is known", "console of another region");
+        assertThat(browser.text()).contains("no leader is known", "console of another region")
+                .doesNotContain("may still take effect");
     }
 }
