@@ -254,7 +254,7 @@ public final class ApiClient {
             boolean unheard = false;
             try {
                 ApiResponse answer = send(call);
-                unheard = UNHEARD.contains(answer.status()) || answer.errorOfProxy();
+                unheard = UNHEARD.contains(answer.status()) || othersMayDoBetter(answer);
                 return answer.orThrow();
             } catch (UserError e) {
                 if (e.exitCode() == ExitCode.OUTCOME_UNKNOWN) {

@@ -82,6 +82,14 @@ class UnknownOutcomeTest {
     }
 
     @Test
+    void a_node_whose_disk_is_full_says_nothing_of_an_earlier_try() {
+        us.answerOnce(START, 504, UNKNOWN).answer(START, 507, "{\"type\":\"x/disk-full\"}");
+        assertThatThrownBy(() -> client.only("us-east").need(CALL.within(Duration.ofSeconds(1))))
+                .asInstanceOf(type(UserError.class)).extracting(UserError::exitCode)
+                .isEqualTo(ExitCode.OUTCOME_UNKNOWN);
+    }
+
+    @Test
     void a_connection_that_broke_before_the_answer_does_not_mean_that_nothing_was_changed() {
         us.answer(START, FakeRegion.NO_ANSWER, "");
         eu.close();
