@@ -30,20 +30,22 @@ public record Answered(String requestId, String unit, TrafficSplit.Cause cause, 
      * @param waited nanoseconds that it waited for the requests of others, or for stable's answer in the candidate's place: neither says how fast the version is
      * @param share by which it was placed; the traffic may be split otherwise by now
      * @param refused whether it does not count because stable refused it
+     * @param left whether its caller gave up while it waited for others: its failure and time count, but nothing that its user does
      * @param age how many nanoseconds ago it came, where another serving stack reports it and says so
      */
-    public record Part(boolean counts, long waited, Optional<CanaryShare> share, boolean refused, OptionalLong age) {
+    public record Part(boolean counts, long waited, Optional<CanaryShare> share, boolean refused, boolean left,
+            OptionalLong age) {
         /** Of a request that was asked at once, under the present split. */
         public static final Part NONE = new Part(true, 0, Optional.empty());
 
         /** Of a request that the gateway saw itself. */
-        public Part(boolean counts, long waited, Optional<CanaryShare> share, boolean refused) {
-            this(counts, waited, share, refused, OptionalLong.empty());
+        public Part(boolean counts, long waited, Optional<CanaryShare> share, boolean refused, boolean left) {
+            this(counts, waited, share, refused, left, OptionalLong.empty());
         }
 
-        /** Of a request that was not refused. */
+        /** Of a request that was neither refused nor given up. */
         public Part(boolean counts, long waited, Optional<CanaryShare> share) {
-            this(counts, waited, share, false);
+            this(counts, waited, share, false, false);
         }
     }
 

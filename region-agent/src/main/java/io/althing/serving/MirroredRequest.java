@@ -32,6 +32,7 @@ final class MirroredRequest {
     private boolean bothLate;
     private boolean stableQueued;
     private boolean refused;
+    private boolean left;
 
     MirroredRequest(GatewayServer.Shared shared, ContextInternal context, RequestFacts facts, ModelRoute route,
             long receivedAt, BodyLease lease) {
@@ -136,7 +137,7 @@ final class MirroredRequest {
             turn.end();
             copy = new Answered(facts.key(), facts.unit(), TrafficSplit.Cause.BUCKET, failed,
                     elapsed(), Optional.empty(), prediction,
-                    facts.name(), measures, new Answered.Part(counts, turn.waited(), route.split().canary(), refused));
+                    facts.name(), measures, new Answered.Part(counts, turn.waited(), route.split().canary()));
             compare();
         }
     }
@@ -164,6 +165,11 @@ final class MirroredRequest {
         }
     }
 
+    /** Before {@link #answered}: the caller gave up in the stable version's queue. */
+    void left() {
+        left = true;
+    }
+
     /** The stable version has no room for the request, or refused it: the copy counts for no more than the original. */
     void turnedAway(boolean asMistake) {
         refused = asMistake;
@@ -188,7 +194,7 @@ final class MirroredRequest {
             boolean counts = copy.counts() && !(copy.failed() && waitedOutAnOutage());
             observer.answered(new Answered(copy.requestId(), copy.unit(), copy.cause(), copy.failed(), copy.nanos(),
                     servedBy, copy.prediction(), copy.name(), copy.measures(),
-                    new Answered.Part(counts, copy.part().waited(), copy.part().share(), refused)));
+                    new Answered.Part(counts, copy.part().waited(), copy.part().share(), refused, left)));
             if (stable.isPresent() && copy.prediction().isPresent()) {
                 shared.parts.observer().mirrored(route.actual().model(),
                         route.split().canary().orElseThrow().rollout(),

@@ -25,6 +25,9 @@ final class RequestReport {
     private Optional<MirroredRequest> mirrored = Optional.empty();
     private boolean tried;
     private boolean refused;
+    private boolean left;
+    /** Whether the caller was still there for stable's answer in a late candidate's place. */
+    private boolean servedMeanwhile;
     private long waited;
     /** Whether stable's answer in a late candidate's place came only after a queue. */
     private boolean replacedAfterQueue;
@@ -77,18 +80,27 @@ final class RequestReport {
     /** The version it was meant for answered. */
     void answered(boolean candidate, VersionId version, Outcome.Answer answer) {
         placement.breaker().ifPresent(candidate ? Breaker::succeeded : own -> own.stable(false));
-        if (!candidate && givenUp()) {
-            turnedAway();
-            return;
-        }
+        noteCaller(candidate);
         mirrored.ifPresent(copy -> copy.answered(Optional.of(version), answer.prediction(), queued()));
         tell(false, Optional.of(version), answer.prediction(), new Measures(Map.of(), answer.sight()),
                 candidate || !couldNotHaveHung());
     }
 
-    /** Whether its caller left while it waited for others. Such a user buys nothing, and stable, with the longer queue, would look worse than it is. */
-    private boolean givenUp() {
-        return compares() && callerGone.getAsBoolean() && queued();
+    /**
+     * A caller who left while waiting for others buys nothing and labels nothing, whatever the version. Its failure and time still count: whether the caller
+     * stays depends on them.
+     */
+    private void noteCaller(boolean candidate) {
+        if (servedMeanwhile || !queued() || !callerGone.getAsBoolean()) {
+            return;
+        }
+        if (candidate) {
+            left = placement.breaker().filter(Breaker::excusesLeaving).isPresent();
+        } else {
+            left = true;
+            mirrored.ifPresent(MirroredRequest::left);
+            placement.share().ifPresent(share -> placement.breaker().ifPresent(own -> own.leftStable(share)));
+        }
     }
 
     /** After such a wait a request that hangs does not count. While some do, neither does one that is answered: stable would look better than it is. */
@@ -130,6 +142,7 @@ final class RequestReport {
         }
         long nanos = now - receivedAt;
         candidateTook.ifPresent(own -> waited = nanos - own);
+        noteCaller(true);
         tell(true, Optional.of(stable), Optional.empty(), Measures.NONE, true, nanos);
     }
 
@@ -150,10 +163,7 @@ final class RequestReport {
      * @param nanos how long stable took; the candidate's users waited for the candidate before that, and are no worse off for it
      */
     void failed(Optional<Fallback> fallback, long nanos) {
-        if (fallback.isEmpty() && givenUp()) {
-            turnedAway();
-            return;
-        }
+        noteCaller(fallback.isPresent());
         undecided();
         mirrored.ifPresent(copy -> copy.answered(Optional.empty(), Optional.empty(), false));
         boolean counts = fallback.filter(Fallback::excused).isEmpty();
@@ -175,6 +185,7 @@ final class RequestReport {
     /** The caller gets stable's answer while the candidate is late. */
     void answeredMeanwhile() {
         replacedAfterQueue = queued();
+        servedMeanwhile = !callerGone.getAsBoolean();
         replacedAt = Optional.of(shared.parts.chance().nanoClock().getAsLong());
         observer.expected(new TrafficObserver.Expected(facts.key(), facts.unit(), facts.name(), true));
     }
@@ -232,6 +243,6 @@ final class RequestReport {
         }
         observer.answered(new Answered(facts.key(), facts.unit(), placement.cause(), failed,
                 nanos, servedBy, prediction, facts.name(),
-                measures, new Answered.Part(counts, waited, placement.share(), refused)));
+                measures, new Answered.Part(counts, waited, placement.share(), refused, left)));
     }
 }

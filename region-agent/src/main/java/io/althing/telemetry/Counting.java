@@ -186,7 +186,8 @@ final class Counting implements TrafficObserver.ArmObserver {
             key.rollout().ifPresent(rollout -> telemetry.units(key.model(), rollout).visits.met(replaced(request)));
         }
         if (meeting != StepUnits.Meeting.LEFT_OUT) {
-            telemetry.join(key.model()).predicted(prediction(request), part, telemetry.now());
+            telemetry.join(key.model()).predicted(prediction(request),
+                    request.part().left() ? FeedbackJoin.Part.FURTHER : part, telemetry.now());
         }
     }
 

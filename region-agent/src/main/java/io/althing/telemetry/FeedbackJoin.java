@@ -78,7 +78,7 @@ public final class FeedbackJoin {
         MIRRORED,
         /** The first of a unit in this step that proves nothing new; the step counts it. */
         RETURNED,
-        /** Its unit has an earlier one in this step, to which its labels and values go. */
+        /** Its unit has an earlier one in this step, to which its labels and values go; or its caller gave up, and the unit is not judged. */
         FURTHER,
         /** A further one that its version had no room for. */
         TURNED_AWAY;

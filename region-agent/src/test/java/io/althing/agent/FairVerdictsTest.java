@@ -181,6 +181,22 @@ class FairVerdictsTest {
         }).finding()).isEqualTo(found);
     }
 
+    @ParameterizedTest
+    @CsvSource({"10, CONTINUE", "8, ROLLBACK"})
+    void users_who_give_up_in_the_queue_of_stable_hide_no_lower_sales(double value, Finding found) {
+        var users = new JudgedUsers(STEPS, "{name: value, kind: mean, cap: 10, bad: decrease,"
+                + " promoteWithin: {relative: 0.0001}, labelWindow: 1m}");
+        users.step(0, 2_500);
+
+        assertThat(decided(users, 5, user -> {
+            if (!users.onCanary(user) && random.nextDouble() < 0.5) {
+                users.givesUp(user);
+            } else {
+                users.value(users.ask(user), (users.onCanary(user) ? value : 10) * random.nextDouble());
+            }
+        }).finding()).isEqualTo(found);
+    }
+
     @Test
     void a_version_beyond_the_margin_is_not_promoted_because_its_users_rate_less_often() {
         var users = new JudgedUsers(STEPS, "{name: value, kind: mean, cap: 5, bad: decrease,"

@@ -123,13 +123,22 @@ final class JudgedUsers {
     }
 
     private String ask(String user, double millis, boolean room, boolean failed, Optional<VersionId> servedBy) {
+        return ask(user, millis, failed, servedBy, new Answered.Part(room, 0, Optional.of(share)));
+    }
+
+    /** The user leaves the queue, and the version answers all the same. */
+    void givesUp(String user) {
+        ask(user, 10, false, Optional.of(onCanary(user) ? CANARY : STABLE),
+                new Answered.Part(true, 0, Optional.of(share), false, true));
+    }
+
+    private String ask(String user, double millis, boolean failed, Optional<VersionId> servedBy, Answered.Part part) {
         boolean canary = onCanary(user);
         String id = "request-" + requests++;
         var key = new ArmKey(MODEL, canary ? CANARY : STABLE, Optional.of(ROLLOUT),
                 Optional.of(canary ? Arm.CANARY : Arm.STABLE));
         telemetry.arm(key).answered(new Answered(id, user, TrafficSplit.Cause.BUCKET, failed, (long) (millis * 1e6),
-                servedBy, Optional.of("1"), Optional.empty(), Measures.NONE,
-                new Answered.Part(room, 0, Optional.of(share))));
+                servedBy, Optional.of("1"), Optional.empty(), Measures.NONE, part));
         return id;
     }
 

@@ -89,7 +89,8 @@ class RecoveryTest {
             telemetry.arm(new ArmKey(shop, version, Optional.empty(), Optional.of(Arm.STABLE)))
                     .answered(new Answered("r" + user, "u" + user, TrafficSplit.Cause.BUCKET, false, 1,
                             Optional.of(version).filter(own -> answered), Optional.empty(), Optional.empty(),
-                            Measures.NONE, new Answered.Part(answered, 0, Optional.empty(), refused && !answered)));
+                            Measures.NONE,
+                            new Answered.Part(answered, 0, Optional.empty(), refused && !answered, false)));
         }
 
         assertThat(finding(BASELINE, telemetry.drainOutsideRollouts(shop)).recovered()).isEqualTo(recovered);

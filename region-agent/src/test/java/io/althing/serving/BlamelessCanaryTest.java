@@ -17,12 +17,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is not the candidate's doing is not held against it. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -138,22 +142,49 @@ class BlamelessCanaryTest {
 
     @ParameterizedTest
     @EnumSource(names = {"ANSWERS", "FAILS"})
-    void a_caller_who_gives_up_in_the_queue_of_stable_is_an_arrival_only(Mood afterwards) throws Exception {
+    void a_caller_who_gives_up_in_the_queue_of_stable_hides_neither_its_failure_nor_its_time(Mood afterwards)
+            throws Exception {
         bed.gateway().apply(canary(3, FIRST, 0));
-        bed.models().mood(V1, Mood.HANGS);
+
+        Answered request = givenUp(V1, "somebody", afterwards);
+
+        assertThat(request.counts()).isTrue();
+        assertThat(request.failed()).isEqualTo(afterwards == Mood.FAILS);
+        assertThat(request.part().left()).isTrue();
+        assertThat(bed.turnedAway()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_caller_who_gives_up_in_the_queue_of_the_candidate_is_excused_if_stable_loses_callers_too(boolean both)
+            throws Exception {
+        String salt = bed.gateway().apply(canary(3, FIRST, 5_000)).canary().orElseThrow().salt();
+        List<String> byBucket = IntStream.range(0, 20).mapToObj(user -> "user-" + user)
+                .sorted(Comparator.comparing(user -> Bucketing.bucket(salt, user))).toList();
+        if (both) {
+            givenUp(V1, byBucket.getLast(), Mood.ANSWERS);
+        }
+
+        assertThat(givenUp(V2, byBucket.getFirst(), Mood.ANSWERS).part().left()).isEqualTo(both);
+    }
+
+    /** What is reported of a request whose caller leaves while others hold the version up. */
+    private Answered givenUp(VersionId version, String user, Mood afterwards) throws Exception {
+        bed.models().mood(version, Mood.HANGS);
         int running = bed.settings().limits().threadsPerVersion();
-        List<CompletableFuture<HttpResponse<String>>> patient = Stream.generate(bed::inferAsync).limit(running)
-                .toList();
-        await(() -> bed.models().asked.getOrDefault(V1, new AtomicInteger()).get() == running);
-
-        bed.inferAndLeave();
+        List<CompletableFuture<HttpResponse<String>>> patient = Stream
+                .generate(() -> bed.inferAsync("x-althing-unit", user)).limit(running).toList();
+        await(() -> bed.models().asked.getOrDefault(version, new AtomicInteger()).get() == running);
+        String id = bed.inferAndLeave(user);
         long left = System.nanoTime();
-        await(() -> System.nanoTime() - left > Duration.ofMillis(300).toNanos());
-        bed.models().mood(V1, afterwards);
-        bed.models().free();
-
-        await(() -> bed.seen().size() == running + 1 && patient.stream().allMatch(CompletableFuture::isDone));
-        assertThat(bed.seen()).filteredOn(seen -> seen.request().counts()).hasSize(running);
+        await(() -> System.nanoTime() - left > Duration.ofMillis(200).toNanos());
+        bed.skip(Duration.ofSeconds(1));
+        bed.models().mood(version, afterwards);
+        bed.models().free(version);
+        Supplier<Optional<Answered>> reported = () -> bed.seen().stream().map(GatewayBed.Seen::request)
+                .filter(request -> request.requestId().equals(id)).findAny();
+        await(() -> reported.get().isPresent() && patient.stream().allMatch(CompletableFuture::isDone));
+        return reported.get().orElseThrow();
     }
 
     @Test

@@ -148,15 +148,18 @@ final class GatewayBed implements AutoCloseable {
         return http.sendAsync(inference(headers), HttpResponse.BodyHandlers.ofString());
     }
 
-    /** Returns once the gateway has seen the connection end. */
-    void inferAndLeave() throws IOException {
+    /** Returns the request's id once the gateway has seen the connection end. */
+    String inferAndLeave(String user) throws IOException {
+        String id = "left-" + user;
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port())) {
             socket.getOutputStream()
-                    .write(("POST /v2/models/digits/infer HTTP/1.1\r\nHost: localhost\r\nContent-Length: "
+                    .write(("POST /v2/models/digits/infer HTTP/1.1\r\nHost: localhost\r\nx-althing-unit: " + user
+                            + "\r\nalthing-request-id: " + id + "\r\nContent-Length: "
                             + BODY.length() + "\r\n\r\n" + BODY).getBytes(StandardCharsets.UTF_8));
             socket.shutdownOutput();
             socket.getInputStream().transferTo(OutputStream.nullOutputStream());
         }
+        return id;
     }
 
     static String header(HttpResponse<String> answer, String name) {

@@ -67,7 +67,7 @@ class TrafficMetersTest {
                 .arm(new ArmKey(new ModelName("chat"), new VersionId("v1"), Optional.empty(), Optional.of(Arm.STABLE)));
         for (boolean refused : new boolean[]{true, false}) {
             arm.answered(new Answered("r", "u", Cause.BUCKET, false, 1_000, Optional.empty(), Optional.empty(),
-                    Optional.empty(), Measures.NONE, new Answered.Part(false, 0, Optional.empty(), refused)));
+                    Optional.empty(), Measures.NONE, new Answered.Part(false, 0, Optional.empty(), refused, false)));
         }
 
         assertThat(meters.scrape()).contains(
