@@ -5,14 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.althing.raft.RaftTestCluster;
 import io.althing.registry.Actor;
 import io.althing.security.Authenticator.Judgement;
-import io.althing.web.Http;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
@@ -20,18 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
-import no.nav.security.mock.oauth2.MockOAuth2Server;
-import no.nav.security.mock.oauth2.http.OAuth2HttpRequest;
-import no.nav.security.mock.oauth2.http.OAuth2HttpResponse;
-import no.nav.security.mock.oauth2.http.Route;
-import okhttp3.Headers;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,103 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Against an identity provider that others wrote (mock-oauth2-server). */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
-class OpenIdTest {
-    private static final String ISSUER = "town";
-    private static final int SILENT = 0;
-
-    private final AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
-    private final HttpClient http = Http.client();
-    private final CompletableFuture<Void> over = new CompletableFuture<>();
-    private volatile Optional<Other> other = Optional.empty();
-    private volatile String challenge = "";
-    private final MockOAuth2Server provider = new MockOAuth2Server(new Route() {
-        @Override
-        public boolean match(OAuth2HttpRequest request) {
-            return other.filter(one -> request.getUrl().encodedPath().endsWith(one.path())).isPresent();
-        }
-
-        @Override
-        public OAuth2HttpResponse invoke(OAuth2HttpRequest request) {
-            Other one = other.orElseThrow();
-            if (one.status() == SILENT) {
-                over.join();
-            }
-            return new OAuth2HttpResponse(Headers.of("WWW-Authenticate", challenge), one.status(), one.body(), null);
-        }
-    });
-
-    /** What the provider answers at a path for once. */
-    private record Other(String path, int status, String body) {}
-
-    private OpenId start() {
-        provider.start();
-        return openId();
-    }
-
-    private String get(String address) throws Exception {
-        return http.send(HttpRequest.newBuilder(URI.create(address)).build(), HttpResponse.BodyHandlers.ofString())
-                .body();
-    }
-
-    private OpenId openId() {
-        return openId(provider.issuerUrl(ISSUER).toString(), "realm_access.roles");
-    }
-
-    private OpenId openId(String issuer, String groups) {
-        var openId = new OpenId(new OpenId.Settings(URI.create(issuer), "althing", Optional.empty(),
-                Optional.of(groups), Map.of(Actor.Role.OPERATOR, List.of("sre"))), http, now::get);
-        String token = token("reader", "althing");
-        refreshUntil(openId, () -> !(judge(openId, token) instanceof Judgement.Undecided));
-        return openId;
-    }
-
-    /** As a node does each second. */
-    private void refreshUntil(OpenId openId, BooleanSupplier condition) {
-        RaftTestCluster.await("the identity provider was heard", () -> {
-            now.updateAndGet(at -> at.plusSeconds(1));
-            openId.refresh();
-            return condition.getAsBoolean();
-        });
-    }
-
-    private static String refusal(OpenId openId, String token) {
-        return judge(openId, token) instanceof Judgement.Refused refused ? refused.detail() : "";
-    }
-
-    /** A token that was in use while the provider still took it. */
-    private String used(OpenId openId, String who) throws Exception {
-        String token = token(who, "althing");
-        assertThat(judge(openId, token)).isInstanceOf(Judgement.Known.class);
-        asked(openId);
-        return token;
-    }
-
-    /** The provider has answered for all tokens that were used until now. */
-    private void asked(OpenId openId) {
-        now.updateAndGet(at -> at.plusSeconds(31));
-        openId.refresh();
-        RaftTestCluster.await("all questions are answered", () -> openId.questions() == 0);
-    }
-
-    @AfterEach
-    void stop() {
-        over.complete(null);
-        provider.shutdown();
-        http.close();
-    }
-
-    private String token(String who, String audience) {
-        return provider
-                .issueToken(ISSUER, who, audience, Map.of("realm_access", Map.of("roles", List.of("sre", "tea"))),
-                        3600)
-                .serialize();
-    }
-
-    private static Judgement judge(OpenId openId, String token) {
-        return openId.judge(Optional.of("Bearer " + token));
-    }
-
+class OpenIdTest extends OpenIdSetUp {
     @Test
     void a_signed_token_names_its_holder_whose_groups_give_roles() {
         OpenId openId = start();
@@ -156,27 +44,6 @@ class OpenIdTest {
                     .isNotEqualTo(Judgement.Refused.UNKNOWN);
         }
         assertThat(judge(openId, "0123456789abcdef")).isEqualTo(Judgement.Refused.UNKNOWN);
-    }
-
-    @Test
-    void new_keys_of_the_provider_are_read_once_a_token_needs_them() throws Exception {
-        provider.start();
-        String former = get(provider.jwksUrl("another").toString());
-        other = Optional.of(new Other("/jwks", 200, former));
-        OpenId openId = openId();
-        String token = token("ada", "althing");
-        assertThat(judge(openId, token)).as("the caller may try again").isInstanceOf(Judgement.Undecided.class);
-        other = Optional.empty();
-        refreshUntil(openId, () -> judge(openId, token) instanceof Judgement.Known);
-    }
-
-    @Test
-    void a_key_of_a_kind_not_known_here_hides_no_other_key() throws Exception {
-        provider.start();
-        String odd = "{\"keys\":[{\"kty\":\"EC\",\"kid\":\"odd\",\"crv\":\"brainpoolP256r1\",\"x\":\"AA\",\"y\":\"AA\"},";
-        other = Optional.of(new Other("/jwks", 200,
-                get(provider.jwksUrl(ISSUER).toString()).replaceFirst("\\{\\s*\"keys\"\\s*:\\s*\\[", odd)));
-        assertThat(judge(openId(), token("ada", "althing"))).isInstanceOf(Judgement.Known.class);
     }
 
     @Test
@@ -333,17 +200,6 @@ class OpenIdTest {
     }
 
     @Test
-    void a_token_in_use_is_refused_once_the_provider_has_withdrawn_its_key() throws Exception {
-        OpenId openId = start();
-        String token = used(openId, "ada");
-
-        other = Optional.of(new Other("/jwks", 200, get(provider.jwksUrl("another").toString())));
-        now.updateAndGet(at -> at.plusSeconds(300));
-
-        refreshUntil(openId, () -> refusal(openId, token).contains("no matching key"));
-    }
-
-    @Test
     void whoever_is_shut_out_after_the_clock_was_set_back_is_shut_out_within_a_minute() throws Exception {
         OpenId openId = start();
         now.updateAndGet(at -> at.plusSeconds(1_800));
@@ -358,33 +214,8 @@ class OpenIdTest {
     }
 
     @Test
-    void new_keys_are_read_after_the_clock_was_set_back() throws Exception {
-        provider.start();
-        other = Optional.of(new Other("/jwks", 200, get(provider.jwksUrl("another").toString())));
-        Instant right = Objects.requireNonNull(now.getAndUpdate(at -> at.plusSeconds(86_400)));
-        OpenId openId = openId();
-
-        now.set(right);
-        other = Optional.empty();
-
-        String token = token("ada", "althing");
-        refreshUntil(openId, () -> judge(openId, token) instanceof Judgement.Known);
-    }
-
-    @Test
     void a_token_whose_header_is_null_is_refused() {
         assertThat(refusal(start(), "bnVsbA.e30.AA")).contains("cannot be used");
-    }
-
-    @Test
-    void a_token_in_use_is_refused_once_the_provider_has_withdrawn_its_last_key() throws Exception {
-        OpenId openId = start();
-        String token = used(openId, "ada");
-
-        other = Optional.of(new Other("/jwks", 200, "{\"keys\":[]}"));
-        now.updateAndGet(at -> at.plusSeconds(300));
-
-        refreshUntil(openId, () -> !refusal(openId, token).isEmpty());
     }
 
     @Test
@@ -407,21 +238,5 @@ class OpenIdTest {
         assertThat(lines.list).extracting(ILoggingEvent::getFormattedMessage)
                 .filteredOn(line -> line.contains(provider.userInfoUrl(ISSUER).toString())).singleElement().asString()
                 .contains("status 503");
-    }
-
-    @Test
-    void a_new_key_with_the_id_of_the_old_one_is_read_within_seconds() throws Exception {
-        provider.start();
-        String former = get(provider.jwksUrl("another").toString()).replace("another", ISSUER);
-        other = Optional.of(new Other("/jwks", 200, former));
-        OpenId openId = openId();
-        String token = token("ada", "althing");
-        assertThat(refusal(openId, token)).contains("Invalid signature");
-        other = Optional.empty();
-        now.updateAndGet(at -> at.plusSeconds(6));
-        RaftTestCluster.await("the key is read", () -> {
-            openId.refresh();
-            return judge(openId, token) instanceof Judgement.Known;
-        });
     }
 }

@@ -3,57 +3,24 @@ package io.althing.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
-import io.althing.client.Tokens;
 import io.althing.local.Processes;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
-class AlthingTest {
+class AlthingTest extends AlthingSetUp {
     private static final String ID = "01J00000000000000000000000";
-
-    private final Path dir;
-    private final FakeRegion us;
-    private final FakeRegion eu;
-    private final StringWriter out = new StringWriter();
-    private final StringWriter err = new StringWriter();
-
-    AlthingTest(@TempDir Path dir) throws IOException {
-        this.dir = dir;
-        us = new FakeRegion("us-east");
-        eu = new FakeRegion("eu-west");
-        new Endpoints("test", List.of(us.endpoint(), eu.endpoint()), Optional.empty(), Optional.empty())
-                .write(target());
-        new Tokens(Map.of("operator", "op-secret", "approver-1", "ap-secret")).write(dir.resolve("tokens.json"));
-    }
-
-    @AfterEach
-    void stop() {
-        us.close();
-        eu.close();
-    }
 
     @Test
     void a_missing_cluster_is_one_line_that_says_what_to_do() {
@@ -297,38 +264,6 @@ class AlthingTest {
     }
 
     @Test
-    void a_rollback_names_the_canary_that_users_get_beside_the_stable_version() {
-        us.answer("POST /v1/models/digits/rollback", 200, "{\"version\":\"v2\",\"regions\":[\"us-east\"]}");
-        us.answer("GET /v1/models/digits/serving", 200, "{\"items\":[{\"region\":\"us-east\",\"stable\":\"v1\","
-                + "\"canary\":{\"version\":\"v3\",\"weightBasisPoints\":9800},\"confirmed\":true}]}");
-        assertThat(run("rollback", "digits", "--reason", "wrong")).isEqualTo(ExitCode.OK);
-        assertThat(out.toString()).contains("serving v1 and v3 at 98 % now: us-east");
-    }
-
-    @Test
-    void a_rollback_names_the_regions_that_still_serve_the_version_and_why() {
-        us.answer("POST /v1/models/digits/rollback", 200,
-                "{\"version\":\"v2\",\"regions\":[\"us-east\"],\"remaining\":[\"eu-west\"],\"auditIndex\":7}");
-        us.answer("GET /v1/models/digits/serving", 200,
-                "{\"items\":[{\"region\":\"eu-west\",\"confirmed\":false},{\"region\":\"us-east\",\"stable\":\"v1\",\"confirmed\":true}]}");
-        assertThat(run("rollback", "digits", "--reason", "wrong")).isEqualTo(ExitCode.OK);
-        assertThat(out.toString()).contains("digits v2 rolled back in us-east; audit entry 7",
-                "eu-west serves digits v2 on: it has served no other version that never failed",
-                "althing model stop digits --regions eu-west --reason TEXT",
-                "serving v1 now: us-east").doesNotContain("has not confirmed");
-    }
-
-    @Test
-    void a_rollback_says_so_if_it_cannot_read_the_confirmations() {
-        us.answer("POST /v1/models/digits/rollback", 200, "{\"version\":\"v2\",\"regions\":[\"us-east\"]}");
-        us.answerOnce("GET /v1/models/digits/serving", 500, "{}").answer("GET /v1/models/digits/serving", 401, "{}");
-        assertThat(run("rollback", "digits", "--reason", "wrong")).isEqualTo(ExitCode.OK);
-        assertThat(out.toString()).contains("confirmations could not be read, so users may still get digits v2");
-        assertThat(run("rollback", "digits", "--reason", "wrong", "-o", "json")).isEqualTo(ExitCode.OK);
-        assertThat(err.toString()).contains("users may still get digits v2");
-    }
-
-    @Test
     void no_quorum_anywhere_has_its_own_exit_code() {
         us.answer("GET /v1/models", 503, "{\"title\":\"No quorum\",\"type\":\"x/no-quorum\"}");
         assertThat(run("model", "list", "--via", "us-east")).isEqualTo(ExitCode.UNREACHABLE);
@@ -368,26 +303,6 @@ class AlthingTest {
         assertThat(line.getSubcommands()).containsOnlyKeys("status");
     }
 
-    private Path target() {
-        return dir.resolve("endpoints.json");
-    }
-
-    private int run(String... args) {
-        var all = new java.util.ArrayList<>(List.of(args));
-        all.addAll(List.of("--target", target().toString()));
-        return execute(all.toArray(String[]::new));
-    }
-
-    private int execute(String... args) {
-        CommandLine line = Althing.commandLine(List.of(new Bench()), args);
-        line.setOut(new PrintWriter(out, true));
-        line.setErr(new PrintWriter(err, true));
-        return line.execute(args);
-    }
-
-    @Command(name = "bench", subcommands = Nothing.class)
-    private static final class Bench implements CommandGroup {}
-
     @Command(name = "bench", subcommands = Failing.class)
     private static final class Unwanted implements CommandGroup {}
 
@@ -395,14 +310,6 @@ class AlthingTest {
     private static final class Failing {
         Failing() {
             throw new AssertionError("constructed for another command");
-        }
-    }
-
-    @Command(name = "nothing")
-    private static final class Nothing implements Callable<Integer> {
-        @Override
-        public Integer call() {
-            return 7;
         }
     }
 }

@@ -3,121 +3,31 @@ package io.althing.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.althing.client.ApiClient;
-import io.althing.client.Endpoints;
 import io.althing.client.JsonNodes;
-import io.althing.local.GlobalPolicyProposal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
-class PolicyWatchTest {
+class PolicyWatchTest extends PolicyWatchSetUp {
     private static final String ROLLOUT = """
             apiVersion: althing.io/v1
             kind: Rollout
             metadata: {name: digits}
             spec: {model: digits, version: %s, reason: %s}
             """;
-    private static final String ROLLOUTS = "GET /v1/rollouts?consistency=linearizable&model=digits";
-    private static final String STARTED = "{\"id\":\"01JAAAAAAAAAAAAAAAAAAAAAAA\"}";
-
-    @TempDir
-    Path dir = Path.of("");
-    private final FakeRegion us;
-    private final List<String> said = new ArrayList<>();
-
-    PolicyWatchTest() throws IOException {
-        us = new FakeRegion("us-east");
-        us.answer("PUT /v1/policies/global", 200, "{}").answer("POST /v1/rollouts", 201, STARTED)
-                .answer(ROLLOUTS, 200, "{\"items\":[]}");
-    }
-
-    @AfterEach
-    void end() {
-        us.close();
-    }
-
-    private PolicyWatch watch() {
-        return watch(dir);
-    }
-
-    private PolicyWatch watch(Path directory) {
-        var endpoints = new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty());
-        ApiClient client = ApiClient.of(endpoints, Optional.of("secret"));
-        return new PolicyWatch(directory, () -> client, InstantSource.system(), said::add);
-    }
-
-    private static void look(PolicyWatch watch, int times) {
-        for (int i = 0; i < times; i++) {
-            watch.look();
-        }
-    }
-
-    private long sent(String line) {
-        return us.asked.stream().filter(asked -> asked.line().equals(line)).count();
-    }
 
     private String id() throws IOException {
         return JsonNodes.mapper().readTree(us.asked.stream().filter(asked -> asked.line().equals("POST /v1/rollouts"))
                 .reduce((first, last) -> last).orElseThrow().body()).path("rollout").asText();
-    }
-
-    @Test
-    void a_first_start_that_was_cut_off_after_it_proposed_the_global_policy_goes_on() {
-        us.answer("PUT /v1/policies/global", 409, "{\"title\":\"Not now\",\"rule\":\"unchanged\"}");
-        var endpoints = new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty());
-        GlobalPolicyProposal.ensure(ApiClient.of(endpoints, Optional.of("secret")), Path.of("policies", "global.yaml"));
-        assertThat(sent("PUT /v1/policies/global")).isEqualTo(1);
-    }
-
-    @Test
-    void the_global_policy_is_proposed_once_whole_and_again_when_it_changes() throws IOException {
-        String text = Files.readString(Path.of("policies", "global.yaml"));
-        int cut = text.indexOf("  bakeTime");
-        PolicyWatch watch = watch();
-        Path file = Files.writeString(dir.resolve("global.yaml"), text.substring(0, cut));
-        look(watch, 1);
-        Files.writeString(file, text.substring(cut), StandardOpenOption.APPEND);
-        look(watch, 1);
-        assertThat(sent("PUT /v1/policies/global")).as("half a file is no policy").isZero();
-        look(watch, 5);
-        assertThat(sent("PUT /v1/policies/global")).isEqualTo(1);
-        Files.writeString(file, text.replace("bakeTime: 1s", "bakeTime: 2s"));
-        look(watch, 5);
-        assertThat(sent("PUT /v1/policies/global")).isEqualTo(2);
-        assertThat(said).filteredOn(line -> line.startsWith(file + ": proposed")).hasSize(2);
-    }
-
-    @Test
-    void a_global_policy_that_a_revert_brings_back_is_proposed_again() throws IOException {
-        String text = Files.readString(Path.of("policies", "global.yaml"));
-        PolicyWatch watch = watch();
-        Path usual = Files.writeString(dir.resolve("global.yaml"), text);
-        look(watch, 3);
-        Files.delete(usual);
-        Path peak = Files.writeString(dir.resolve("peak.yaml"), text.replace("bakeTime: 1s", "bakeTime: 48h"));
-        look(watch, 3);
-        Files.delete(peak);
-        Files.writeString(usual, text);
-        look(watch, 5);
-        assertThat(sent("PUT /v1/policies/global")).isEqualTo(3);
-        assertThat(said).last().asString().startsWith(usual + ": proposed");
     }
 
     @Test
@@ -372,18 +282,6 @@ class PolicyWatchTest {
         Files.writeString(dir.resolve("digits.yaml"), ROLLOUT.formatted("v2", "better"));
         look(watch, 5);
         assertThat(said).singleElement().asString().contains("starts nothing, since v2 had rollout BYHAND");
-    }
-
-    @Test
-    void of_two_different_global_policies_none_is_proposed_until_one_is_removed() throws IOException {
-        String text = Files.readString(Files.copy(Path.of("policies", "global.yaml"), dir.resolve("global.yaml")));
-        Path old = Files.writeString(dir.resolve("global_old.yaml"), text.replace("bakeTime: 1s", "bakeTime: 2s"));
-        PolicyWatch watch = watch();
-        look(watch, 5);
-        assertThat(said).hasSize(2).allMatch(line -> line.contains("is a different GlobalPolicy"));
-        Files.delete(old);
-        look(watch, 35);
-        assertThat(sent("PUT /v1/policies/global")).isEqualTo(1);
     }
 
     @ParameterizedTest

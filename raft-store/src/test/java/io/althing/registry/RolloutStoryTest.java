@@ -6,7 +6,6 @@ import io.althing.registry.rules.StepGates;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -42,11 +41,11 @@ class RolloutStoryTest {
         town.advance(id, Town.AP);
         assertThat(town.target(Town.AP).stable()).contains(Town.V2);
         assertThat(town.target(Town.AP).canary()).isEmpty();
-        climb(id, Town.US, 1);
+        town.climb(id, Town.US, 2);
         assertThat(waits(id, Town.EU)).isEqualTo("bake");
         town.passes(1_000);
         town.advance(id, Town.EU);
-        climb(id, Town.EU, 1);
+        town.climb(id, Town.EU, 2);
         assertThat(town.rollout(id).state()).as("eu-west has not said yet that it serves v2")
                 .isEqualTo(Rollout.State.RUNNING);
         assertThat(StepGates.next(town.state(), id, Town.EU, town.agreed()).orElseThrow().detail())
@@ -72,7 +71,7 @@ class RolloutStoryTest {
         RolloutId id = town.rollout(Town.V2);
         town.advance(id, Town.AP);
         town.confirm(Town.AP);
-        climb(id, Town.AP, 0);
+        town.climb(id, Town.AP, 1);
         assertThat(town.part(id, Town.AP).step()).isEqualTo(2);
         RegionPolicy p = Papers.regionPolicy(Town.AP);
         town.proposes(new RegionPolicy(p.region(), p.owner(), p.strategy(),
@@ -83,7 +82,7 @@ class RolloutStoryTest {
         assertThat(town.state().get(Table.POLICY_STATE, Table.ONLY)).map(PolicyState::active).contains(2L);
 
         town.confirm(Town.AP);
-        climb(id, Town.AP, 0);
+        town.climb(id, Town.AP, 1);
         assertThat(town.target(Town.AP).stable()).contains(Town.V2);
     }
 
@@ -145,71 +144,6 @@ class RolloutStoryTest {
     }
 
     @Test
-    void whoever_asks_for_a_rollout_cannot_approve_it() {
-        var both = new Actor("bob", Actor.Kind.PERSON, Optional.empty(),
-                List.of(Actor.Role.OPERATOR, Actor.Role.APPROVER), "token", Optional.empty());
-        var id = new RolloutId(town.ulid());
-        town.does(both, new Command.RequestRollout(id, Town.DIGITS, Town.V2, List.of(), ""));
-        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.AWAITING_APPROVAL);
-        Outcome own = town.asks(both, Optional.of(town.rollout(id).revision()),
-                new Command.ApproveRollout(id, Command.ApprovalMeaning.APPROVE, ""));
-        assertThat(own).isInstanceOf(Outcome.Rejected.class);
-        assertThat(waits(id, Town.AP)).isEqualTo("approval");
-    }
-
-    @Test
-    void nobody_approves_through_a_service_what_they_requested_nor_the_reverse_nor_twice() {
-        var roles = List.of(Actor.Role.OPERATOR, Actor.Role.APPROVER);
-        var ada = new Actor("ada", Actor.Kind.PERSON, Optional.empty(), roles, "token", Optional.empty());
-        var forAda = new Actor("portal", Actor.Kind.SERVICE, Optional.empty(), roles, "token", Optional.of("Ada"));
-        var adaAsAnna = new Actor("ada", Actor.Kind.PERSON, Optional.empty(), roles, "token", Optional.of("anna"));
-        assertThat(approvers(forAda, ada, adaAsAnna)).isEmpty();
-        assertThat(approvers(ada, forAda, adaAsAnna)).isEmpty();
-        assertThat(approvers(Town.OPERATOR, forAda, ada)).containsExactly(forAda);
-    }
-
-    @Test
-    void a_service_that_requests_or_approves_in_its_own_name_cannot_approve_for_somebody_nor_the_reverse() {
-        Actor own = service(Optional.empty());
-        Actor forAda = service(Optional.of("ada"));
-        Actor forBob = service(Optional.of("bob"));
-        assertThat(approvers(own, forAda, forBob)).isEmpty();
-        assertThat(approvers(forAda, own, forBob)).containsExactly(forBob);
-        assertThat(approvers(Town.OPERATOR, forBob, own)).containsExactly(forBob);
-    }
-
-    private static Actor service(Optional<String> person) {
-        return new Actor("portal", Actor.Kind.SERVICE, Optional.empty(),
-                List.of(Actor.Role.OPERATOR, Actor.Role.APPROVER), "token", person);
-    }
-
-    /** Who of them may approve, one after the other, what somebody requested; two approvals are needed. */
-    private static List<Actor> approvers(Actor requester, Actor... approvers) {
-        Town town = Town.serving(2);
-        var id = new RolloutId(town.ulid());
-        town.does(requester, new Command.RequestRollout(id, Town.DIGITS, Town.V2, List.of(), ""));
-        return Stream.of(approvers).filter(who -> town.asks(who, Optional.of(town.rollout(id).revision()),
-                new Command.ApproveRollout(id, Command.ApprovalMeaning.APPROVE, "")) instanceof Outcome.Accepted)
-                .toList();
-    }
-
-    @Test
-    void a_rollout_nobody_approves_in_time_ends_and_says_so() {
-        var id = new RolloutId(town.ulid());
-        town.does(Town.OPERATOR, new Command.RequestRollout(id, Town.DIGITS, Town.V2, List.of(), ""));
-        town.passes(59_500);
-        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.AWAITING_APPROVAL);
-        town.passes(500);
-        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ABORTED);
-        assertThat(town.rollout(id).why()).isEqualTo("not approved in time: 0 of 1 approvals came");
-        assertThat(town.state().all(Table.ACTIVE_ROLLOUTS, "")).isEmpty();
-        RolloutId next = town.rollout(Town.V2);
-        assertThat(town.state().all(Table.DEADLINES, "")).as("an approved one has no deadline left").isEmpty();
-        town.passes(60_000);
-        assertThat(town.rollout(next).state()).isEqualTo(Rollout.State.RUNNING);
-    }
-
-    @Test
     void a_rollout_tells_which_commit_asked_for_it() {
         var id = new RolloutId(town.ulid());
         var commit = new GitCommit("8843d7f92416211de9ebb963ff4ce28125932878");
@@ -218,21 +152,6 @@ class RolloutStoryTest {
         assertThat(town.rollout(id).commit()).contains(commit);
         town.passes(60_000);
         assertThat(town.rollout(id).commit()).as("once it has ended").contains(commit);
-    }
-
-    @Test
-    void a_rejection_ends_the_rollout_and_says_who_and_why() {
-        var id = new RolloutId(town.ulid());
-        town.does(Town.OPERATOR, new Command.RequestRollout(id, Town.DIGITS, Town.V2, List.of(), ""));
-        long revision = town.rollout(id).revision();
-        assertThat(town.asks(Town.APPROVER, Optional.of(revision),
-                new Command.ApproveRollout(id, Command.ApprovalMeaning.REJECT, " ")))
-                .isInstanceOf(Outcome.Rejected.class);
-        town.doesAt(Town.APPROVER, revision,
-                new Command.ApproveRollout(id, Command.ApprovalMeaning.REJECT, "the data is stale"));
-        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ABORTED);
-        assertThat(town.rollout(id).why()).isEqualTo("rejected by anna: the data is stale");
-        town.rollout(Town.V3);
     }
 
     @Test
@@ -318,98 +237,6 @@ class RolloutStoryTest {
         assertThat(rule(town.refused(Town.OPERATOR, request(Town.V2)))).isEqualTo("quarantined");
     }
 
-    private RolloutId badCanaryOfARegionThatFellSilent() {
-        RolloutId id = town.rollout(Town.V2);
-        town.advance(id, Town.AP);
-        town.confirmAll();
-        town.does(Town.OPERATOR, town.rollback(Optional.empty()));
-        return id;
-    }
-
-    @Test
-    void a_region_that_never_confirms_a_rollback_holds_up_no_other_rollout() {
-        RolloutId id = badCanaryOfARegionThatFellSilent();
-        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ROLLING_BACK);
-        town.rollout(Town.V3);
-        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ESCALATED);
-        assertThat(town.rollout(id).why()).contains("before ap-south confirmed the rollback");
-    }
-
-    @Test
-    void a_rollback_that_a_region_never_confirms_is_escalated_in_time_and_names_the_region() {
-        RolloutId id = badCanaryOfARegionThatFellSilent();
-        town.passes(GlobalPolicy.REGION_LOST_AFTER);
-        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ESCALATED);
-        assertThat(town.rollout(id).why()).contains("not confirmed in time by ap-south, which may still serve v2");
-        assertThat(town.state().all(Table.DEADLINES, "")).isEmpty();
-    }
-
-    @Test
-    void an_abort_ends_a_rollback_that_waits_for_a_region() {
-        RolloutId id = badCanaryOfARegionThatFellSilent();
-        town.does(Town.OPERATOR, new Command.AbortRollout(id, "ap-south burned down"));
-        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ABORTED);
-        assertThat(town.rollout(id).why()).contains("before ap-south confirmed the rollback");
-    }
-
-    @Test
-    void a_region_that_never_says_whether_users_recovered_is_named_in_time() {
-        RolloutId id = badCanaryOfARegionThatFellSilent();
-        town.confirmAll();
-        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ROLLED_BACK);
-        town.passes(GlobalPolicy.REGION_LOST_AFTER + 2_000);
-        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ESCALATED);
-        assertThat(town.rollout(id).why()).startsWith("ap-south did not say in time");
-    }
-
-    @Test
-    void an_escalated_rollout_keeps_its_reason_when_the_next_one_begins() {
-        RolloutId id = badCanaryOfARegionThatFellSilent();
-        town.confirmAll();
-        town.passes(GlobalPolicy.REGION_LOST_AFTER + 2_000);
-        town.rollout(Town.V3);
-        assertThat(town.rollout(id).why()).startsWith("ap-south did not say in time");
-    }
-
-    @Test
-    void a_promotion_that_a_region_never_confirms_is_no_success() {
-        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "moved"));
-        town.confirmAll();
-        RolloutId first = town.rollout(Town.V1);
-        Town.REGIONS.forEach(r -> town.advance(first, r));
-        town.confirm(Town.AP);
-        town.confirm(Town.US);
-        assertThat(town.rollout(first).state()).isEqualTo(Rollout.State.RUNNING);
-        town.passes(GlobalPolicy.REGION_LOST_AFTER);
-        assertThat(town.rollout(first).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
-        assertThat(town.rollout(first).why()).contains("not confirmed in time by eu-west");
-    }
-
-    @Test
-    void a_region_silent_since_its_promotion_ends_on_the_version_it_served_before() {
-        RolloutId id = town.rollout(Town.V2);
-        town.promote(id, Town.AP);
-        town.promote(id, Town.US);
-        town.passes(1_000);
-        climb(id, Town.EU);
-        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.RUNNING);
-        town.passes(GlobalPolicy.REGION_LOST_AFTER);
-        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
-        assertThat(town.rollout(id).why()).contains("althing rollout start digits v2 --regions eu-west");
-        assertThat(town.target(Town.EU).stable()).contains(Town.V1);
-    }
-
-    @Test
-    void a_rollout_that_no_region_confirms_is_rolled_back_like_any_other() {
-        RolloutId id = town.rollout(Town.V2, Town.AP, Town.US);
-        climb(id, Town.AP);
-        climb(id, Town.US);
-        town.passes(GlobalPolicy.REGION_LOST_AFTER);
-        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ROLLING_BACK);
-        town.confirmAll();
-        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ROLLED_BACK);
-    }
-
     @Test
     void a_region_that_requires_one_that_rolled_back_does_not_wait_for_ever() {
         RegionPolicy eu = Papers.regionPolicy(Town.EU);
@@ -432,11 +259,6 @@ class RolloutStoryTest {
         town.confirmAll();
         assertThat(town.part(id, Town.EU).why()).contains("waited for ap-south");
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ROLLED_BACK);
-    }
-
-    private void climb(RolloutId id, Region region) {
-        town.advance(id, region);
-        climb(id, region, 1);
     }
 
     private void cannot(Region region, VersionId version) {
@@ -489,14 +311,6 @@ class RolloutStoryTest {
         town.confirmAll();
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
         assertThat(town.rollout(id).why()).contains("everywhere but in us-east");
-    }
-
-    private void climb(RolloutId id, Region region, int stepsLeft) {
-        for (int i = 0; i < stepsLeft + 1; i++) {
-            town.passes(2_000);
-            town.passed(id, region, true);
-            town.advance(id, region);
-        }
     }
 
     private static Command.RequestRollout request(VersionId version) {

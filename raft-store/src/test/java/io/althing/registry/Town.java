@@ -233,6 +233,15 @@ public final class Town {
                 Papers.evidence(part.lastCheck() + 1, 0), promotable, signed(region)));
     }
 
+    /** The region passes so many steps, each after a pause of two seconds. */
+    void climb(RolloutId rollout, Region region, int steps) {
+        for (int step = 0; step < steps; step++) {
+            passes(2_000);
+            passed(rollout, region, true);
+            advance(rollout, region);
+        }
+    }
+
     /** The region proposes the policy in place of the one it proposed last. */
     public void proposes(RegionPolicy policy) {
         long present = state.get(Table.REGION_POLICIES, policy.region().value()).map(RegionPolicyFile::revision)

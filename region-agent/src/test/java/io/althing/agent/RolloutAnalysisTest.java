@@ -1,7 +1,6 @@
 package io.althing.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.AnalysisState;
@@ -9,58 +8,23 @@ import io.althing.agent.plan.CheckRecord;
 import io.althing.canary.EvidenceReplay;
 import io.althing.canary.Check;
 import io.althing.canary.CheckCounts;
-import io.althing.codec.RecordJson;
 import io.althing.policy.AnalysisSettings;
 import io.althing.policy.PolicyFile;
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
-import io.althing.registry.RolloutId;
 import io.althing.registry.evidence.LogWealth;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.LabelCounts;
 import io.althing.telemetry.Measured;
 import io.althing.telemetry.Outcomes;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
-class RolloutAnalysisTest {
-    private static final RegionPolicy POLICY = ((PolicyFile.Result.ForRegion) PolicyFile
-            .read(Path.of("src", "test", "resources", "policies", "ap-south.yaml"))).policy();
-    private static final RolloutAnalysis.Matter MATTER = new RolloutAnalysis.Matter(new ModelName("digits"),
-            new RolloutId("01JAAAAAAAAAAAAAAAAAAAAAAA"), new Region("ap-south"), POLICY);
-
-    private final RecordJson json = new RecordJson();
-
-    private static AgentTime at(long millis) {
-        return new AgentTime(Duration.ofMillis(millis).toNanos(), Instant.EPOCH.plusMillis(millis));
-    }
-
-    private static ArmWindow arm(long n, long correct) {
-        return new ArmWindow(n, 0, List.of(), new LabelCounts(n, n, correct));
-    }
-
-    private static final ArmWindows WELL = new ArmWindows(arm(180, 171), arm(20, 19));
-    private static final ArmWindows HARM = new ArmWindows(arm(150, 143), arm(50, 30));
-
-    private List<CheckCounts> checks(RolloutAnalysis analysis) {
-        return analysis.memory(Optional.empty(), Optional.empty()).checks();
-    }
-
+class RolloutAnalysisTest extends AnalysisSetUp {
     @Test
     void a_check_is_due_once_an_interval_has_passed() {
         var analysis = new RolloutAnalysis(MATTER, 0);
@@ -130,77 +94,6 @@ class RolloutAnalysisTest {
         analysis.enter(0, 1_000, at(0));
         analysis.check(WELL, at(500));
         assertThat(analysis.state().evidence().check()).isEqualTo(8);
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void a_memory_goes_on_where_it_stopped_and_ends_the_same(boolean ofEarlierBuild) {
-        var whole = new RolloutAnalysis(MATTER, 0);
-        whole.enter(0, 2_500, at(0));
-        var first = new RolloutAnalysis(MATTER, 0);
-        first.enter(0, 2_500, at(0));
-        whole.check(HARM, at(500));
-        first.check(HARM, at(500));
-        byte[] today = json.write(RolloutAnalysis.Memory.class, first.memory(Optional.empty(), Optional.empty()));
-        byte[] written = new String(today, StandardCharsets.UTF_8)
-                .replaceAll(ofEarlierBuild ? "\"watchedMillis\":\\d+," : "^", "").getBytes(StandardCharsets.UTF_8);
-        assertThat(written.length < today.length).isEqualTo(ofEarlierBuild);
-        RolloutAnalysis second = RolloutAnalysis.resume(MATTER,
-                json.read(RolloutAnalysis.Memory.class, written, RecordJson.Reading.EXACT));
-        second.check(HARM, at(1_000));
-        whole.check(HARM, at(1_000));
-
-        assertThat(second.state().evidence().rollback()).isEqualTo(whole.state().evidence().rollback());
-        assertThat(checks(second)).isEqualTo(checks(whole));
-        assertThat(second.path()).isEqualTo(whole.path());
-    }
-
-    @Test
-    void an_analysis_of_days_takes_no_more_memory_than_one_of_hours_and_goes_on_after_a_restart() {
-        var whole = new RolloutAnalysis(MATTER, 0);
-        whole.enter(0, 1_000, at(0));
-        for (int check = 1; check <= 3_000; check++) {
-            whole.check(WELL, at(500L * check));
-        }
-        byte[] written = json.write(RolloutAnalysis.Memory.class, whole.memory(Optional.empty(), Optional.empty()));
-        RolloutAnalysis second = RolloutAnalysis.resume(MATTER,
-                json.read(RolloutAnalysis.Memory.class, written, RecordJson.Reading.EXACT));
-
-        assertThat(written).hasSizeLessThan(1 << 18);
-        for (RolloutAnalysis each : List.of(whole, second)) {
-            assertThat(each.path()).as("of the status page").hasSizeLessThanOrEqualTo(500).last()
-                    .extracting(AgentStatus.Point::check).isEqualTo(3_000L);
-            assertThat(each.totals()).as("nobody is forgotten").first().extracting(seen -> seen.stable().n())
-                    .isEqualTo(3_000 * WELL.stable().requests());
-        }
-        second.check(HARM, at(2_000_000));
-        whole.check(HARM, at(2_000_000));
-        assertThat(second.state().evidence()).isEqualTo(whole.state().evidence());
-    }
-
-    @Test
-    void a_memory_that_an_earlier_build_wrote_goes_on() throws IOException {
-        byte[] written = Files.readAllBytes(Path.of("src", "test", "resources", "memories", "analysis-of-0.1.json"));
-        RolloutAnalysis second = RolloutAnalysis.resume(MATTER,
-                json.read(RolloutAnalysis.Memory.class, written, RecordJson.Reading.EXACT));
-        second.check(HARM, at(1_000));
-
-        assertThat(second.state().evidence().rollback()).isEqualTo(new LogWealth(6_746_093_909L));
-    }
-
-    @Test
-    void after_a_restart_the_step_still_knows_its_users() {
-        var first = new RolloutAnalysis(MATTER, 0);
-        first.enter(0, 1_000, at(0));
-        first.check(WELL, at(500));
-        RolloutAnalysis second = RolloutAnalysis.resume(MATTER, first.memory(Optional.empty(), Optional.empty()));
-        assertThat(second.interruptedIn(0, 1_000)).isTrue();
-        assertThat(second.interruptedIn(0, 2_500)).isFalse();
-        second.enter(0, 1_000, at(700));
-        second.check(WELL, at(1_200));
-
-        assertThat(second.state().stepCanary()).isEqualTo(40);
-        assertThat(checks(second)).extracting(CheckCounts::step).containsExactly(0, 0);
     }
 
     @Test
@@ -279,15 +172,6 @@ class RolloutAnalysisTest {
                     at(t));
         }
         assertThat(analysis.state().finding()).isEqualTo(AnalysisState.Finding.INVALID);
-    }
-
-    @Test
-    void a_memory_of_another_rollout_is_refused() {
-        var other = new RolloutAnalysis.Memory(1, new RolloutId("01JBBBBBBBBBBBBBBBBBBBBBBB"),
-                new RolloutAnalysis(MATTER, 0).memory(Optional.empty(), Optional.empty()).analysis(), List.of(), 0,
-                Optional.empty(),
-                LabelTrust.NONE, Optional.empty(), Optional.empty(), Optional.empty());
-        assertThatThrownBy(() -> RolloutAnalysis.resume(MATTER, other)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test

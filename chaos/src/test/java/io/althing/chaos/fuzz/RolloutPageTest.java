@@ -33,7 +33,8 @@ class RolloutPageTest {
     private static final int COMMANDS = 1_000;
     private static final List<String> STORIES = List.of("RolloutStoryTest", "RollbackStoryTest",
             "RollbackVoteStoryTest", "RegionPolicyStoryTest", "MonitoringStoryTest", "WaitingStoryTest",
-            "StuckRolloutsTest", "PolicyLimitsTest", "EmergencyStoryTest",
+            "StuckRolloutsTest", "PolicyLimitsTest", "EmergencyStoryTest", "SlowRollbackStoryTest",
+            "ApproversStoryTest", "UnconfirmedStoryTest",
             "AwaitingApprovalStoryTest", "WayBackStoryTest", "LateVerdictTest", "OtherRegionsStoryTest",
             "PausedStoryTest", "RegionStoryTest", "RemovedRegionStoryTest", "ProvenHarmStoryTest",
             "RegionalRollbackStoryTest", "NamedWayBackStoryTest", "LeavingStoryTest");

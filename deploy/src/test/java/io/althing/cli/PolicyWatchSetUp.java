@@ -1,0 +1,58 @@
+package io.althing.cli;
+
+import io.althing.client.ApiClient;
+import io.althing.client.Endpoints;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+abstract class PolicyWatchSetUp {
+    static final String ROLLOUTS = "GET /v1/rollouts?consistency=linearizable&model=digits";
+    static final String STARTED = "{\"id\":\"01JAAAAAAAAAAAAAAAAAAAAAAA\"}";
+
+    @TempDir
+    Path dir = Path.of("");
+    FakeRegion us;
+    final List<String> said = new ArrayList<>();
+
+    @BeforeEach
+    void start() throws IOException {
+        us = new FakeRegion("us-east");
+        us.answer("PUT /v1/policies/global", 200, "{}").answer("POST /v1/rollouts", 201, STARTED)
+                .answer(ROLLOUTS, 200, "{\"items\":[]}");
+    }
+
+    @AfterEach
+    void end() {
+        us.close();
+    }
+
+    PolicyWatch watch() {
+        return watch(dir);
+    }
+
+    PolicyWatch watch(Path directory) {
+        var endpoints = new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty());
+        ApiClient client = ApiClient.of(endpoints, Optional.of("secret"));
+        return new PolicyWatch(directory, () -> client, InstantSource.system(), said::add);
+    }
+
+    static void look(PolicyWatch watch, int times) {
+        for (int i = 0; i < times; i++) {
+            watch.look();
+        }
+    }
+
+    long sent(String line) {
+        return us.asked.stream().filter(asked -> asked.line().equals(line)).count();
+    }
+}

@@ -1,0 +1,40 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.client.ExitCode;
+import org.junit.jupiter.api.Test;
+
+class RollbackOutputTest extends AlthingSetUp {
+    @Test
+    void a_rollback_names_the_canary_that_users_get_beside_the_stable_version() {
+        us.answer("POST /v1/models/digits/rollback", 200, "{\"version\":\"v2\",\"regions\":[\"us-east\"]}");
+        us.answer("GET /v1/models/digits/serving", 200, "{\"items\":[{\"region\":\"us-east\",\"stable\":\"v1\","
+                + "\"canary\":{\"version\":\"v3\",\"weightBasisPoints\":9800},\"confirmed\":true}]}");
+        assertThat(run("rollback", "digits", "--reason", "wrong")).isEqualTo(ExitCode.OK);
+        assertThat(out.toString()).contains("serving v1 and v3 at 98 % now: us-east");
+    }
+
+    @Test
+    void a_rollback_names_the_regions_that_still_serve_the_version_and_why() {
+        us.answer("POST /v1/models/digits/rollback", 200,
+                "{\"version\":\"v2\",\"regions\":[\"us-east\"],\"remaining\":[\"eu-west\"],\"auditIndex\":7}");
+        us.answer("GET /v1/models/digits/serving", 200,
+                "{\"items\":[{\"region\":\"eu-west\",\"confirmed\":false},{\"region\":\"us-east\",\"stable\":\"v1\",\"confirmed\":true}]}");
+        assertThat(run("rollback", "digits", "--reason", "wrong")).isEqualTo(ExitCode.OK);
+        assertThat(out.toString()).contains("digits v2 rolled back in us-east; audit entry 7",
+                "eu-west serves digits v2 on: it has served no other version that never failed",
+                "althing model stop digits --regions eu-west --reason TEXT",
+                "serving v1 now: us-east").doesNotContain("has not confirmed");
+    }
+
+    @Test
+    void a_rollback_says_so_if_it_cannot_read_the_confirmations() {
+        us.answer("POST /v1/models/digits/rollback", 200, "{\"version\":\"v2\",\"regions\":[\"us-east\"]}");
+        us.answerOnce("GET /v1/models/digits/serving", 500, "{}").answer("GET /v1/models/digits/serving", 401, "{}");
+        assertThat(run("rollback", "digits", "--reason", "wrong")).isEqualTo(ExitCode.OK);
+        assertThat(out.toString()).contains("confirmations could not be read, so users may still get digits v2");
+        assertThat(run("rollback", "digits", "--reason", "wrong", "-o", "json")).isEqualTo(ExitCode.OK);
+        assertThat(err.toString()).contains("users may still get digits v2");
+    }
+}

@@ -1,0 +1,32 @@
+package io.althing.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+abstract class EmergencySetUp {
+    final Town town = Town.serving();
+
+    void serves(VersionId version, Region... regions) {
+        for (Region region : regions) {
+            assertThat(town.target(region).stable()).as(region.value()).contains(version);
+            assertThat(town.target(region).canary()).as(region.value()).isEmpty();
+        }
+    }
+
+    static void takesBack(Town town, VersionId version, Region... regions) {
+        town.does(Town.OPERATOR, town.rollback(Optional.of(version), regions));
+    }
+
+    static void cannotServe(Town town, Region region, VersionId version) {
+        town.does(Town.agent(region), new Command.ReportUnservable(Town.DIGITS, region, town.target(region).index(),
+                version, "the file is damaged", Town.signed(region)));
+    }
+
+    static void abort(Town town, RolloutId id) {
+        town.does(Town.OPERATOR, new Command.AbortRollout(id, "wrong prices"));
+    }
+}
