@@ -30,7 +30,7 @@ public record Answered(String requestId, String unit, TrafficSplit.Cause cause, 
      * @param waited nanoseconds that it waited for the requests of others, or for stable's answer in the candidate's place: neither says how fast the version is
      * @param share by which it was placed; the traffic may be split otherwise by now
      * @param refused whether it does not count because stable refused it
-     * @param left whether its caller gave up while it waited for others: its failure and time count, but nothing that its user does
+     * @param left whether its caller gave up while it waited for others: its failure and time count, but seldom what its user does
      * @param age how many nanoseconds ago it came, where another serving stack reports it and says so
      */
     public record Part(boolean counts, long waited, Optional<CanaryShare> share, boolean refused, boolean left,

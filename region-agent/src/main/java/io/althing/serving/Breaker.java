@@ -39,11 +39,6 @@ public final class Breaker {
     /** For so long after a request hung, stable is taken to let others hang. */
     private static final Duration HANGS = Duration.ofMinutes(1);
 
-    /** The candidate may lose so many times stable's share of callers in its queue before that is its own doing. */
-    private static final double LEAVING = 2;
-    /** So that an overload of long ago excuses few. */
-    private static final double MOST_EXCUSES = 256;
-
     private final Settings settings;
     private final LongSupplier nanoClock;
     private int failures;
@@ -57,7 +52,6 @@ public final class Breaker {
     private long troubledAt;
     private volatile long answeredAt;
     private volatile long hungAt;
-    private double excuses;
 
     Breaker(Settings settings, LongSupplier nanoClock) {
         this.settings = settings;
@@ -141,19 +135,6 @@ public final class Breaker {
 
     boolean stableHangs() {
         return nanoClock.getAsLong() - hungAt < HANGS.toNanos();
-    }
-
-    /** A caller gave up in stable's queue. */
-    synchronized void leftStable(CanaryShare share) {
-        double odds = (double) share.live() / Math.max(1, Bucketing.BUCKETS - share.live());
-        excuses = Math.min(MOST_EXCUSES, excuses + LEAVING * odds);
-    }
-
-    /** A caller gave up in the candidate's queue; whether stable has lost enough of its own to excuse that. */
-    synchronized boolean excusesLeaving() {
-        boolean excused = excuses >= 1;
-        excuses -= excused ? 1 : 0;
-        return excused;
     }
 
     /** Stable answered a request, or failed. */

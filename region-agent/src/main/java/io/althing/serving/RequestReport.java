@@ -80,7 +80,7 @@ final class RequestReport {
     /** The version it was meant for answered. */
     void answered(boolean candidate, VersionId version, Outcome.Answer answer) {
         placement.breaker().ifPresent(candidate ? Breaker::succeeded : own -> own.stable(false));
-        noteCaller(candidate);
+        noteCaller();
         mirrored.ifPresent(copy -> copy.answered(Optional.of(version), answer.prediction(), queued()));
         tell(false, Optional.of(version), answer.prediction(), new Measures(Map.of(), answer.sight()),
                 candidate || !couldNotHaveHung());
@@ -90,16 +90,10 @@ final class RequestReport {
      * A caller who left while waiting for others buys nothing and labels nothing, whatever the version. Its failure and time still count: whether the caller
      * stays depends on them.
      */
-    private void noteCaller(boolean candidate) {
-        if (servedMeanwhile || !queued() || !callerGone.getAsBoolean()) {
-            return;
-        }
-        if (candidate) {
-            left = placement.breaker().filter(Breaker::excusesLeaving).isPresent();
-        } else {
-            left = true;
+    private void noteCaller() {
+        left = !servedMeanwhile && queued() && callerGone.getAsBoolean();
+        if (left) {
             mirrored.ifPresent(MirroredRequest::left);
-            placement.share().ifPresent(share -> placement.breaker().ifPresent(own -> own.leftStable(share)));
         }
     }
 
@@ -142,7 +136,7 @@ final class RequestReport {
         }
         long nanos = now - receivedAt;
         candidateTook.ifPresent(own -> waited = nanos - own);
-        noteCaller(true);
+        noteCaller();
         tell(true, Optional.of(stable), Optional.empty(), Measures.NONE, true, nanos);
     }
 
@@ -163,7 +157,7 @@ final class RequestReport {
      * @param nanos how long stable took; the candidate's users waited for the candidate before that, and are no worse off for it
      */
     void failed(Optional<Fallback> fallback, long nanos) {
-        noteCaller(fallback.isPresent());
+        noteCaller();
         undecided();
         mirrored.ifPresent(copy -> copy.answered(Optional.empty(), Optional.empty(), false));
         boolean counts = fallback.filter(Fallback::excused).isEmpty();

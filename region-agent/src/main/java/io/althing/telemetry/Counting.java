@@ -185,9 +185,10 @@ final class Counting implements TrafficObserver.ArmObserver {
                 && key.arm().orElseThrow() == Arm.CANARY) {
             key.rollout().ifPresent(rollout -> telemetry.units(key.model(), rollout).visits.met(replaced(request)));
         }
-        if (meeting != StepUnits.Meeting.LEFT_OUT) {
-            telemetry.join(key.model()).predicted(prediction(request),
-                    request.part().left() ? FeedbackJoin.Part.FURTHER : part, telemetry.now());
+        if (request.part().left() && part.first()) {
+            telemetry.join(key.model()).left(prediction(request), part, request.part().share(), telemetry.now());
+        } else if (meeting != StepUnits.Meeting.LEFT_OUT) {
+            telemetry.join(key.model()).predicted(prediction(request), part, telemetry.now());
         }
     }
 

@@ -10,7 +10,6 @@ import io.althing.serving.FeedbackSink.Fate;
 import io.althing.serving.LabelMatch;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -78,7 +77,7 @@ public final class FeedbackJoin {
         MIRRORED,
         /** The first of a unit in this step that proves nothing new; the step counts it. */
         RETURNED,
-        /** Its unit has an earlier one in this step, to which its labels and values go; or its caller gave up, and the unit is not judged. */
+        /** Its unit has an earlier one in this step, to which its labels and values go. */
         FURTHER,
         /** A further one that its version had no room for. */
         TURNED_AWAY;
@@ -107,6 +106,7 @@ public final class FeedbackJoin {
     private final Deque<JoinedRequest> undecided = new ArrayDeque<>();
     private final Deque<JoinedRequest> decided = new ArrayDeque<>();
     private final JudgedRequests judged;
+    private final Leavers leavers = new Leavers();
     private final Map<Fate, Long> fates = new EnumMap<>(Fate.class);
     private UnitSample sample = UnitSample.ALL;
     /** This model's part of the capacity. Only the undecided requests of a rollout may be more. */
@@ -177,6 +177,15 @@ public final class FeedbackJoin {
         boolean known = index.has(prediction.requestId());
         if (!known || !sentTwice(prediction, part)) {
             note(known ? renamed(prediction) : prediction, part, new Moment(requests++, now, split));
+        }
+    }
+
+    /** As {@link #predicted}, of a unit's first request whose caller gave up in a queue. */
+    synchronized void left(Prediction prediction, Part part, Optional<CanaryShare> share, long now) {
+        long before = requests;
+        predicted(prediction, part, now);
+        if (requests > before) {
+            leavers.add(undecided.getLast(), share);
         }
     }
 
@@ -261,6 +270,7 @@ public final class FeedbackJoin {
         judgeOld(now);
         newSplit();
         stepBegan = split;
+        leavers.clear();
         unequal = Optional.empty();
         withdraw(rollout, request -> drawnAnew.test(request.unit()));
     }
@@ -327,17 +337,7 @@ public final class FeedbackJoin {
 
     /** The undecided requests by which the unit of this one is judged. */
     private List<JoinedRequest> counting(JoinedRequest request) {
-        if (request.prediction.rollout().isEmpty()) {
-            return request.decided() ? List.of() : List.of(request);
-        }
-        List<JoinedRequest> all = new ArrayList<>();
-        for (JoinedRequest first = firstOfUnit.get(request.prediction.unit()); first != null
-                && !first.decided(); first = first.before) {
-            if (first.number <= request.number && first.prediction.rollout().equals(request.prediction.rollout())) {
-                all.add(first);
-            }
-        }
-        return all;
+        return request.judgedBy(firstOfUnit.get(request.prediction.unit()));
     }
 
     /** The requests of a rollout that were judged since the last call for it, of one traffic split; by arm. */

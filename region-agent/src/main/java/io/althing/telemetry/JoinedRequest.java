@@ -2,6 +2,8 @@ package io.althing.telemetry;
 
 import io.althing.serving.FeedbackSink.Fate;
 import io.althing.serving.LabelMatch;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -27,6 +29,7 @@ final class JoinedRequest {
     private boolean decided;
     private boolean dropped;
     private boolean withdrawn;
+    private boolean excused;
     private boolean refused;
 
     JoinedRequest(FeedbackJoin.Prediction prediction, FeedbackJoin.Part part, FeedbackJoin.Moment moment,
@@ -55,6 +58,24 @@ final class JoinedRequest {
                 && prediction.known().equals(later.known());
     }
 
+    /**
+     * The undecided requests by which its unit is judged.
+     *
+     * @param latest the unit's first request in the latest step that it came in
+     */
+    List<JoinedRequest> judgedBy(@Nullable JoinedRequest latest) {
+        if (prediction.rollout().isEmpty()) {
+            return decided ? List.of() : List.of(this);
+        }
+        List<JoinedRequest> all = new ArrayList<>();
+        for (JoinedRequest first = latest; first != null && !first.decided; first = first.before) {
+            if (first.number <= number && first.prediction.rollout().equals(prediction.rollout())) {
+                all.add(first);
+            }
+        }
+        return all;
+    }
+
     boolean decided() {
         return decided;
     }
@@ -71,6 +92,11 @@ final class JoinedRequest {
     /** Its unit gets the other version from now on, or is evidence in a later step. */
     void withdraw() {
         withdrawn = true;
+    }
+
+    /** Its caller gave up in a queue, which is not held against its version. */
+    void excuse() {
+        excused = true;
     }
 
     /** Whether it is evidence, and its unit got the answer of its own arm. */
@@ -102,7 +128,7 @@ final class JoinedRequest {
     }
 
     boolean counts() {
-        return !dropped && part.first();
+        return !dropped && !excused && part.first();
     }
 
     /** Takes a label given for this very request. */

@@ -197,6 +197,55 @@ class FairVerdictsTest {
         }).finding()).isEqualTo(found);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.9, CONTINUE", "0.7, ROLLBACK"})
+    void a_shadow_is_judged_by_its_answers_although_callers_give_up(double right, Finding found) {
+        var users = new JudgedUsers("{shadow: {mirror: 75}}",
+                ACCURACY.replace("}", ", promoteWithin: {absolute: 0.001}}"));
+        users.step(0, 7_500, true);
+
+        assertThat(decided(users, 10, user -> {
+            if (random.nextDouble() < 0.3) {
+                users.givesUp(user);
+            } else {
+                users.label(users.ask(user), random.nextDouble() < (users.onCanary(user) ? right : 0.9));
+            }
+        }).finding()).isEqualTo(found);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"90, 0", "46, 0", "19, 6", "0, 10"})
+    void who_gave_up_at_the_canary_is_excused_up_to_twice_the_share_of_stable_whose_queue_ends_later(int ofStable,
+            int judged) {
+        var users = new JudgedUsers(STEPS, REVENUE);
+        users.step(0, 1_000);
+
+        newUsers(400).stream().filter(users::onCanary).limit(10).forEach(users::givesUp);
+        newUsers(400).stream().filter(user -> !users.onCanary(user)).limit(ofStable).forEach(users::givesUp);
+
+        ArmWindows counted = users.counted();
+        assertThat(counted.canary().outcomes().entered()).isEqualTo(judged);
+        assertThat(counted.stable().outcomes().entered()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, true"})
+    void a_slow_canary_is_excused_neither_by_one_caller_of_stable_nor_by_an_earlier_step(boolean oneCaller,
+            boolean stepBefore) {
+        var users = new JudgedUsers(STEPS, REVENUE);
+        users.step(0, 2_500);
+        List<String> ofStable = newUsers(200).stream().filter(user -> !users.onCanary(user)).toList();
+        ofStable.forEach(user -> users.givesUp(oneCaller ? ofStable.getFirst() : user));
+        users.counted();
+        if (stepBefore) {
+            users.step(2, 7_500);
+        }
+
+        newUsers(200).stream().filter(users::onCanary).limit(20).forEach(users::givesUp);
+
+        assertThat(users.counted().canary().outcomes().entered()).isEqualTo(20);
+    }
+
     @Test
     void a_version_beyond_the_margin_is_not_promoted_because_its_users_rate_less_often() {
         var users = new JudgedUsers(STEPS, "{name: value, kind: mean, cap: 5, bad: decrease,"

@@ -17,15 +17,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,7 +32,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is not the candidate's doing is not held against it. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -154,18 +150,24 @@ class BlamelessCanaryTest {
         assertThat(bed.turnedAway()).isEmpty();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void a_caller_who_gives_up_in_the_queue_of_the_candidate_is_excused_if_stable_loses_callers_too(boolean both)
-            throws Exception {
-        String salt = bed.gateway().apply(canary(3, FIRST, 5_000)).canary().orElseThrow().salt();
-        List<String> byBucket = IntStream.range(0, 20).mapToObj(user -> "user-" + user)
-                .sorted(Comparator.comparing(user -> Bucketing.bucket(salt, user))).toList();
-        if (both) {
-            givenUp(V1, byBucket.getLast(), Mood.ANSWERS);
-        }
+    @Test
+    void a_caller_who_gives_up_in_the_queue_of_the_candidate_is_reported_like_one_of_stable() throws Exception {
+        assertThat(givenUp(V2, "somebody", Mood.ANSWERS).part().left()).isTrue();
+    }
 
-        assertThat(givenUp(V2, byBucket.getFirst(), Mood.ANSWERS).part().left()).isEqualTo(both);
+    @Test
+    void a_caller_who_gives_up_during_a_shadow_is_missing_for_the_copy_too() throws Exception {
+        bed.gateway().apply(new RouteTarget(DIGITS, 3, Optional.of(V1),
+                Optional.of(new CanaryShare(FIRST, V2, 10_000, "salt", true))));
+
+        String id = givenUp(V1, "somebody", Mood.ANSWERS).requestId();
+
+        await(() -> reported(id).count() == 2);
+        assertThat(reported(id)).allMatch(request -> request.counts() && request.part().left());
+    }
+
+    private Stream<Answered> reported(String id) {
+        return bed.seen().stream().map(GatewayBed.Seen::request).filter(request -> request.requestId().equals(id));
     }
 
     /** What is reported of a request whose caller leaves while others hold the version up. */
@@ -181,10 +183,8 @@ class BlamelessCanaryTest {
         bed.skip(Duration.ofSeconds(1));
         bed.models().mood(version, afterwards);
         bed.models().free(version);
-        Supplier<Optional<Answered>> reported = () -> bed.seen().stream().map(GatewayBed.Seen::request)
-                .filter(request -> request.requestId().equals(id)).findAny();
-        await(() -> reported.get().isPresent() && patient.stream().allMatch(CompletableFuture::isDone));
-        return reported.get().orElseThrow();
+        await(() -> reported(id).count() > 0 && patient.stream().allMatch(CompletableFuture::isDone));
+        return reported(id).findAny().orElseThrow();
     }
 
     @Test
