@@ -22,9 +22,14 @@ final class Visitors {
             seen.add(id);
         }
         arrivals++;
-        unanswered += request.counts() ? 0 : 1;
+        unanswered += request.counts() && !leftOnlyVersion(request) ? 0 : 1;
         replaced += byOther ? 1 : 0;
         excused += request.failed() && !request.counts() ? 1 : 0;
+    }
+
+    /** After a rollback nothing else shows such users. Beside a canary they are {@link Leavers}. */
+    private static boolean leftOnlyVersion(Answered request) {
+        return request.part().left() && request.part().share().isEmpty();
     }
 
     synchronized Visits.Count drain() {

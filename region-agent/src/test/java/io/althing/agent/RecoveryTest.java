@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -80,20 +81,37 @@ class RecoveryTest {
     @CsvSource({"900, false, false", "1000, false, false", "20, false, true", "900, true, true"})
     void users_who_find_no_room_have_not_recovered_but_their_own_mistakes_do_not_count(int unanswered, boolean refused,
             boolean recovered) {
+        ArmWindow seen = watched(unanswered, new Answered.Part(false, 0, Optional.empty(), refused, false));
+
+        assertThat(finding(BASELINE, seen).recovered()).isEqualTo(recovered);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, false", "100, false", "20, true"})
+    void users_who_give_up_in_the_queue_have_not_recovered_and_are_no_users_who_bought_nothing(int left,
+            boolean recovered) {
+        ArmWindow seen = watched(left, new Answered.Part(true, 0, Optional.empty(), false, true));
+
+        assertThat(finding(BASELINE, seen).recovered()).isEqualTo(recovered);
+        assertThat(seen.outcomes().entered()).isEqualTo(1_000 - left);
+    }
+
+    /** A thousand users after a rollback, of whom so many fare like that. */
+    private static ArmWindow watched(int unlucky, Answered.Part fate) {
         var shop = new ModelName("shop");
         var version = new VersionId("v1");
-        var telemetry = new Telemetry(new FeedbackJoin.Settings(Duration.ofMinutes(1), 100), () -> 0);
+        var now = new AtomicLong();
+        var telemetry = new Telemetry(new FeedbackJoin.Settings(Duration.ofMinutes(1), 2_000), now::get);
         telemetry.watch(shop, new RolloutId("01JAAAAAAAAAAAAAAAAAAAAAAA"), Optional.empty());
         for (int user = 0; user < 1_000; user++) {
-            boolean answered = user >= unanswered;
+            Answered.Part part = user < unlucky ? fate : Answered.Part.NONE;
             telemetry.arm(new ArmKey(shop, version, Optional.empty(), Optional.of(Arm.STABLE)))
                     .answered(new Answered("r" + user, "u" + user, TrafficSplit.Cause.BUCKET, false, 1,
-                            Optional.of(version).filter(own -> answered), Optional.empty(), Optional.empty(),
-                            Measures.NONE,
-                            new Answered.Part(answered, 0, Optional.empty(), refused && !answered, false)));
+                            Optional.of(version).filter(own -> part.counts()), Optional.empty(), Optional.empty(),
+                            Measures.NONE, part));
         }
-
-        assertThat(finding(BASELINE, telemetry.drainOutsideRollouts(shop)).recovered()).isEqualTo(recovered);
+        now.set(Duration.ofMinutes(2).toNanos());
+        return telemetry.drainOutsideRollouts(shop);
     }
 
     @Test

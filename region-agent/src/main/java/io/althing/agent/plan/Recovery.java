@@ -62,7 +62,7 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
      * Compares each metric with its baseline. A rate is well if it is no worse than the baseline by more than {@code promoteWithin}, or five points
      * without it; a latency or a mean if it is within {@code promoteWithin}, or half again as much.
      * Three standard errors of the difference are added to each. A metric of which the analysis had seen nothing yet is left out; if nobody remembers any
-     * whose labels come within the window, errors are compared with none, and nothing else is judged. Users are not well while more than one in twenty finds no room.
+     * whose labels come within the window, errors are compared with none, and nothing else is judged. Users are not well while more than one in twenty finds no room or gives up in the queue.
      *
      * @return nothing while too few requests came to tell
      */
@@ -74,7 +74,7 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
                 ArmCounts.NONE, DEFAULT_TOLERANCE);
         if (!room.well()) {
             return Optional.of(new Finding(false, seen.visits().unanswered() + " of " + seen.visits().arrivals()
-                    + " users were turned away, since the version is overloaded"));
+                    + " users were turned away or gave up, since the version is overloaded"));
         }
         if (seen.requests() == 0) {
             return Optional.empty();
