@@ -105,7 +105,8 @@ public final class PrometheusObservations implements Observations {
     }
 
     private Scrapes scrapes(RolloutId rollout) {
-        return scrapes.computeIfAbsent(rollout, id -> new Scrapes(parts.source().delay()));
+        return scrapes.computeIfAbsent(rollout,
+                id -> new Scrapes(parts.source().delay(), parts.counting() == Counting.REQUESTS));
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.Optional;
 /** What a metrics server's answers about one rollout are worth. It answers also when it gets no samples, and its samples lag. Not thread-safe. */
 final class Scrapes {
     private final Duration delay;
+    private final boolean reported;
     private final Lag canary = new Lag();
     private final Lag stable = new Lag();
     private boolean hadRequests;
@@ -22,6 +23,7 @@ final class Scrapes {
     /** Whether the server counts the answers that the agent sees of one version. */
     private final class Lag {
         private boolean grew;
+        private boolean grewBefore;
         /** Whether the server has counted none since the agent restarted. */
         private boolean awaited;
         /** The first check with answers since the server last counted any. */
@@ -34,9 +36,11 @@ final class Scrapes {
         }
 
         void came(Visits.Count users, AgentTime now) {
+            boolean mayBeCounted = reported && grewBefore;
+            grewBefore = grew;
             if (grew) {
                 answeredAt = Optional.empty();
-            } else if (answeredAt.isEmpty() && users.arrivals() > users.unanswered()) {
+            } else if (answeredAt.isEmpty() && !mayBeCounted && users.arrivals() > users.unanswered()) {
                 answeredAt = Optional.of(now);
             }
             overdue = answeredAt.filter(at -> now.since(at.nanos()).compareTo(PrometheusSource.LATEST.plus(delay)) >= 0)
@@ -44,9 +48,13 @@ final class Scrapes {
         }
     }
 
-    /** @param delay how old the counters are that the server is asked for */
-    Scrapes(Duration delay) {
+    /**
+     * @param delay how old the counters are that the server is asked for
+     * @param reported whether the agent learns of answers from a router, which may report them a check after the server has counted them
+     */
+    Scrapes(Duration delay, boolean reported) {
         this.delay = delay;
+        this.reported = reported;
     }
 
     /** The canary had requests before the agent started. */

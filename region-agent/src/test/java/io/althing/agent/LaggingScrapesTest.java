@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -81,6 +82,13 @@ class LaggingScrapesTest {
         analyses.start(
                 new AgentAction.StartAnalysis(MATTER.model(), MATTER.rollout(), MATTER.policy(), index, 5_000, 0),
                 time());
+    }
+
+    private void behindOwnRouter() {
+        prometheus.counting = Observations.Counting.REQUESTS;
+        telemetry = telemetry();
+        analyses = analyses();
+        step(0);
     }
 
     private void come(int usersOfEach) {
@@ -214,6 +222,27 @@ class LaggingScrapesTest {
     }
 
     @Test
+    void a_lull_holds_up_no_step_if_a_router_reports_its_last_requests_after_their_scrape() {
+        behindOwnRouter();
+        checkAfter(30);
+        Stream.of(Arm.values()).forEach(arm -> prometheus.answered(arm, now));
+        checkAfter(30);
+        prometheus.scrapeInterval = Duration.ofDays(1);
+        checkAfter(1);
+        assertThat(IntStream.range(0, 5).mapToObj(check -> checkAfter(0).finding()).toList())
+                .containsOnly(AnalysisState.Finding.NO_DATA);
+    }
+
+    @Test
+    void no_step_passes_while_samples_have_stopped_and_a_router_goes_on_reporting() {
+        behindOwnRouter();
+        checkAfter(30);
+        prometheus.scrapeInterval = Duration.ofDays(1);
+        IntStream.range(0, 4).forEach(check -> checkAfter(5));
+        assertThat(checkAfter(5).words()).contains("has not counted the canary's latest requests");
+    }
+
+    @Test
     void a_restart_lets_no_step_pass_without_latencies() {
         prometheus.latencies = false;
         checkAfter(30);
@@ -235,7 +264,7 @@ class LaggingScrapesTest {
     @Test
     void stable_counts_from_the_check_after_the_one_that_finds_the_canarys_series() {
         var seen = new ArmWindows(new ArmWindow(10, 0, List.of(), LabelCounts.NONE), ArmWindow.EMPTY);
-        var scrapes = new Scrapes(Duration.ZERO);
+        var scrapes = new Scrapes(Duration.ZERO, false);
         scrapes.newStep(time());
         assertThat(List.of(scrapes.counted(seen, false, time()), scrapes.counted(seen, false, time()),
                 scrapes.counted(ArmWindows.EMPTY, true, time()))).containsOnly(ArmWindows.EMPTY);
@@ -255,7 +284,7 @@ class LaggingScrapesTest {
     @Test
     void with_a_delay_counting_in_a_new_step_begins_so_much_later() {
         var arm = new ArmWindow(10, 0, List.of(), LabelCounts.NONE);
-        var scrapes = new Scrapes(INTERVAL);
+        var scrapes = new Scrapes(INTERVAL, false);
         scrapes.newStep(time());
         assertThat(IntStream.range(0, 3).mapToObj(check -> scrapes.counted(new ArmWindows(arm, arm), true,
                 new AgentTime(check * INTERVAL.toNanos(), Instant.EPOCH)).canary().requests()).toList())
@@ -265,7 +294,7 @@ class LaggingScrapesTest {
     @Test
     void an_answer_that_was_asked_for_under_the_old_weight_is_not_the_first_of_the_step() {
         var arm = new ArmWindow(10, 0, List.of(), LabelCounts.NONE);
-        var scrapes = new Scrapes(Duration.ZERO);
+        var scrapes = new Scrapes(Duration.ZERO, false);
         scrapes.newStep(new AgentTime(1, Instant.EPOCH));
         assertThat(IntStream.range(0, 3).mapToObj(check -> scrapes.counted(new ArmWindows(arm, arm), true,
                 new AgentTime(check * INTERVAL.toNanos(), Instant.EPOCH)).canary().requests()).toList())

@@ -15,6 +15,7 @@ final class ScrapedGateways implements AutoCloseable {
     Duration scrapeInterval = Duration.ZERO;
     boolean latencies = true;
     boolean countsStable = true;
+    Observations.Counting counting = Observations.Counting.REQUESTS_OF_KNOWN_UNITS;
     /** Whether the last scrape failed, so that the server has no series. */
     volatile boolean down;
     /** When the server got its last sample, in seconds; empty while they come. */
@@ -42,7 +43,7 @@ final class ScrapedGateways implements AutoCloseable {
                 .ofGateway(server.address());
         return new PrometheusObservations(new PrometheusObservations.Parts(own,
                 new PrometheusSource(settings, http, () -> Instant.EPOCH.plusNanos(nanos.getAsLong())),
-                Observations.Counting.REQUESTS_OF_KNOWN_UNITS, () -> new AgentTime(nanos.getAsLong(), Instant.EPOCH),
+                counting, () -> new AgentTime(nanos.getAsLong(), Instant.EPOCH),
                 Runnable::run));
     }
 
