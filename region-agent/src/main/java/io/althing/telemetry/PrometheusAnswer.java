@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -24,22 +25,19 @@ final class PrometheusAnswer {
     static final String PART = "althing_part";
 
     private static final List<String> NUMBERS = List.of("le", "quantile");
+    private static final Pattern DECIMAL = Pattern.compile("[0-9.]+([eE][+-]?[0-9]{1,3})?");
 
     private PrometheusAnswer() {}
 
-    /** The answer as if only the expression of this name had been asked. */
+    /** The answer as if only the expression of this name had been asked. It shares its series with the whole answer. */
     static JsonNode part(JsonNode answer, String name) {
-        JsonNode part = answer.deepCopy();
-        if (part.path("data") instanceof ObjectNode data) {
-            JsonNode all = data.path("result");
-            ArrayNode own = data.putArray("result");
-            for (JsonNode series : all) {
-                if (series.path("metric") instanceof ObjectNode labels && labels.path(PART).asText().equals(name)) {
-                    labels.remove(PART);
-                    own.add(series);
-                }
-            }
+        if (!(answer instanceof ObjectNode whole && whole.path("data") instanceof ObjectNode data)) {
+            return answer;
         }
+        ObjectNode part = whole.objectNode().setAll(whole);
+        ArrayNode own = part.putObject("data").<ObjectNode>setAll(data).putArray("result");
+        data.path("result").valueStream().filter(series -> series.path("metric").path(PART).asText().equals(name))
+                .forEach(own::add);
         return part;
     }
 
@@ -99,7 +97,7 @@ final class PrometheusAnswer {
         for (JsonNode series : values.keySet()) {
             if (Double.isNaN(number(series.path("le").asText()))) {
                 throw new IllegalArgumentException("a series has no label le with a number; ask for the buckets of a"
-                        + " histogram, and keep le where they are summed, as in `sum by (instance, le) (…_bucket)`");
+                        + " histogram, and keep le where they are summed, as in `sum without (code) (…_bucket)`");
             }
         }
         return values;
@@ -129,7 +127,7 @@ final class PrometheusAnswer {
     }
 
     private static JsonNode unnamed(JsonNode metric) {
-        return metric instanceof ObjectNode labels ? labels.deepCopy().without("__name__") : metric;
+        return metric instanceof ObjectNode labels ? labels.deepCopy().without(List.of("__name__", PART)) : metric;
     }
 
     private static JsonNode plain(JsonNode labels) {
@@ -139,7 +137,7 @@ final class PrometheusAnswer {
         }
         for (String label : NUMBERS) {
             String text = plain.path(label).asText("");
-            if (text.matches("[0-9.]+([eE][+-]?[0-9]{1,3})?")) {
+            if (DECIMAL.matcher(text).matches()) {
                 plain.put(label, new BigDecimal(text).stripTrailingZeros().toPlainString());
             }
         }

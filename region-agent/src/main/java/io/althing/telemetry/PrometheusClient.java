@@ -1,11 +1,18 @@
 package io.althing.telemetry;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.althing.registry.ModelName;
 import io.althing.web.Http;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.net.URI;
@@ -34,15 +41,30 @@ final class PrometheusClient {
     private static final Pattern STAND_IN = Pattern
             .compile("(?i)\\bvector\\s*\\(|\\b(or|default)\\s+(on\\s*\\(\\s*\\)\\s*)?0");
 
+    /** What an agent's usual heap holds beside its other work. A series is about ten tokens, and two more for each label. */
+    private static final StreamReadConstraints LARGEST = StreamReadConstraints.builder().maxTokenCount(2_000_000)
+            .maxDocumentLength(48L << 20).build();
+
     private final PrometheusSource.Settings settings;
     private final HttpClient http;
     private final Optional<RequestHeaders> headers;
-    private final ObjectMapper mapper = new ObjectMapper();
+    private final ObjectMapper mapper = new ObjectMapper(JsonFactory.builder().streamReadConstraints(LARGEST).build())
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     PrometheusClient(PrometheusSource.Settings settings, HttpClient http, Optional<RequestHeaders> headers) {
         this.settings = settings;
         this.http = http;
         this.headers = headers;
+    }
+
+    /** Most labels have the same value in most series. */
+    private static final class SharedTexts extends JsonNodeFactory {
+        private final Map<String, TextNode> known = new HashMap<>();
+
+        @Override
+        public TextNode textNode(String text) {
+            return known.computeIfAbsent(text, TextNode::valueOf);
+        }
     }
 
     /** An expression for one arm of a model, and how its answer is read. */
@@ -104,7 +126,7 @@ final class PrometheusClient {
     /** @param named what a failure calls the query */
     private JsonNode fetch(String query, long time, String named) {
         try {
-            return json(Http.send(http, request(query, time), HttpResponse.BodyHandlers.ofString()), named);
+            return json(Http.send(http, request(query, time), HttpResponse.BodyHandlers.ofInputStream()), named);
         } catch (IllegalArgumentException e) {
             throw failure(named, String.valueOf(e.getMessage()));
         } catch (IOException e) {
@@ -118,24 +140,30 @@ final class PrometheusClient {
         }
     }
 
-    private JsonNode json(HttpResponse<String> response, String query) {
-        if (response.statusCode() == 401 || response.statusCode() == 403) {
-            throw failure(query, "it answered " + response.statusCode() + " and wants "
-                    + (headers.isPresent() ? "other credentials" : "credentials")
-                    + "; field prometheus.headers names the file with them");
-        }
-        try {
-            JsonNode answer = mapper.readTree(response.body());
+    private JsonNode json(HttpResponse<InputStream> response, String query) throws IOException {
+        try (InputStream body = response.body()) {
+            if (response.statusCode() == 401 || response.statusCode() == 403) {
+                throw failure(query, "it answered " + response.statusCode() + " and wants "
+                        + (headers.isPresent() ? "other credentials" : "credentials")
+                        + "; field prometheus.headers names the file with them");
+            }
+            JsonNode answer = mapper.reader().with(new SharedTexts()).readTree(body);
             if (!answer.has("data") && !answer.hasNonNull("error")) {
                 throw failure(query, "it answered " + response.statusCode()
                         + " without a result; check the server and any proxy before it");
             }
             return answer;
+        } catch (StreamConstraintsException e) {
+            throw failure(query, "the answers to the expressions have too many series; name more labels after"
+                    + " `sum without`, or select fewer series");
         } catch (JsonProcessingException e) {
             throw failure(query, "it answered " + response.statusCode() + " without JSON; "
                     + (response.statusCode() == 429 || response.statusCode() >= 500
                             ? "the server may be starting, down or over a limit"
                             : "check that the address is a Prometheus server's"));
+        } catch (IOException e) {
+            // the stream's own message is "closed"
+            throw e.getCause() instanceof IOException cause ? cause : e;
         }
     }
 
