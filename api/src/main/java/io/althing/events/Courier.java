@@ -13,6 +13,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +26,8 @@ final class Courier {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     /** As much of an answer is shown to people. */
     private static final int SHOWN = 300;
+    /** Java's client says only this of a 204 that has {@code Transfer-Encoding} or a length, as that of some servers has. */
+    private static final String NO_CONTENT_WITH_LENGTH = "unexpected content length header with 204 response";
 
     private final HttpClient http;
     private final InstantSource clock;
@@ -72,8 +77,9 @@ final class Courier {
     private Answer ask(Webhook webhook, HttpRequest request) throws InterruptedException {
         var head = new CompletableFuture<HttpResponse.ResponseInfo>();
         var said = new ByteArrayOutputStream();
+        Map<String, String> secrets = secrets(webhook);
         // a character has up to three bytes
-        int kept = 3 * SHOWN + webhook.address().toASCIIString().length();
+        int kept = 3 * (SHOWN + secrets.keySet().stream().mapToInt(String::length).sum());
         var exchange = http.sendAsync(request, info -> {
             head.complete(info);
             return HttpResponse.BodySubscribers.ofByteArrayConsumer(part -> part.ifPresent(
@@ -83,7 +89,10 @@ final class Courier {
             exchange.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             if (!head.isDone()) {
-                return new Answer.NotNow(String.valueOf(e.getCause()), Duration.ZERO);
+                String why = String.valueOf(e.getCause());
+                return why.endsWith(NO_CONTENT_WITH_LENGTH)
+                        ? new Answer.Taken()
+                        : new Answer.NotNow(why, Duration.ZERO);
             }
         } catch (TimeoutException e) {
             if (!head.isDone()) {
@@ -92,7 +101,7 @@ final class Courier {
         } finally {
             exchange.cancel(true);
         }
-        return judged(webhook, head.join(), shown(webhook.address(), said.toString(StandardCharsets.UTF_8)));
+        return judged(webhook, head.join(), shown(secrets, said.toString(StandardCharsets.UTF_8)));
     }
 
     private Answer judged(Webhook webhook, HttpResponse.ResponseInfo info, String said) {
@@ -112,21 +121,25 @@ final class Courier {
         };
     }
 
-    /** The answer's beginning. Servers quote the path and the query in their errors, and both may be the secret. */
-    private static String shown(URI address, String said) {
-        String path = address.getRawPath();
-        String query = "?" + address.getRawQuery();
+    /** What servers may quote in their errors and no log may hold, each with what is shown instead. */
+    private static Map<String, String> secrets(Webhook webhook) {
+        URI address = webhook.address();
+        Map<String, String> secrets = new LinkedHashMap<>();
+        Optional.of(address.getRawPath()).filter(path -> path.length() > 1).ifPresent(path -> secrets.put(path, "/…"));
+        Optional.ofNullable(address.getRawQuery()).ifPresent(query -> secrets.put("?" + query, "?…"));
+        Proof.login(webhook).ifPresent(login -> secrets.put(login, "…"));
+        Optional.of(webhook.key()).filter(key -> !key.isEmpty()).ifPresent(key -> secrets.put(key, "…"));
+        return secrets;
+    }
+
+    /** The answer's beginning. */
+    private static String shown(Map<String, String> secrets, String said) {
         var shown = new StringBuilder();
         for (int at = 0; at < Math.min(SHOWN, said.length());) {
-            if (path.length() > 1 && said.startsWith(path, at)) {
-                shown.append("/…");
-                at += path.length();
-            } else if (address.getRawQuery() != null && said.startsWith(query, at)) {
-                shown.append("?…");
-                at += query.length();
-            } else {
-                shown.append(said.charAt(at++));
-            }
+            String rest = said.substring(at);
+            String part = secrets.keySet().stream().filter(rest::startsWith).findFirst().orElse(rest.substring(0, 1));
+            shown.append(secrets.getOrDefault(part, part));
+            at += part.length();
         }
         return shown.toString().replaceAll("\\s+", " ").strip();
     }

@@ -33,9 +33,7 @@ final class Proof {
 
     /** @param second when it is sent, since 1970 */
     static void add(Webhook webhook, Letters.Letter letter, long second, HttpRequest.Builder request) {
-        Optional.ofNullable(webhook.address().getUserInfo()).map(user -> user.contains(":") ? user : user + ":")
-                .ifPresent(login -> request.header("Authorization",
-                        "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8))));
+        login(webhook).ifPresent(login -> request.header("Authorization", "Basic " + login));
         switch (webhook.format()) {
             case CLOUDEVENTS -> request.header("webhook-id", letter.id())
                     .header("webhook-timestamp", Long.toString(second))
@@ -45,6 +43,12 @@ final class Proof {
             case SLACK, PAGERDUTY -> {
             }
         }
+    }
+
+    /** The address's user and password, as Basic authentication sends them. */
+    static Optional<String> login(Webhook webhook) {
+        return Optional.ofNullable(webhook.address().getUserInfo()).map(user -> user.contains(":") ? user : user + ":")
+                .map(login -> Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** One by each key that a receiver may have; one that verifies is enough for it. */

@@ -127,6 +127,29 @@ class CourierTest {
     }
 
     @Test
+    void a_204_counts_although_it_announces_a_body() throws Exception {
+        assertThat(answerTo(204, Map.of("Transfer-Encoding", "chunked"), "")).isEqualTo(new Courier.Answer.Taken());
+        assertThat(answerTo(204, Map.of("Content-Length", "4"), "")).isEqualTo(new Courier.Answer.Taken());
+    }
+
+    @Test
+    void a_receiver_that_quotes_the_secret_or_the_login_does_not_bring_it_into_the_log() throws Exception {
+        receiver.createContext("/", exchange -> answer(exchange, 401, Map.of(), "-".repeat(270)
+                + exchange.getRequestHeaders().getOrDefault("Authorization", List.of("")).getFirst()
+                + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
+        URI address = webhook("/", "unused").address();
+        Optional<SharedSecret> secret = Optional.of(SharedSecret.of("hunter2".repeat(9)));
+
+        assertThat(courier.bring(new Webhook("a", address, Format.ALERTMANAGER, List.of(), secret, true), LETTER)
+                .toString()).contains("-Bearer …").doesNotContain("hunter");
+        assertThat(courier.bring(new Webhook("b", address, Format.PAGERDUTY, List.of(), secret, true), LETTER)
+                .toString()).contains("routing_key\":\"…").doesNotContain("hunter");
+        assertThat(courier.bring(new Webhook("c", URI.create("http://ada:p%40ss@" + address.getAuthority()),
+                Format.SLACK, List.of(), Optional.empty(), true), LETTER).toString()).contains("-Basic …")
+                .doesNotContain("YWRh");
+    }
+
+    @Test
     void a_secret_without_its_prefix_signs_as_the_libraries_read_it_and_as_text() throws Exception {
         String secret = Base64.getEncoder().encodeToString(KEY);
         receiver.createContext("/bare", exchange -> answer(exchange, 204, Map.of(), ""));
