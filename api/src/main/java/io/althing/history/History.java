@@ -118,17 +118,24 @@ public final class History {
         for (long reports = FIRST_REPORTS;; reports *= 4) {
             Optional<Instant> start = log.newest(of(model), Event.ActualReported.class).skip(reports).findFirst()
                     .map(LogEntry::time);
-            List<LogEntry> entries = withRemovals(log.all(of(model).between(start, Optional.empty()), SERVING));
+            List<LogEntry> recent = log.all(of(model).between(start, Optional.empty()), SERVING);
+            Stream<LogEntry> before = reporting(model, recent)
+                    .flatMap(region -> new RegionLog(log, model, region).before(recent.getFirst()).stream());
+            List<LogEntry> entries = withRemovals(Stream.concat(before, recent.stream()).toList());
             List<Period> periods = Periods.all(model, entries, rollouts(entries));
             if (start.isEmpty()) {
                 return periods;
             }
-            Instant known = Periods.allReported(model, entries);
-            List<Period> whole = periods.stream().filter(period -> period.from().isAfter(known)).toList();
+            List<Period> whole = periods.stream().filter(period -> period.from().isAfter(start.get())).toList();
             if (enough.test(whole)) {
                 return whole;
             }
         }
+    }
+
+    private static Stream<Region> reporting(ModelName model, List<LogEntry> entries) {
+        return entries.stream().flatMap(entry -> entry.events(Event.ActualReported.class))
+                .filter(report -> report.model().equals(model)).map(Event.ActualReported::region).distinct();
     }
 
     /**

@@ -59,14 +59,6 @@ public final class Periods {
                 .flatMap(versions -> versions.values().stream()).toList();
     }
 
-    /** When the last region made its first report among the entries. What it served then may have begun before them. */
-    static Instant allReported(ModelName model, List<LogEntry> entries) {
-        Map<Region, Instant> first = new HashMap<>();
-        entries.forEach(entry -> entry.events(Event.ActualReported.class).filter(report -> report.model().equals(model))
-                .forEach(report -> first.putIfAbsent(report.region(), entry.time())));
-        return first.values().stream().max(Comparator.naturalOrder()).orElse(Instant.MIN);
-    }
-
     private Periods read(List<LogEntry> entries, Instant last) {
         for (LogEntry entry : entries) {
             for (Event event : entry.events()) {

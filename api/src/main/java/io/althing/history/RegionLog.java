@@ -34,6 +34,12 @@ record RegionLog(EntryReader log, ModelName model, Region region) {
                 .map(entry -> entry.only(event -> !(event instanceof Event.ActualReported e) || own(e))).toList();
     }
 
+    /** What it served and was to serve before the entry's time: its targets and reports from the target of its last report on. */
+    List<LogEntry> before(LogEntry entry) {
+        return log.all(between(lastReport(entry.auditIndex() - 1).flatMap(this::ordered), Optional.of(entry.time())),
+                List.of(Event.TargetChanged.class, Event.ActualReported.class));
+    }
+
     /**
      * Its targets and reports from a rollout's request on, without the times in which it lacked the version, until another rollout brings that.
      */

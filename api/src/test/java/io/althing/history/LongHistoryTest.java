@@ -249,6 +249,20 @@ class LongHistoryTest {
     }
 
     @Test
+    void the_newest_periods_cost_less_than_all_although_a_region_follows_after_a_long_time() {
+        for (int i = 0; i < 40; i++) {
+            RolloutId rollout = town.rollout(i % 2 == 0 ? Town.V2 : Town.V3, Town.AP);
+            town.promote(rollout, Town.AP);
+        }
+        town.live(Town.V2);
+        logged();
+        List<Period> all = history.periods(Town.DIGITS, periods -> false);
+
+        assertThat(entriesRead(() -> assertThat(history.periods(Town.DIGITS, periods -> periods.size() >= 5))
+                .startsWith(all.subList(0, 5).toArray(Period[]::new)))).isLessThan(store.audit().size() / 3);
+    }
+
+    @Test
     void the_newest_entries_are_found_behind_empty_pages_of_a_node_without_an_index() {
         logged();
         var unindexed = new History(store, query -> query.start().isEmpty()
