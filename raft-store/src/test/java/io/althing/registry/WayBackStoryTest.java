@@ -2,6 +2,7 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.rules.RegionView;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -198,5 +199,39 @@ class WayBackStoryTest {
         assertThat(again.rollout(id).why())
                 .isEqualTo(
                         "ap-south left the rollout and serves v1 all the same (because of v2: rolled back: harm (by olga))");
+    }
+
+    @Test
+    void an_agent_learns_its_way_back_without_a_look_at_every_version_that_it_served() {
+        long early = lookupsAfter("a", 2);
+
+        assertThat(lookupsAfter("b", 20)).isLessThan(early * 3 / 2);
+    }
+
+    private long lookupsAfter(String series, int versions) {
+        for (int i = 0; i < versions; i++) {
+            var version = new VersionId(series + i);
+            town.does(Town.OPERATOR, Town.version(version));
+            Town.REGIONS.forEach(region -> town.asks(Town.node(region), Optional.empty(),
+                    new Command.ConfirmArtifacts(Town.DIGITS, version, region)));
+            town.live(version);
+        }
+        var counted = new RegistryState() {
+            long lookups;
+
+            @Override
+            public <T> Optional<T> get(Table<T> table, String key) {
+                lookups++;
+                return town.state().get(table, key);
+            }
+
+            @Override
+            public <T> List<Row<T>> range(Table<T> table, String prefix, Optional<String> after, int limit) {
+                return town.state().range(table, prefix, after, limit);
+            }
+        };
+        assertThat(RegionView.of(counted, Town.AP, 1).back()).containsEntry(Town.DIGITS,
+                new VersionId(series + (versions - 2)));
+        return counted.lookups;
     }
 }

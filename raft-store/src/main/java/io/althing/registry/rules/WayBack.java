@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Where a region goes when a version is taken back there. Every rollback, whoever decides it, asks here. */
 final class WayBack {
@@ -38,12 +39,14 @@ final class WayBack {
     static Optional<VersionId> of(RegistryState state, ServingTarget target, VersionId condemned) {
         Optional<VersionId> present = target.stable().filter(v -> !v.equals(condemned));
         boolean first = FeatureLevel.agreed(state) < FeatureLevel.RULES;
-        Optional<VersionId> good = served(state, target).stream().map(Served::version)
-                .filter(v -> !v.equals(condemned)).filter(v -> sound(state, target.model(), v))
-                .filter(v -> first || target.canary().filter(c -> c.version().equals(v)).isEmpty())
-                .min(Comparator.comparing(v -> doubted(state, target.model(), v)));
-        boolean failed = present.filter(v -> failedHoldback(state, target, condemned, v)).isPresent();
-        return first || failed ? good.or(() -> present) : present.or(() -> good);
+        if (!first && present.filter(v -> !failedHoldback(state, target, condemned, v)).isPresent()) {
+            return present;
+        }
+        List<VersionId> others = served(state, target).stream().map(Served::version).filter(v -> !v.equals(condemned))
+                .filter(v -> first || target.canary().filter(c -> c.version().equals(v)).isEmpty()).toList();
+        Predicate<VersionId> sound = v -> sound(state, target.model(), v);
+        return others.stream().filter(sound).filter(v -> !doubted(state, target.model(), v)).findFirst()
+                .or(() -> others.stream().filter(sound).findFirst()).or(() -> present);
     }
 
     /** Whether regions vote on the version, or a person has yet to decide what their vote left open. */
