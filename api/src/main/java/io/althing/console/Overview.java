@@ -78,9 +78,7 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
         List<Need> needs = new ArrayList<>();
         List<Journey> journeys = new ArrayList<>();
         Clock now = StepGates.clock(state, Instant.now());
-        List<Rollout> shown = Stream
-                .concat(state.all(Table.ACTIVE_ROLLOUTS, "").stream(), state.all(Table.LATEST_ROLLOUTS, "").stream())
-                .distinct().flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value()).stream())
+        List<Rollout> shown = Rollout.current(state)
                 .flatMap(latest -> Stream.concat(Stream.of(latest), past.before(state, latest).stream())).distinct()
                 .sorted(Comparator.comparing(Rollout::model)).toList();
         for (Rollout rollout : shown) {

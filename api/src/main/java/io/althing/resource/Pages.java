@@ -12,6 +12,7 @@ import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Lists in pages that stay put while rows come and go: a page token names the last key given out. */
 final class Pages {
@@ -83,6 +85,13 @@ final class Pages {
         <T> boolean within(List<T> first, Function<T, String> key) {
             int last = after.map(first.stream().map(key).toList()::indexOf).orElse(-1);
             return (after.isEmpty() || last >= 0) && last + 1 + size < first.size();
+        }
+
+        /** The page of items that are at hand, in the order of their keys. The last item of the page before may be gone. */
+        <T> Page<T> byKey(Stream<T> all, Function<T, String> key) {
+            return new Wanted(Optional.empty(), size).cut(all
+                    .filter(item -> key.apply(item).compareTo(after.orElse("")) > 0)
+                    .sorted(Comparator.comparing(key)).toList(), key);
         }
 
         /** The page of a list that is at hand, by a name that each item keeps. */

@@ -53,7 +53,12 @@ final class RolloutResource implements Resource {
         BiPredicate<RegistryState, Rollout> filter = (state,
                 rollout) -> model.filter(m -> !m.equals(rollout.model())).isEmpty()
                         && active.filter(a -> a == rollout.ended(state)).isEmpty();
-        return Pages.of(call, Table.ROLLOUTS, "", filter, Wire::json);
+        if (!active.orElse(false)) {
+            return Pages.of(call, Table.ROLLOUTS, "", filter, Wire::json);
+        }
+        Pages.Wanted wanted = Pages.Wanted.of(call);
+        return call.list(state -> wanted.byKey(Rollout.current(state).filter(rollout -> filter.test(state, rollout)),
+                rollout -> rollout.id().value()), page -> Pages.items(page, call.wire(), Wire::json));
     }
 
     private static boolean flag(String text) {

@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The entries that a restore appends to a backup's log before any node runs. They are ordinary commands of the actor {@code restore}. */
 final class Amendments {
@@ -145,9 +144,7 @@ final class Amendments {
     }
 
     private List<Rollout> unfinished() {
-        return Stream.concat(rows.all(Table.ACTIVE_ROLLOUTS, "").stream(), rows.all(Table.LATEST_ROLLOUTS, "").stream())
-                .distinct().flatMap(active -> rows.get(Table.ROLLOUTS, active.rollout().value()).stream())
-                .filter(rollout -> rollout.state().active() || rollout.state().analysed()).toList();
+        return Rollout.current(rows).filter(rollout -> rollout.state().active() || rollout.state().analysed()).toList();
     }
 
     private void abort(Rollout rollout) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One attempt to bring a version into service in a set of regions.
@@ -79,6 +80,12 @@ public record Rollout(RolloutId id, ModelName model, VersionId version, Kind kin
         public Approval {
             people = List.copyOf(people);
         }
+    }
+
+    /** Each model's latest rollout and the one that waits beside it. All others have ended. */
+    public static Stream<Rollout> current(RegistryState at) {
+        return Stream.concat(at.all(Table.ACTIVE_ROLLOUTS, "").stream(), at.all(Table.LATEST_ROLLOUTS, "").stream())
+                .distinct().flatMap(named -> at.get(Table.ROLLOUTS, named.rollout().value()).stream());
     }
 
     /** Whether nothing will change it any more: one that was rolled back has ended unless a region still watches its users. */

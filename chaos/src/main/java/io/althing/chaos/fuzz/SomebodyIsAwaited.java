@@ -1,6 +1,5 @@
 package io.althing.chaos.fuzz;
 
-import io.althing.registry.ActiveRollout;
 import io.althing.registry.Deadline;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * A rollout that has not ended goes on by itself, or waits for a deadline, for a region's report, or for a person and says by which command;
@@ -31,14 +29,16 @@ final class SomebodyIsAwaited implements Promise {
     public void after(Moment moment, Consumer<String> wrong) {
         if (moment.changed().contains(Table.ROLLOUTS) || moment.changed().contains(Table.REGION_ROLLOUTS)
                 || moment.changed().contains(Table.DEADLINES) || moment.changed().contains(Table.TARGETS)) {
-            for (ActiveRollout latest : Stream.concat(moment.state().all(Table.LATEST_ROLLOUTS, "").stream(),
-                    moment.state().all(Table.ACTIVE_ROLLOUTS, "").stream()).distinct().toList()) {
-                moment.state().get(Table.ROLLOUTS, latest.rollout().value())
-                        .filter(rollout -> !goesOn(moment, rollout))
-                        .ifPresent(
-                                rollout -> wrong.accept("a rollout that is " + rollout.state() + " waits for nobody: "
-                                        + waits(moment, rollout).stream().map(StepGates.Wait::rule).sorted().toList()));
-            }
+            Rollout.current(moment.state()).filter(rollout -> !goesOn(moment, rollout))
+                    .forEach(rollout -> wrong.accept("a rollout that is " + rollout.state() + " waits for nobody: "
+                            + waits(moment, rollout).stream().map(StepGates.Wait::rule).sorted().toList()));
+        }
+        if (moment.changed().contains(Table.LATEST_ROLLOUTS) || moment.changed().contains(Table.ACTIVE_ROLLOUTS)) {
+            List<Rollout> current = Rollout.current(moment.state()).toList();
+            moment.state().all(Table.ROLLOUTS, "").stream()
+                    .filter(rollout -> !rollout.state().ended() && !current.contains(rollout)
+                            && !rollout.ended(moment.state()))
+                    .forEach(rollout -> wrong.accept("a rollout that is " + rollout.state() + " was left behind"));
         }
     }
 
