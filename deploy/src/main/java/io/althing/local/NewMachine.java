@@ -11,6 +11,7 @@ import io.althing.client.Tokens;
 import io.althing.client.Trouble;
 import io.althing.client.UserError;
 import io.althing.client.WholePath;
+import io.althing.files.EditedText;
 import io.althing.files.Trees;
 import io.althing.node.AgentConfig;
 import io.althing.node.ConfigException;
@@ -24,6 +25,7 @@ import io.althing.security.TokenEntry;
 import io.althing.security.TokenFileFormat;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -161,8 +163,7 @@ public final class NewMachine {
         for (String name : List.of(Principals.OPERATIONS, Principals.PROXY)) {
             secret(name + ".token", kept.of(name).or(() -> drawn.of(name)).orElseThrow());
         }
-        Stream<TokenEntry> people = TokenFileFormat
-                .read(Files.readAllBytes(template.resolve(node.path("tokens").asText()))).stream()
+        Stream<TokenEntry> people = tokensIn(template.resolve(node.path("tokens").asText())).stream()
                 .filter(entry -> entry.region().isEmpty());
         Stream<TokenEntry> own = principals.digests(drawn).stream().filter(entry -> entry.region().isPresent());
         secret("token-digests.json", TokenFileFormat.write(Stream.concat(people, own).toList()).strip());
@@ -260,5 +261,15 @@ public final class NewMachine {
         Files.createDirectories(draft.resolve(name).getParent());
         Files.copy(from, draft.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
         return name;
+    }
+
+    private static List<TokenEntry> tokensIn(Path file) throws ConfigException {
+        try {
+            return TokenFileFormat.read(EditedText.read(file).getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new ConfigException(Trouble.with(file, e), e);
+        } catch (IllegalArgumentException e) {
+            throw new ConfigException("token file " + file + " is not usable: " + e.getMessage(), e);
+        }
     }
 }

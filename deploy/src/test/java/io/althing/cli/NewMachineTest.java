@@ -17,6 +17,7 @@ import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class NewMachineTest {
@@ -124,5 +127,20 @@ class NewMachineTest {
                 .succeeded(CertificateAuthority.AUTHORITY_LIFE).alone();
         machine().write();
         assertThat(next.issued(new NodeDirectory(fresh.resolve("tls")).certificate())).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void a_new_region_knows_the_people_of_a_token_file_that_was_saved_on_windows(String charset) throws Exception {
+        Path digests = old.resolve("token-digests.json");
+        Files.writeString(digests, "\ufeff" + Files.readString(digests), Charset.forName(charset));
+        machine().asFirstOfRegion(new byte[0]).write();
+        assertThat(fresh.resolve("token-digests.json")).content().contains("\"viewer\"");
+    }
+
+    @Test
+    void a_token_file_with_a_mistake_is_named() throws Exception {
+        Path digests = Files.writeString(old.resolve("token-digests.json"), "{");
+        assertThatThrownBy(() -> machine().asFirstOfRegion(new byte[0])).hasMessageContaining(digests.toString());
     }
 }
