@@ -21,12 +21,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The options of every command that asks a cluster. */
 public final class ClusterOptions {
+    /** As in the whole output of {@code token issue}. A token that a person chose may have these signs, too. */
+    private static final Pattern MORE_THAN_A_TOKEN = Pattern.compile("[\\h\"{]");
+
     /** How answers are printed. */
     public enum Format {
         text, json, yaml;
@@ -182,13 +186,13 @@ public final class ClusterOptions {
     private Optional<SharedSecret> findSecret() {
         Optional<String> typed = token.filter(given -> !given.isBlank());
         if (tokenFile.isPresent()) {
-            return tokenFile.map(ClusterOptions::secretIn);
+            return tokenFile.map(this::secretIn);
         }
         if (principal.isPresent() && typed.isEmpty()) {
             return Optional.empty();
         }
         return typed.or(() -> Optional.ofNullable(System.getenv("ALTHING_TOKEN")).filter(set -> !set.isBlank()))
-                .map(SharedSecret::of).or(() -> tokenOfContext().map(ClusterOptions::secretIn));
+                .map(SharedSecret::of).or(() -> tokenOfContext().map(this::secretIn));
     }
 
     /** Who names a context's own file still means that context. Who names a file needs no contexts that can be read. */
@@ -204,7 +208,17 @@ public final class ClusterOptions {
         }
     }
 
-    private static SharedSecret secretIn(Path file) {
+    private SharedSecret secretIn(Path file) {
+        SharedSecret secret = read(file);
+        if (MORE_THAN_A_TOKEN.matcher(secret.shown()).find()) {
+            progress(
+                    "warning: the first line of " + file + " is sent as the token, and has a blank, a quote or a brace;"
+                            + " write the token alone into the file");
+        }
+        return secret;
+    }
+
+    private static SharedSecret read(Path file) {
         try {
             return Files.isRegularFile(file)
                     ? SharedSecret.in(file)

@@ -7,6 +7,7 @@ import io.althing.client.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class TokenCommandsTest {
@@ -97,5 +100,16 @@ class TokenCommandsTest {
 
         assertThat(us.asked).singleElement().extracting(FakeRegion.Asked::body).asString()
                 .contains("\"models\":[\"digits\",\"fraud-*\"]");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"ada has this token until tomorrow|true", "\"0a1b\"|true", "{|true",
+            "0a1b\u00a0|true", "0a1b|false"})
+    void a_token_file_with_more_than_the_token_is_warned_of_and_not_quoted(String first, boolean warned)
+            throws IOException {
+        Path file = Files.writeString(target.resolveSibling("ada.token"), first + "\n\n  0a1b\n");
+        run("token", "list", "--token-file=" + file);
+        assertThat(said.toString().contains("warning: the first line of " + file)).isEqualTo(warned);
+        assertThat(said.toString()).doesNotContain("0a1b");
     }
 }
