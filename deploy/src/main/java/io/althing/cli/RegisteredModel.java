@@ -18,12 +18,14 @@ import io.althing.serving.ModelLoadException;
 import io.althing.serving.ModelSchema;
 import io.althing.serving.TensorSpec;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +37,7 @@ import java.util.regex.Pattern;
 /** A model's file before it is registered: whoever registers it learns at once what every region's agent would say later. */
 final class RegisteredModel {
     private static final int MOST_FILES = 400;
+    private static final byte[] POINTER = "version https://git-lfs".getBytes(StandardCharsets.US_ASCII);
     private static final Pattern SECRET = Pattern
             .compile("tokens\\.json|id_(rsa|ecdsa|ed25519)|.*\\.(token|key|pem|p12)");
 
@@ -94,6 +97,18 @@ final class RegisteredModel {
         String path = "/" + directory.relativize(weights);
         return weights.startsWith(directory)
                 && (!path.contains("/.") || path.equals("/" + model.getFileName() + ".data"));
+    }
+
+    /** A checkout without Git LFS has these in place of its large files. An upstream may still have the real ones. */
+    static void warnOfPointer(Path file, Consumer<String> warnings) {
+        try (InputStream in = Files.newInputStream(file)) {
+            if (Arrays.equals(in.readNBytes(POINTER.length), POINTER)) {
+                warnings.accept("warning: " + file + " is a pointer of Git LFS, not the file itself; run `git lfs pull`"
+                        + " and register another version");
+            }
+        } catch (IOException e) {
+            throw new UserError(ExitCode.USAGE, Trouble.with(file, e), e);
+        }
     }
 
     /** Refuses files that the version's audit entry cannot name, before they are sent. */

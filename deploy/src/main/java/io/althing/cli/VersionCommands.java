@@ -151,6 +151,9 @@ final class VersionCommands {
             @Parameters(paramLabel = "FILE", description = "the model, in ONNX form; with another --format or --untried also a directory") Path file,
             @Mixin About about) {
         SortedMap<String, ArtifactFile> files = about.files(file, cluster::progress);
+        if (!about.tried()) {
+            files.values().forEach(part -> RegisteredModel.warnOfPointer(part.file(), cluster::progress));
+        }
         RegisteredModel.Schemas schemas = about.schemas(model, version, file);
         if (about.tried() && about.examples.isEmpty()) {
             cluster.progress("warning: without --examples nothing checks that " + file + " answers as the library that"

@@ -386,4 +386,14 @@ class RegisterTest {
                     .findValuesAsText("name");
         }
     }
+
+    @Test
+    void a_pointer_of_git_lfs_in_a_directory_is_named() throws Exception {
+        Path model = Files.createDirectory(directory.resolve("clone"));
+        Files.writeString(model.resolve("model.pkl"), "version https://git-lfs.github.com/spec/v1\n");
+        try (var region = new FakeRegion("us-east")) {
+            register(region, model, "--format", "mlflow");
+        }
+        assertThat(told.toString()).contains("model.pkl is a pointer of Git LFS");
+    }
 }
