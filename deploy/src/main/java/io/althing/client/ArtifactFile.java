@@ -29,6 +29,10 @@ public record ArtifactFile(Path file, String digest, long size) {
         if (Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
             throw UserError.usage(file + " is a pipe or a device, which cannot be read twice; save it as a file first");
         }
+        // the HTTP client opens a file by its name as text
+        if (Files.exists(file) && !file.toFile().exists()) {
+            throw UserError.usage("the name of " + file + " is not UTF-8; rename it");
+        }
         if (file.toFile().length() > LARGEST) {
             throw new UserError(ExitCode.REFUSED, file + " is larger than " + (LARGEST >> 30)
                     + " GiB, the most that a node takes in one file; save it in smaller parts");
