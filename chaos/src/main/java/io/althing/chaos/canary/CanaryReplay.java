@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.canary.CanaryAnalysis;
 import io.althing.canary.CanarySettings;
-import io.althing.canary.Evidence;
 import io.althing.canary.Check;
 import io.althing.canary.CheckCounts;
+import io.althing.canary.Evidence;
 import io.althing.canary.MetricEvidence;
 import io.althing.canary.MetricKind;
 import io.althing.canary.StepStart;
@@ -30,6 +30,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,6 +43,8 @@ import picocli.CommandLine.Spec;
 @Command(name = "replay", mixinStandardHelpOptions = true, description = "Judge recorded traffic (CSV: check,unit,arm,metric,value) by a policy file. With -o json, one object a line for each check.")
 public final class CanaryReplay implements java.util.concurrent.Callable<Integer> {
     private static final Set<String> YES_OR_NO = Set.of("error_rate", "accuracy");
+    /** Excel saves a number of twelve digits or more by its first six. */
+    private static final Pattern SHORTENED = Pattern.compile("[1-9]([.,][0-9]{1,5})?E\\+[1-9][0-9]");
 
     @Parameters(paramLabel = "FILE", description = "the recording; rows whose unit is empty, NA or NULL count each by itself")
     private Path recording = Path.of("");
@@ -78,6 +81,9 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
             end(out, analysis.evidence());
         }
         out.flush();
+        checks.shortened.ifPresent(row -> output.progress("warning: " + recording + ":" + row.line() + ": unit "
+                + row.unit() + " looks rounded by a spreadsheet, so different users count as one; take the original"
+                + " file, or import that column as text"));
         if (checks.units.leftOut() > 0) {
             output.progress("at least " + checks.units.leftOut() + " rows were left out, since their units are in both"
                     + " arms; leave the unit empty where it is unknown");
@@ -108,6 +114,7 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
         private Optional<Long> current = Optional.empty();
         private Instant now = Instant.EPOCH;
         private long rounded;
+        private Optional<Recording.Row> shortened = Optional.empty();
 
         Checks(CanaryAnalysis analysis, CanarySettings settings, Duration interval) {
             this.analysis = analysis;
@@ -131,6 +138,9 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
                             + "; write a row for each request, with 1 for an error or a right answer");
                 }
                 rounded++;
+            }
+            if (shortened.isEmpty() && SHORTENED.matcher(row.unit()).matches()) {
+                shortened = Optional.of(row);
             }
             if (current.filter(check -> check != row.check()).isPresent()) {
                 close();

@@ -379,4 +379,13 @@ class CanaryFilesTest {
         assertThat(out.toString().contains("Rollback")).as(out.toString()).isEqualTo(harmful);
         assertThat(err.toString().contains("an agent allows 5")).as(err.toString()).isEqualTo(warned);
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"1.54182E+18|true", "4,9171E+11|true", "1E+15|true", "1e+05|false",
+            "1541815603606036480|false"})
+    void long_ids_that_a_spreadsheet_has_rounded_are_warned_of(String unit, boolean warned) throws Exception {
+        String recording = file("ids.csv", "check;unit;arm;metric;value\n1;" + unit + ";canary;error_rate;0\n");
+        assertThat(run(new CanaryReplay(), recording, "--policy", policy())).isZero();
+        assertThat(err.toString().contains("ids.csv:2: unit " + unit + " looks rounded")).isEqualTo(warned);
+    }
 }
