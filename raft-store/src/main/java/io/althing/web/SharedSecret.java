@@ -15,7 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A token that two sides share. In a file it has a line, and the file is read again when it changes: the first line is shown to others and
- * every line is accepted, so that one token can follow another while both sides run. Any thread.
+ * every line is accepted, so that one token can follow another while both sides run. Lines that begin with {@code #} are comments,
+ * unless all do: a chosen token may begin so. Any thread.
  */
 public final class SharedSecret {
     private static final Logger LOG = LoggerFactory.getLogger(SharedSecret.class);
@@ -59,12 +60,13 @@ public final class SharedSecret {
 
     private static Lines read(Path file) throws IOException {
         Stamp stamp = Stamp.of(file);
-        List<String> tokens = EditedText.read(file).lines().map(String::strip).filter(line -> !line.isEmpty())
+        List<String> written = EditedText.read(file).lines().map(String::strip).filter(line -> !line.isEmpty())
                 .toList();
-        if (tokens.isEmpty()) {
+        if (written.isEmpty()) {
             throw new IOException(file + " is empty; it must hold a token");
         }
-        return new Lines(stamp, tokens);
+        List<String> tokens = written.stream().filter(line -> !line.startsWith("#")).toList();
+        return new Lines(stamp, tokens.isEmpty() ? written : tokens);
     }
 
     /** All that are accepted, the shown one first. */

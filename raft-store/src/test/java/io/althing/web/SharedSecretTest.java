@@ -34,6 +34,17 @@ class SharedSecretTest {
     }
 
     @Test
+    void a_comment_beside_a_token_lets_nobody_in(@TempDir Path directory) throws Exception {
+        Path file = directory.resolve("token");
+        write(file, "# for the proxy\n#\nfirst\n#former\n", 0);
+        SharedSecret secret = SharedSecret.in(file);
+        assertThat(secret.all()).containsExactly("first");
+
+        write(file, "#chosen\n", 1);
+        assertThat(secret.all()).containsExactly("#chosen");
+    }
+
+    @Test
     void a_token_that_was_looked_for_while_it_was_being_written_is_found_later(@TempDir Path directory)
             throws Exception {
         Path file = directory.resolve("token");
