@@ -1,9 +1,10 @@
 package io.althing.web;
 
+import io.althing.files.EditedText;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -78,7 +79,7 @@ public final class NodeTrust extends X509ExtendedTrustManager {
         if (chain.length == 0 || !namesNode(chain[0])) {
             return false;
         }
-        try (InputStream pem = Files.newInputStream(authorities)) {
+        try (InputStream pem = new ByteArrayInputStream(EditedText.unmarked(authorities))) {
             KeyStore trusted = KeyStore.getInstance("PKCS12");
             trusted.load(null, null);
             for (Certificate authority : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {

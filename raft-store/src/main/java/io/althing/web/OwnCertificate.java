@@ -1,5 +1,6 @@
 package io.althing.web;
 
+import io.althing.files.EditedText;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.KeyCertOptions;
@@ -7,7 +8,6 @@ import io.vertx.core.net.PemKeyCertOptions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -95,7 +95,7 @@ public final class OwnCertificate {
 
     private List<Buffer> bytes() {
         try {
-            return List.of(Buffer.buffer(Files.readAllBytes(chain)), Buffer.buffer(Files.readAllBytes(key)));
+            return List.of(Buffer.buffer(EditedText.unmarked(chain)), Buffer.buffer(EditedText.unmarked(key)));
         } catch (IOException e) {
             throw new IllegalStateException("certificate " + chain + " or key " + key + " cannot be read: " + e, e);
         }

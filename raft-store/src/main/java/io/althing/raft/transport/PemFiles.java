@@ -1,6 +1,7 @@
 package io.althing.raft.transport;
 
 import io.althing.files.DurableFiles;
+import io.althing.files.EditedText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -73,7 +74,7 @@ public final class PemFiles {
 
     private static byte[] read(Path file) throws IOException {
         try {
-            return Files.readAllBytes(file);
+            return EditedText.unmarked(file);
         } catch (IOException e) {
             throw new IOException(unreadable(file, e), e);
         }
