@@ -117,6 +117,8 @@ final class Counting implements TrafficObserver.ArmObserver {
             if (!belated && (!named || telemetry.units(key.model(), key.rollout().get()).turnedAway(request.unit(),
                     key.arm().orElseThrow()))) {
                 counters.arrived();
+                request.part().share().filter(share -> lostByStable(request))
+                        .ifPresent(share -> telemetry.join(key.model()).stableLost(prediction(request), share));
             }
             if (named) {
                 retries.uncounted(request, telemetry.now());
@@ -126,6 +128,11 @@ final class Counting implements TrafficObserver.ArmObserver {
         }
         boolean counts = !belated && (!named || admitted(request, counters));
         count(request, counts ? meet(request) : StepUnits.Meeting.FURTHER, counters);
+    }
+
+    private boolean lostByStable(Answered request) {
+        return key.arm().orElseThrow() == Arm.STABLE && !request.counts() && !request.part().refused()
+                && (request.servedBy().isEmpty() || request.part().left());
     }
 
     /** Whether the request counts for this arm, while its caller acts on the other version's answer. */

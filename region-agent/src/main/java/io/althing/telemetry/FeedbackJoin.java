@@ -176,7 +176,8 @@ public final class FeedbackJoin {
         }
         boolean known = index.has(prediction.requestId());
         if (!known || !sentTwice(prediction, part)) {
-            note(known ? renamed(prediction) : prediction, part, new Moment(requests++, now, split));
+            note(known ? JoinedRequest.renamed(prediction, requests) : prediction, part,
+                    new Moment(requests++, now, split));
         }
     }
 
@@ -186,6 +187,13 @@ public final class FeedbackJoin {
         predicted(prediction, part, now);
         if (requests > before) {
             leavers.add(undecided.getLast(), share);
+        }
+    }
+
+    /** Stable had no answer for a unit's first request, and is not blamed for it. */
+    synchronized void stableLost(Prediction prediction, CanaryShare share) {
+        if (sampled(prediction)) {
+            leavers.stableLost(share);
         }
     }
 
@@ -200,12 +208,6 @@ public final class FeedbackJoin {
     private boolean sentTwice(Prediction prediction, Part part) {
         JoinedRequest last = index.find(new FeedbackSink.Key.ByRequest(prediction.requestId()));
         return last != null && !last.decided() && last.split == split && last.standsFor(prediction, part);
-    }
-
-    /** Callers may give many requests one id, such as their session's: it is then no more than a name. */
-    private Prediction renamed(Prediction prediction) {
-        return new Prediction(prediction.requestId() + "\n" + requests, prediction.unit(), prediction.rollout(),
-                prediction.arm(), prediction.value(), prediction.name(), prediction.known(), prediction.answered());
     }
 
     private void note(Prediction prediction, Part part, Moment moment) {

@@ -42,6 +42,13 @@ final class JoinedRequest {
         this.before = before;
     }
 
+    /** Callers may give many requests one id, such as their session's: it is then no more than a name. */
+    static FeedbackJoin.Prediction renamed(FeedbackJoin.Prediction prediction, long number) {
+        return new FeedbackJoin.Prediction(prediction.requestId() + "\n" + number, prediction.unit(),
+                prediction.rollout(), prediction.arm(), prediction.value(), prediction.name(), prediction.known(),
+                prediction.answered());
+    }
+
     /** Visits its name, and the id that it had before it was renamed. */
     void forEachName(Consumer<String> visitor) {
         prediction.name().ifPresent(visitor);

@@ -22,13 +22,22 @@ final class Leavers {
 
     /** @param share by which the request was placed; without one, and in a mirrored step, every caller waits for stable */
     void add(JoinedRequest request, Optional<CanaryShare> share) {
-        int live = share.map(CanaryShare::live).orElse(0);
-        if (live > 0 && request.prediction.arm() == Arm.CANARY) {
+        if (request.prediction.arm() == Arm.CANARY && share.filter(own -> own.live() > 0).isPresent()) {
             unexcused.addLast(request);
+            settle();
         } else {
             request.excuse();
-            excuses += ALLOWED * live / Math.max(1, Bucketing.BUCKETS - live);
+            share.ifPresent(this::stableLost);
         }
+    }
+
+    /** A user of stable gave up, or was turned away: a full queue loses no more users by their giving up, while the canary's still fills. */
+    void stableLost(CanaryShare share) {
+        excuses += ALLOWED * share.live() / Math.max(1, Bucketing.BUCKETS - share.live());
+        settle();
+    }
+
+    private void settle() {
         while (excuses >= 1 && !unexcused.isEmpty() && !unexcused.getLast().decided()) {
             unexcused.removeLast().excuse();
             excuses--;

@@ -229,6 +229,22 @@ class FairVerdictsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"772, 0, 0", "142, 20, 40"})
+    void who_gave_up_at_the_canary_is_excused_also_by_users_for_whom_the_queue_of_stable_had_no_room(int turnedAway,
+            long least, long most) {
+        var users = new JudgedUsers(STEPS, REVENUE);
+        users.step(0, 1_000);
+        List<String> ofStable = newUsers(1_200).stream().filter(user -> !users.onCanary(user)).toList();
+
+        ofStable.subList(128, 128 + turnedAway).forEach(user -> users.askInVain(user, false));
+        ofStable.subList(128, 128 + turnedAway).forEach(user -> users.askInVain(user, false));
+        newUsers(1_500).stream().filter(users::onCanary).limit(100).forEach(users::givesUp);
+        ofStable.subList(0, 128).forEach(users::givesUp);
+
+        assertThat(users.counted().canary().outcomes().entered()).isBetween(least, most);
+    }
+
+    @ParameterizedTest
     @CsvSource({"true, false", "false, true"})
     void a_slow_canary_is_excused_neither_by_one_caller_of_stable_nor_by_an_earlier_step(boolean oneCaller,
             boolean stepBefore) {
