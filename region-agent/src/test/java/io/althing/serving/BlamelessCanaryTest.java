@@ -384,7 +384,7 @@ class BlamelessCanaryTest {
         for (int i = 0; i < 120; i++) {
             flood.add(bed.inferAsync());
         }
-        await(() -> !bed.seen().isEmpty());
+        await(() -> bed.seen().stream().anyMatch(seen -> !seen.request().counts()));
         bed.models().free();
         int turnedAway = 0;
         for (CompletableFuture<HttpResponse<String>> each : flood) {
