@@ -2,103 +2,21 @@ package io.althing.serving;
 
 import static io.althing.serving.TrafficRouterContract.DIGITS;
 import static io.althing.serving.TrafficRouterContract.V1;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.althing.registry.VersionId;
-import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpServerRequest;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A gateway before a server that answers as MLServer and Triton do. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
-class UpstreamAnswersTest {
-    private static final Path FILE = Path.of("MLmodel");
-    private static final String ROW = "{'inputs':[{'name':'x','datatype':'FP32','shape':[1,1],'data':[1]}]}";
-    private static final int SILENT = 0;
-
-    private volatile String metadata = "{}";
-    private volatile int ready = 200;
-    private volatile int status = 200;
-    private volatile String answer = "{'outputs':[{'name':'output-1','datatype':'INT64','shape':[1,1],'data':[2]}]}";
-    private volatile String binary = "";
-    private volatile String tags = "";
-    private volatile String codings = "";
-    private volatile String needed = "";
-    private final List<Answered> seen = new CopyOnWriteArrayList<>();
-    private final Vertx vertx = Vertx.vertx();
-    private final int behind = vertx.createHttpServer().requestHandler(this::serve).listen(0, "127.0.0.1").await()
-            .actualPort();
-    private final UpstreamRuntime runtime = new UpstreamRuntime(URI.create("http://me:secret@127.0.0.1:" + behind),
-            Duration.ofSeconds(5));
-    private final Gateway gateway = new Gateway(Gateways.settings(Duration.ofSeconds(2)),
-            new GatewayParts(vertx, runtime, new MemoryFences(), new TrafficObserver() {
-                @Override
-                public ArmObserver arm(ArmKey key) {
-                    return seen::add;
-                }
-
-                @Override
-                public void routed(ActualWeights actual) {}
-            }, FeedbackSink.none(), GatewayParts.Chance.system(), Optional.empty()));
-
-    private void serve(HttpServerRequest request) {
-        request.body().onSuccess(body -> {
-            if (request.path().endsWith("/ready")) {
-                if (ready != SILENT) {
-                    request.response().setStatusCode(ready).end();
-                }
-            } else if (request.getParam("cut") != null) {
-                request.response().setStatusCode(status).putHeader("content-length", "22").write("too")
-                        .onComplete(sent -> request.connection().close());
-            } else if (request.path().endsWith("/infer")) {
-                tags = request.getParam("tags", "");
-                codings = String.valueOf(request.getHeader("accept-encoding"));
-                request.response().setStatusCode(body.toString().contains(needed) ? status : 500)
-                        .putHeader(OipMessage.JSON_LENGTH, "" + answer.length())
-                        .end(Buffer.buffer((answer.replace('\'', '"') + binary).getBytes(ISO_8859_1)));
-            } else {
-                request.response().setStatusCode(status == 401 ? 401 : 200).end(metadata.replace('\'', '"'));
-            }
-        });
-    }
-
-    @AfterEach
-    void stop() {
-        gateway.close();
-        runtime.close();
-        vertx.close().await();
-    }
-
-    private String ask(String query, String unit, String body) throws Exception {
-        gateway.install(DIGITS, V1, FILE);
-        gateway.apply(new RouteTarget(DIGITS, 1, Optional.of(V1), Optional.empty()));
-        try (var socket = new Socket(InetAddress.getLoopbackAddress(), gateway.start())) {
-            socket.getOutputStream().write(("POST /v2/models/digits/infer" + query + " HTTP/1.1\r\nHost: here\r\n"
-                    + "Connection: close\r\nx-althing-unit: " + unit + "\r\nContent-Length: " + body.length()
-                    + "\r\n\r\n" + body.replace('\'', '"')).getBytes(UTF_8));
-            return new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
-        }
-    }
-
+class UpstreamAnswersTest extends UpstreamSetUp {
     @Test
     void an_mlflow_model_is_served_though_mlserver_renames_and_reshapes_its_output() throws Exception {
         metadata = "{'inputs':[{'name':'x','datatype':'FP32','shape':[-1,1]}],'outputs':"
@@ -207,20 +125,6 @@ class UpstreamAnswersTest {
     }
 
     @Test
-    void a_query_that_a_client_did_not_escape_reaches_the_server() throws Exception {
-        assertThat(ask("?tags=a|b%20{c}\u00fc\u20ac", "ann", ROW)).startsWith("HTTP/1.1 200");
-        assertThat(tags).isEqualTo("a|b {c}\u00fc\u20ac");
-    }
-
-    @Test
-    void a_password_in_the_address_is_never_shown() {
-        status = 401;
-
-        assertThatThrownBy(() -> gateway.install(DIGITS, V1, FILE)).hasMessageContaining("401")
-                .hasMessageNotContaining("secret");
-    }
-
-    @Test
     void a_request_that_leaves_one_length_to_the_server_is_passed_on() throws Exception {
         answer = "{'outputs':[{'name':'y','datatype':'FP32','shape':[2],'data':[0.1,0.9]}]}";
 
@@ -252,14 +156,6 @@ class UpstreamAnswersTest {
         answer = answer.replace("{'outputs", "{'error':'','outputs");
 
         assertThat(ask("", "ann", ROW)).startsWith("HTTP/1.1 200");
-    }
-
-    @Test
-    void a_name_that_makes_no_host_is_refused_with_the_remedy() {
-        try (var named = new UpstreamRuntime(URI.create("http://$model-$version.models"), Duration.ofSeconds(1))) {
-            assertThatThrownBy(() -> named.load(DIGITS, new VersionId("v_1"), FILE))
-                    .isInstanceOf(ModelLoadException.class).hasMessageContaining("without underscores");
-        }
     }
 
     @Test
@@ -400,10 +296,5 @@ class UpstreamAnswersTest {
     void the_server_is_told_not_to_compress_its_answer() throws Exception {
         assertThat(ask("", "ann", ROW)).startsWith("HTTP/1.1 200");
         assertThat(codings).isEqualTo("identity");
-    }
-
-    @Test
-    void a_query_that_cannot_be_passed_on_does_not_show_the_servers_address() throws Exception {
-        assertThat(ask("?tags=a#b#c", "ann", ROW)).startsWith("HTTP/1.1 400").doesNotContain("127.0.0.1");
     }
 }
