@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 final class Table {
     private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
     /** By this line Excel learns the separator. */
-    private static final String EXCEL = "(?i)\"?sep=(.)\"?";
+    private static final String EXCEL = "(?i)\"?sep=([^\"])\"?";
     /** Export-Csv of Windows PowerShell begins with such a line. */
     private static final String POWERSHELL = "#TYPE ";
     /** numpy.savetxt writes the names as a comment. */

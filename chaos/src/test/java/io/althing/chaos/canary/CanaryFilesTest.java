@@ -231,6 +231,12 @@ class CanaryFilesTest {
     }
 
     @Test
+    void a_quote_is_no_separator() throws Exception {
+        assertThat(run(new CanaryProfile(), file("train.csv", "sep=\"\nx[0]\n1\n"))).isEqualTo(2);
+        assertThat(err.toString()).contains("train.csv:1: a column is named 'sep=\"'");
+    }
+
+    @Test
     void a_text_of_several_lines_may_have_quotes_in_each() throws Exception {
         String rows = "\"a\n\"\"b\"\" c\",1\n\"a\n\\\"b\\\" c\",2\n";
         assertThat(run(new CanaryProfile(), file("train.csv", "item,x[0]\n" + rows.repeat(10)))).isZero();
