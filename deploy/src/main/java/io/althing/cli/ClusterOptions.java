@@ -11,13 +11,11 @@ import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
 import io.althing.client.Trouble;
 import io.althing.client.UserError;
-import io.althing.files.EditedText;
 import io.althing.local.ClusterHome;
 import io.althing.registry.ModelName;
 import io.althing.web.SharedSecret;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -220,10 +218,7 @@ public final class ClusterOptions {
 
     private static SharedSecret read(Path file) {
         try {
-            return Files.isRegularFile(file)
-                    ? SharedSecret.in(file)
-                    : SharedSecret.of(EditedText.read(file).strip().lines().findFirst()
-                            .orElseThrow(() -> UserError.usage(file + " is empty; it must hold a token")));
+            return SharedSecret.in(file);
         } catch (IOException e) {
             throw new UserError(ExitCode.USAGE, Trouble.with(file, e), e);
         }

@@ -2,6 +2,7 @@ package io.althing.web;
 
 import io.althing.files.EditedText;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class SharedSecret {
     private static final Logger LOG = LoggerFactory.getLogger(SharedSecret.class);
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+    private static final String NO_TEXT = "\uFFFD";
 
     private final Optional<Path> file;
     private volatile Lines lines;
@@ -53,20 +56,28 @@ public final class SharedSecret {
         return new SharedSecret(Optional.empty(), new Lines(Stamp.NONE, List.of(token.strip())));
     }
 
-    /** @throws IOException if the file cannot be read, or is empty */
+    /**
+     * The tokens of a file. A pipe is read once.
+     *
+     * @throws IOException if the file cannot be read, is empty, or has a token that is no text; a comment may be in any code page
+     */
     public static SharedSecret in(Path file) throws IOException {
-        return new SharedSecret(Optional.of(file), read(file));
+        return new SharedSecret(Optional.of(file).filter(Files::isRegularFile), read(file));
     }
 
     private static Lines read(Path file) throws IOException {
         Stamp stamp = Stamp.of(file);
-        List<String> written = EditedText.read(file).lines().map(String::strip).filter(line -> !line.isEmpty())
-                .toList();
+        List<String> written = EditedText.lenient(Files.readAllBytes(file)).replace(BYTE_ORDER_MARK, "").lines()
+                .map(String::strip).filter(line -> !line.isEmpty()).toList();
         if (written.isEmpty()) {
             throw new IOException(file + " is empty; it must hold a token");
         }
-        List<String> tokens = written.stream().filter(line -> !line.startsWith("#")).toList();
-        return new Lines(stamp, tokens.isEmpty() ? written : tokens);
+        List<String> uncommented = written.stream().filter(line -> !line.startsWith("#")).toList();
+        List<String> tokens = uncommented.isEmpty() ? written : uncommented;
+        if (tokens.stream().anyMatch(token -> token.contains(NO_TEXT))) {
+            throw new CharacterCodingException();
+        }
+        return new Lines(stamp, tokens);
     }
 
     /** All that are accepted, the shown one first. */
@@ -82,7 +93,7 @@ public final class SharedSecret {
             } catch (IOException e) {
                 if (!now.equals(warned)) {
                     warned = now;
-                    LOG.warn("the former token stays in use: {}", e.toString());
+                    LOG.warn("the former token of {} stays in use: {}", file.get(), e.toString());
                 }
                 return known.tokens();
             }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,6 +43,26 @@ class SharedSecretTest {
 
         write(file, "#chosen\n", 1);
         assertThat(secret.all()).containsExactly("#chosen");
+    }
+
+    @Test
+    void a_token_is_replaced_by_one_whose_comment_is_in_a_code_page_of_windows(@TempDir Path directory)
+            throws Exception {
+        Path file = Files.writeString(directory.resolve("token"), "leaked\n");
+        SharedSecret secret = SharedSecret.in(file);
+        Files.writeString(file, "# ge\u00e4ndert\r\nnext\r\n", StandardCharsets.ISO_8859_1);
+        assertThat(secret.all()).containsExactly("next");
+
+        Files.writeString(file, "ge\u00e4ndert\r\n", StandardCharsets.ISO_8859_1);
+        assertThatThrownBy(() -> SharedSecret.in(file)).isInstanceOf(CharacterCodingException.class);
+    }
+
+    @Test
+    void two_joined_files_that_notepad_saved_hold_both_tokens_and_no_comment(@TempDir Path directory)
+            throws Exception {
+        Path file = Files.writeString(directory.resolve("token"),
+                "\uFEFFfirst\r\n\uFEFF# for the proxy\r\n\uFEFFsecond\r\n");
+        assertThat(SharedSecret.in(file).all()).containsExactly("first", "second");
     }
 
     @Test
