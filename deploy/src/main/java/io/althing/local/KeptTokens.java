@@ -5,6 +5,7 @@ import io.althing.client.Tokens;
 import io.althing.files.EditedText;
 import io.althing.registry.Genesis;
 import io.althing.security.TokenFileFormat;
+import io.althing.web.SharedSecret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +21,8 @@ public final class KeptTokens {
         Map<String, String> tokens = kept.all();
         for (Genesis.Member member : members) {
             Path file = home.resolve("machines").resolve(member.node().value()).resolve("agent.token");
-            if (Files.exists(file)) {
-                tokens.put(Principals.agent(member.region()), EditedText.read(file).strip());
+            if (Files.exists(file) && !EditedText.lenient(Files.readAllBytes(file)).isBlank()) {
+                tokens.put(Principals.agent(member.region()), SharedSecret.in(file).shown());
             }
         }
         return new Tokens(tokens);

@@ -6,6 +6,7 @@ import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import io.althing.client.GitIgnore;
 import io.althing.client.Tokens;
+import io.althing.local.KeptTokens;
 import io.althing.node.AgentConfig;
 import io.althing.node.GenesisFiles;
 import io.althing.node.NodeConfig;
@@ -61,6 +62,21 @@ class ClusterInitTest {
                 .contains("agent-eu-west");
         assertThat(PolicyFile.read(agent.policy())).isInstanceOf(PolicyFile.Result.ForRegion.class);
         assertThat(moved.resolve("tls/node.key")).exists();
+    }
+
+    @Test
+    void a_restore_keeps_the_token_that_an_agent_shows_and_nothing_else_of_its_file(@TempDir Path parent)
+            throws Exception {
+        Path town = parent.resolve("town");
+        init(town, "eu-1.eu-west@10.0.1.1:7700");
+        Path machine = town.resolve("machines/eu-1");
+        Files.writeString(machine.resolve("agent.token"), "# the agent of eu-west\nnext\nformer\n");
+        var members = GenesisFiles.read(machine.resolve("genesis.json")).seeds();
+        Tokens first = Tokens.read(town.resolve("tokens.json"));
+        assertThat(KeptTokens.withAgents(first, town, members).of("agent-eu-west")).contains("next");
+
+        Files.writeString(machine.resolve("agent.token"), "\n");
+        assertThat(KeptTokens.withAgents(first, town, members).all()).isEqualTo(first.all());
     }
 
     @Test
