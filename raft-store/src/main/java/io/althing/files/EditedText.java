@@ -56,10 +56,12 @@ public final class EditedText {
         return new String(bytes, form.mark(), bytes.length - form.mark(), form.charset());
     }
 
-    /** The bytes of a file that may be text or not; text with a byte order mark comes as UTF-8 without one. */
+    /** The bytes of a file that may be text or not; text with byte order marks, also between joined PEM files, comes as UTF-8 without them. */
     public static byte[] unmarked(Path file) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
-        return Form.of(bytes).mark() == 0 ? bytes : lenient(bytes).getBytes(StandardCharsets.UTF_8);
+        String text = lenient(bytes);
+        String joined = text.replace("\uFEFF-----BEGIN", "-----BEGIN");
+        return Form.of(bytes).mark() == 0 && joined.equals(text) ? bytes : joined.getBytes(StandardCharsets.UTF_8);
     }
 
     /** Reads a file that may be larger than the memory. */

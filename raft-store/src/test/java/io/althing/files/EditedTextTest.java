@@ -36,6 +36,15 @@ class EditedTextTest {
         assertThat(read(((marked ? "\uFEFF" : "") + "x, Zoë\n1").getBytes(charset))).isEqualTo("x, Zoë\n1");
     }
 
+    @ParameterizedTest
+    @CsvSource({"UTF-8,false", "UTF-8,true", "UTF-16LE,true"})
+    void joined_pem_files_lose_every_mark(String charset, boolean marked) throws IOException {
+        Path file = Files.write(directory.resolve("chain.pem"),
+                ((marked ? "\uFEFF" : "") + "-----BEGIN A\r\n\uFEFF-----BEGIN B").getBytes(charset));
+        assertThat(EditedText.unmarked(file)).asString(StandardCharsets.UTF_8)
+                .isEqualTo("-----BEGIN A\r\n-----BEGIN B");
+    }
+
     @Test
     void an_empty_file_is_empty_text_and_other_bytes_are_none() throws IOException {
         assertThat(read(new byte[0])).isEmpty();
