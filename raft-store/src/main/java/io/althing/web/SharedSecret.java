@@ -16,12 +16,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A token that two sides share. In a file it has a line, and the file is read again when it changes: the first line is shown to others and
- * every line is accepted, so that one token can follow another while both sides run. Lines that begin with {@code #} are comments,
- * unless all do: a chosen token may begin so. Any thread.
+ * every line is accepted, so that one token can follow another while both sides run. A comment begins with {@code #} and a blank,
+ * since a chosen token may begin with {@code #}. Any thread.
  */
 public final class SharedSecret {
     private static final Logger LOG = LoggerFactory.getLogger(SharedSecret.class);
     private static final String BYTE_ORDER_MARK = "\uFEFF";
+    private static final String COMMENT = "#(\\h.*)?";
     private static final String NO_TEXT = "\uFFFD";
 
     private final Optional<Path> file;
@@ -72,7 +73,7 @@ public final class SharedSecret {
         if (written.isEmpty()) {
             throw new IOException(file + " is empty; it must hold a token");
         }
-        List<String> uncommented = written.stream().filter(line -> !line.startsWith("#")).toList();
+        List<String> uncommented = written.stream().filter(line -> !line.matches(COMMENT)).toList();
         List<String> tokens = uncommented.isEmpty() ? written : uncommented;
         if (tokens.stream().anyMatch(token -> token.contains(NO_TEXT))) {
             throw new CharacterCodingException();

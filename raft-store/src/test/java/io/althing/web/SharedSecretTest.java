@@ -37,12 +37,12 @@ class SharedSecretTest {
     @Test
     void a_comment_beside_a_token_lets_nobody_in(@TempDir Path directory) throws Exception {
         Path file = directory.resolve("token");
-        write(file, "# for the proxy\n#\nfirst\n#former\n", 0);
+        write(file, "# for the proxy\n#\nfirst\n#chosen\n", 0);
         SharedSecret secret = SharedSecret.in(file);
-        assertThat(secret.all()).containsExactly("first");
+        assertThat(secret.all()).containsExactly("first", "#chosen");
 
-        write(file, "#chosen\n", 1);
-        assertThat(secret.all()).containsExactly("#chosen");
+        write(file, "# first\n", 1);
+        assertThat(secret.accepts("first")).isFalse();
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.althing.client.UserError;
 import io.althing.files.EditedText;
 import io.althing.policy.YamlText;
 import io.althing.web.NodeTrust;
+import io.althing.web.SharedSecret;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -93,7 +94,7 @@ record TargetConfig(Map<String, Node> nodes, String token, Duration electionTime
 
     private static Optional<String> token(Path file, JsonNode tree, String field) throws IOException {
         Optional<Path> named = named(file, tree, field);
-        return named.isEmpty() ? Optional.empty() : Optional.of(EditedText.read(named.get()).strip());
+        return named.isEmpty() ? Optional.empty() : Optional.of(SharedSecret.in(named.get()).shown());
     }
 
     private static Optional<Path> named(Path file, JsonNode tree, String field) {
