@@ -31,16 +31,17 @@ public record Answered(String requestId, String unit, TrafficSplit.Cause cause, 
      * @param share by which it was placed; the traffic may be split otherwise by now
      * @param refused whether it does not count because stable refused it
      * @param left whether its caller gave up while it waited for others: its failure and time count, but seldom what its user does
+     * @param gone whether its caller gave up, in a queue or not
      * @param age how many nanoseconds ago it came, where another serving stack reports it and says so
      */
     public record Part(boolean counts, long waited, Optional<CanaryShare> share, boolean refused, boolean left,
-            OptionalLong age) {
+            boolean gone, OptionalLong age) {
         /** Of a request that was asked at once, under the present split. */
         public static final Part NONE = new Part(true, 0, Optional.empty());
 
-        /** Of a request that the gateway saw itself. */
+        /** Of a request that the gateway saw itself, and that was given up in a queue or not at all. */
         public Part(boolean counts, long waited, Optional<CanaryShare> share, boolean refused, boolean left) {
-            this(counts, waited, share, refused, left, OptionalLong.empty());
+            this(counts, waited, share, refused, left, left, OptionalLong.empty());
         }
 
         /** Of a request that was neither refused nor given up. */

@@ -5,6 +5,7 @@ import io.althing.registry.VersionId;
 import io.althing.serving.HostedVersion.Outcome;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +26,7 @@ final class RequestReport {
     private Optional<MirroredRequest> mirrored = Optional.empty();
     private boolean tried;
     private boolean refused;
+    private boolean gone;
     private boolean left;
     /** Whether the caller was still there for stable's answer in a late candidate's place. */
     private boolean servedMeanwhile;
@@ -91,7 +93,8 @@ final class RequestReport {
      * stays depends on them.
      */
     private void noteCaller() {
-        left = !servedMeanwhile && queued() && callerGone.getAsBoolean();
+        gone = !servedMeanwhile && callerGone.getAsBoolean();
+        left = gone && queued();
         if (left) {
             mirrored.ifPresent(MirroredRequest::left);
         }
@@ -237,6 +240,7 @@ final class RequestReport {
         }
         observer.answered(new Answered(facts.key(), facts.unit(), placement.cause(), failed,
                 nanos, servedBy, prediction, facts.name(),
-                measures, new Answered.Part(counts, waited, placement.share(), refused, left)));
+                measures,
+                new Answered.Part(counts, waited, placement.share(), refused, left, gone, OptionalLong.empty())));
     }
 }

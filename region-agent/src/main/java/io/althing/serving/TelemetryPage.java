@@ -219,7 +219,7 @@ final class TelemetryPage {
                 prediction, session,
                 new Measures(BusinessValues.of(json.path("values")),
                         prediction.filter(given -> !failed).map(given -> Measures.Sight.UNSEEN)),
-                new Answered.Part(true, 0, Optional.empty(), false, false, age));
+                new Answered.Part(true, 0, Optional.empty(), false, false, false, age));
         return new Seen(new ArmKey(model, version, rollout, Optional.of(arm)), request);
     }
 

@@ -111,6 +111,9 @@ final class Counting implements TrafficObserver.ArmObserver {
         if (!belated && key.rollout().isPresent() && !request.part().refused()) {
             visitors.came(request, replaced(request));
         }
+        if (request.part().share().isPresent() && lostByStable(request)) {
+            telemetry.join(key.model()).stableBehind(telemetry.now() - request.nanos(), telemetry.now());
+        }
         boolean thinned = !belated && !named && key.rollout().isPresent()
                 && !telemetry.units(key.model(), key.rollout().get()).unnamed.keeps(request, key.arm().orElseThrow());
         if (thinned || !request.counts()) {
@@ -131,8 +134,8 @@ final class Counting implements TrafficObserver.ArmObserver {
     }
 
     private boolean lostByStable(Answered request) {
-        return key.arm().orElseThrow() == Arm.STABLE && !request.counts() && !request.part().refused()
-                && (request.servedBy().isEmpty() || request.part().left());
+        return key.arm().orElseThrow() == Arm.STABLE && !request.part().refused()
+                && (request.part().left() || (!request.counts() && request.servedBy().isEmpty()));
     }
 
     /** Whether the request counts for this arm, while its caller acts on the other version's answer. */
@@ -192,8 +195,8 @@ final class Counting implements TrafficObserver.ArmObserver {
                 && key.arm().orElseThrow() == Arm.CANARY) {
             key.rollout().ifPresent(rollout -> telemetry.units(key.model(), rollout).visits.met(replaced(request)));
         }
-        if (request.part().left() && part.first()) {
-            telemetry.join(key.model()).left(prediction(request), part, request.part().share(), telemetry.now());
+        if (request.part().gone() && part.first()) {
+            telemetry.join(key.model()).left(prediction(request), part, request, telemetry.now());
         } else if (meeting != StepUnits.Meeting.LEFT_OUT) {
             telemetry.join(key.model()).predicted(prediction(request), part, telemetry.now());
         }

@@ -3,6 +3,7 @@ package io.althing.telemetry;
 import io.althing.canary.Arm;
 import io.althing.canary.LongSet;
 import io.althing.registry.RolloutId;
+import io.althing.serving.Answered;
 import io.althing.serving.Bucketing;
 import io.althing.serving.CanaryShare;
 import io.althing.serving.FeedbackSink;
@@ -86,9 +87,6 @@ public final class FeedbackJoin {
             return this != FURTHER && this != TURNED_AWAY;
         }
     }
-
-    /** When a request came: its number, monotonic nanoseconds, and under which traffic split. */
-    record Moment(long number, long nanos, int split) {}
 
     /**
      * What labels amounted to, since the start.
@@ -177,16 +175,16 @@ public final class FeedbackJoin {
         boolean known = index.has(prediction.requestId());
         if (!known || !sentTwice(prediction, part)) {
             note(known ? JoinedRequest.renamed(prediction, requests) : prediction, part,
-                    new Moment(requests++, now, split));
+                    new JoinedRequest.Moment(requests++, now, split));
         }
     }
 
-    /** As {@link #predicted}, of a unit's first request whose caller gave up in a queue. */
-    synchronized void left(Prediction prediction, Part part, Optional<CanaryShare> share, long now) {
+    /** As {@link #predicted}, of a unit's first request whose caller gave up. */
+    synchronized void left(Prediction prediction, Part part, Answered request, long now) {
         long before = requests;
         predicted(prediction, part, now);
         if (requests > before) {
-            leavers.add(undecided.getLast(), share);
+            leavers.add(undecided.getLast(), request);
         }
     }
 
@@ -195,6 +193,11 @@ public final class FeedbackJoin {
         if (sampled(prediction)) {
             leavers.stableLost(share);
         }
+    }
+
+    /** Stable has lost a request of any unit in its queue, or has turned it away. */
+    synchronized void stableBehind(long came, long now) {
+        leavers.stableBehind(came, now);
     }
 
     /** Takes note of a request that says nothing of its version, if its unit is being judged: a value may name it. */
@@ -210,7 +213,7 @@ public final class FeedbackJoin {
         return last != null && !last.decided() && last.split == split && last.standsFor(prediction, part);
     }
 
-    private void note(Prediction prediction, Part part, Moment moment) {
+    private void note(Prediction prediction, Part part, JoinedRequest.Moment moment) {
         boolean first = part.first() && prediction.rollout().isPresent();
         JoinedRequest before = first ? firstOfUnit.get(prediction.unit()) : null;
         var request = new JoinedRequest(prediction, part, moment, before == null || before.decided() ? null : before);

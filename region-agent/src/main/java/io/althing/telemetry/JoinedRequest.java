@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** One request that {@link FeedbackJoin} remembers, and what came of it and of later requests of its unit. */
 final class JoinedRequest {
+    /** When a request came: its number, monotonic nanoseconds, and under which traffic split. */
+    record Moment(long number, long nanos, int split) {}
+
     final FeedbackJoin.Prediction prediction;
     final FeedbackJoin.Part part;
     final long number;
@@ -32,7 +35,7 @@ final class JoinedRequest {
     private boolean excused;
     private boolean refused;
 
-    JoinedRequest(FeedbackJoin.Prediction prediction, FeedbackJoin.Part part, FeedbackJoin.Moment moment,
+    JoinedRequest(FeedbackJoin.Prediction prediction, FeedbackJoin.Part part, Moment moment,
             @Nullable JoinedRequest before) {
         this.prediction = prediction;
         this.part = part;

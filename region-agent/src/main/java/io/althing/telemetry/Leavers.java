@@ -1,15 +1,18 @@
 package io.althing.telemetry;
 
 import io.althing.canary.Arm;
+import io.althing.serving.Answered;
 import io.althing.serving.Bucketing;
 import io.althing.serving.CanaryShare;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
- * The users of a step who gave up their first request in a queue. They buy nothing and label nothing, whatever the version, so they are not judged; in the
- * canary's queue only as far as stable loses users, too. The shorter queue ends first, so stable's may come later, until the canary's are judged. Not thread-safe.
+ * The users of a step who gave up their first request in a queue, or while stable lost callers in its own. They buy nothing and label nothing, whatever the
+ * version, so they are not judged; the canary's only as far as stable loses users, too. The shorter queue ends first, so stable's may come later, until the
+ * canary's are judged. Times are nanoseconds of a monotonic clock. Not thread-safe.
  */
 final class Leavers {
     /** The canary may lose so many times stable's share of users before that is its own doing. */
@@ -18,16 +21,47 @@ final class Leavers {
     private static final int MOST = 256;
 
     private final Deque<JoinedRequest> unexcused = new ArrayDeque<>();
+    /** A pause holds as many of these in either version as it has threads, whatever its weight. They end before the queue behind them does. */
+    private final Deque<Leaver> unqueued = new ArrayDeque<>();
+    private OptionalLong behindUntil = OptionalLong.empty();
     private double excuses;
 
-    /** @param share by which the request was placed; without one, and in a mirrored step, every caller waits for stable */
-    void add(JoinedRequest request, Optional<CanaryShare> share) {
-        if (request.prediction.arm() == Arm.CANARY && share.filter(own -> own.live() > 0).isPresent()) {
+    /** @param share by which it was placed; none where every caller waits for stable */
+    private record Leaver(JoinedRequest request, Optional<CanaryShare> share) {}
+
+    void add(JoinedRequest request, Answered told) {
+        var leaver = new Leaver(request, told.part().share().filter(share -> share.live() > 0));
+        long came = request.assignedAt - told.nanos();
+        boolean behind = behindUntil.isPresent() && behindUntil.getAsLong() - came >= 0;
+        if (told.part().left() || (behind && leaver.share().isPresent())) {
+            add(leaver);
+        } else if (leaver.share().isPresent()) {
+            unqueued.addLast(leaver);
+            if (unqueued.size() > MOST) {
+                unqueued.removeFirst();
+            }
+        }
+    }
+
+    /** Users who prove nothing new neither earn excuses nor spend them, like those whom stable turns away. */
+    private void add(Leaver leaver) {
+        JoinedRequest request = leaver.request();
+        if (leaver.share().isEmpty() || !request.live()) {
+            request.excuse();
+        } else if (request.prediction.arm() == Arm.CANARY) {
             unexcused.addLast(request);
             settle();
         } else {
             request.excuse();
-            share.ifPresent(this::stableLost);
+            stableLost(leaver.share().get());
+        }
+    }
+
+    /** Stable had no room for a request, or kept it in its queue for too long. */
+    void stableBehind(long came, long now) {
+        behindUntil = OptionalLong.of(now);
+        while (!unqueued.isEmpty() && unqueued.getLast().request().assignedAt - came >= 0) {
+            add(unqueued.removeLast());
         }
     }
 
@@ -50,6 +84,7 @@ final class Leavers {
 
     void clear() {
         unexcused.clear();
+        unqueued.clear();
         excuses = 0;
     }
 }

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Users of one rollout before the real telemetry and analysis, on a clock of their own. */
 final class JudgedUsers {
@@ -130,6 +131,12 @@ final class JudgedUsers {
     void givesUp(String user) {
         ask(user, 10, false, Optional.of(onCanary(user) ? CANARY : STABLE),
                 new Answered.Part(true, 0, Optional.of(share), false, true));
+    }
+
+    /** The user leaves a request that ends after so long, most of it in the queue or none. */
+    void givesUp(String user, Duration after, boolean queued) {
+        ask(user, (double) after.toMillis(), false, Optional.of(onCanary(user) ? CANARY : STABLE),
+                new Answered.Part(true, 0, Optional.of(share), false, queued, true, OptionalLong.empty()));
     }
 
     private String ask(String user, double millis, boolean failed, Optional<VersionId> servedBy, Answered.Part part) {

@@ -1,0 +1,84 @@
+package io.althing.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.telemetry.ArmWindows;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Who is judged of the users who give up while their version works on their request. */
+class PausedVersionsTest {
+    private static final Duration PAUSE = Duration.ofSeconds(4);
+
+    private final JudgedUsers users = new JudgedUsers(
+            "{canary: {steps: [{setWeight: 10}, {pause: {}}, {setWeight: 100}]}}",
+            "{name: value, kind: mean, cap: 10, bad: decrease, labelWindow: 1m}");
+    private int named;
+
+    PausedVersionsTest() {
+        users.step(0, 1_000);
+    }
+
+    private List<String> of(boolean canary, int count) {
+        return Stream.generate(() -> "user-" + named++).filter(user -> users.onCanary(user) == canary).limit(count)
+                .toList();
+    }
+
+    private void giveUp(List<String> some, boolean queued) {
+        some.forEach(user -> users.givesUp(user, PAUSE, queued));
+    }
+
+    private List<Long> judgedOfStableAndCanary() {
+        ArmWindows counted = users.counted();
+        return List.of(counted.stable().outcomes().entered(), counted.canary().outcomes().entered());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_pause_that_only_stable_has_a_queue_in_counts_against_neither_version(boolean queueEndsFirst) {
+        giveUp(of(false, queueEndsFirst ? 116 : 0), true);
+        giveUp(of(false, 64), false);
+        giveUp(of(true, 20), false);
+        giveUp(of(false, queueEndsFirst ? 0 : 116), true);
+
+        assertThat(judgedOfStableAndCanary()).containsExactly(0L, 0L);
+    }
+
+    @Test
+    void a_canary_that_loses_more_than_twice_the_share_of_stable_in_a_pause_answers_for_the_rest() {
+        giveUp(of(true, 20), false);
+        giveUp(of(false, 46), true);
+
+        assertThat(judgedOfStableAndCanary()).containsExactly(0L, 10L);
+    }
+
+    @Test
+    void who_finds_a_version_too_slow_is_judged_although_stable_has_a_queue_before_and_afterwards() {
+        giveUp(of(false, 100), true);
+        users.passes(PAUSE.multipliedBy(2));
+        giveUp(of(false, 9), false);
+        giveUp(of(true, 2), false);
+        users.passes(PAUSE.multipliedBy(2));
+        giveUp(of(false, 100), true);
+
+        assertThat(judgedOfStableAndCanary()).containsExactly(9L, 2L);
+    }
+
+    @Test
+    void users_who_prove_nothing_new_take_no_excuse_from_those_who_do() {
+        List<String> regulars = of(true, 40);
+        regulars.forEach(users::ask);
+        users.counted();
+        users.step(2, 2_500);
+
+        giveUp(of(true, 10), true);
+        giveUp(regulars, true);
+        of(false, 30).forEach(user -> users.askInVain(user, false));
+
+        assertThat(judgedOfStableAndCanary()).containsExactly(0L, 0L);
+    }
+}
