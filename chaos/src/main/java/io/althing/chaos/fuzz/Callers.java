@@ -17,10 +17,11 @@ final class Callers {
     static final Actor CONTROLLER = new Actor("controller", Kind.CONTROLLER, Optional.empty(),
             List.of(Role.CONTROLLER), "token", Optional.empty());
     static final Actor ADMIN = person("adam", Role.ADMIN, Role.APPROVER);
-    /** Two of these have names that another's name begins with, and all of them may ask and approve. */
+    static final Actor CI = person("ci", Role.OPERATOR, Role.APPROVER);
+    static final Actor CI_7 = person("ci/7", Role.OPERATOR, Role.APPROVER);
+    /** All of them may ask and approve. */
     static final List<Actor> PEOPLE = List.of(person("olga", Role.OPERATOR, Role.APPROVER),
-            person("anna", Role.OPERATOR, Role.APPROVER), person("ci", Role.OPERATOR, Role.APPROVER),
-            person("ci/7", Role.OPERATOR, Role.APPROVER), service("olga"), service("anna"), ADMIN);
+            person("anna", Role.OPERATOR, Role.APPROVER), CI, CI_7, service("olga"), service("anna"), ADMIN);
 
     /** Two whose power ends somewhere: at one region, and at one model. */
     static final List<Actor> LIMITED = List.of(

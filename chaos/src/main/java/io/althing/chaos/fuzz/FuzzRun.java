@@ -5,6 +5,7 @@ import io.althing.chaos.sim.time.SimClock;
 import io.althing.codec.Codecs;
 import io.althing.codec.MalformedMessage;
 import io.althing.registry.Command;
+import io.althing.registry.ModelName;
 import io.althing.registry.NodeId;
 import io.althing.registry.Proposal;
 import io.althing.store.LogRecord;
@@ -129,6 +130,7 @@ final class FuzzRun {
             send(replicas, crowded ? signed(story.next(replicas.state())) : asked(story.next(replicas.state())));
         }
         forAnother(replicas);
+        withIdsThatMeet(replicas);
         int quiet = dice.chance(0.01) ? 2_000 : 30;
         for (int i = 0; i < quiet; i++) {
             now = now.plus(pace);
@@ -143,6 +145,13 @@ final class FuzzRun {
                 .map(Sent::proposal).findFirst()
                 .ifPresent(old -> send(replicas, new Ask(Callers.naming(old.actor(), Optional.of("bob")),
                         old.expectedRevision(), old.command()), old.requestId()));
+    }
+
+    /** Two callers whose names and request ids read alike once a slash joins them. */
+    private void withIdsThatMeet(Judge replicas) {
+        var tag = new Command.SetTag(new ModelName("model-0"), "team", "search");
+        send(replicas, Ask.of(Callers.CI, tag), "7/last");
+        send(replicas, Ask.of(Callers.CI_7, tag), "last");
     }
 
     /** The same life with only these commands, and again with everybody at rest in the end if the find needs that. */
@@ -247,10 +256,10 @@ final class FuzzRun {
         return sent.isEmpty() ? 1 : sent.getLast().record().index() + 1;
     }
 
-    /** Callers count their requests, some with a prefix, and now and then one forgets where it was. */
+    /** Callers count their requests, and now and then one forgets where it was. */
     private String requestId(Command command, long index) {
         return !weeks && !(command instanceof Command.Tick) && dice.chance(0.02)
-                ? dice.pick(List.of("7/", "")) + dice.below(10)
+                ? "again" + dice.below(10)
                 : "r" + index;
     }
 }

@@ -251,7 +251,7 @@ final class WeeksAgents {
             return Optional.of(finding(part, found));
         }
         boolean monitored = part.phase() == RegionRollout.Phase.MONITORING && (willing || dice.chance(0.1));
-        boolean proven = willing || dice.chance(0.2);
+        boolean proven = willing || (!fewUsers(part) && dice.chance(0.2));
         boolean news = part.phase() == RegionRollout.Phase.CANARY
                 && (part.passed() < part.step() || (proven && !part.promotable()));
         return monitored || news
@@ -259,6 +259,11 @@ final class WeeksAgents {
                         monitored ? policy.steps().size() : part.step(), Papers.evidence(part.lastCheck() + 1, 0, 1),
                         proven, Papers.UNSIGNED))
                 : Optional.empty();
+    }
+
+    /** Whether the region's users are too few to bound this version's harm, so that its analysis runs out of time. */
+    private boolean fewUsers(RegionRollout part) {
+        return theme == Theme.PLAIN && dice.of("few users " + Table.key(part.rollout(), part.region())).chance(0.4);
     }
 
     private Command failed(RegionRollout part) {
