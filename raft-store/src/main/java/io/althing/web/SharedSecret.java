@@ -20,6 +20,9 @@ import org.slf4j.LoggerFactory;
  * since a chosen token may begin with {@code #}. Any thread.
  */
 public final class SharedSecret {
+    /** Characters that an agent asks of its operations token when it starts. */
+    public static final int SHORTEST = 16;
+
     private static final Logger LOG = LoggerFactory.getLogger(SharedSecret.class);
     private static final String BYTE_ORDER_MARK = "\uFEFF";
     private static final String COMMENT = "#(\\h.*)?";
@@ -34,16 +37,21 @@ public final class SharedSecret {
     /** Tokens have one length, and some tools give all files one time: a replacement then shows only in its identity or its inode's time. */
     private record Stamp(Map<String, Object> attributes) {
         private static final Stamp NONE = new Stamp(Map.of());
+        private static final int GROUP_OR_OTHERS_READ = 0b000_100_100;
 
         static Stamp of(Path file) {
             try {
                 return new Stamp(Files.readAttributes(file,
                         file.getFileSystem().supportedFileAttributeViews().contains("unix")
-                                ? "unix:lastModifiedTime,size,fileKey,ctime"
+                                ? "unix:lastModifiedTime,size,fileKey,ctime,mode"
                                 : "lastModifiedTime,size,fileKey"));
             } catch (IOException e) {
                 return NONE;
             }
+        }
+
+        boolean othersRead() {
+            return attributes.get("mode") instanceof Integer mode && (mode & GROUP_OR_OTHERS_READ) != 0;
         }
     }
 
@@ -98,9 +106,23 @@ public final class SharedSecret {
                 }
                 return known.tokens();
             }
+            warnOfNextStart(file.get(), lines, known);
             lines = known;
         }
         return known.tokens();
+    }
+
+    /** A running process takes the replacement, since the former token may have leaked; one that starts is stricter. */
+    private static void warnOfNextStart(Path file, Lines before, Lines now) {
+        if (now.stamp().othersRead() && !before.stamp().othersRead()) {
+            LOG.warn("{} can be read by others now, and no node or agent starts with such a file: chmod 600 {}", file,
+                    file);
+        }
+        int length = now.tokens().getFirst().length();
+        if (length < SHORTEST && before.tokens().getFirst().length() >= SHORTEST) {
+            LOG.warn("the token in {} has {} characters now; an operations token needs {}, or its agent does not"
+                    + " start again", file, length, SHORTEST);
+        }
     }
 
     /** What to show the other side. */

@@ -3,6 +3,9 @@ package io.althing.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -11,12 +14,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class SharedSecretTest {
@@ -95,6 +100,32 @@ class SharedSecretTest {
         assertThat(secret.shown()).as("what an empty file leaves").isEqualTo("second");
         assertThatThrownBy(() -> SharedSecret.in(file)).isInstanceOf(IOException.class)
                 .hasMessageContaining("it must hold a token");
+    }
+
+    @Test
+    void a_replacement_that_the_next_start_would_refuse_counts_and_is_warned_of_once(@TempDir Path directory)
+            throws Exception {
+        Path file = Files.writeString(directory.resolve("token"), "sixteen-or-more-1\n");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        SharedSecret secret = SharedSecret.in(file);
+        var logged = new ListAppender<ILoggingEvent>();
+        logged.start();
+        Logger logger = (Logger) LoggerFactory.getLogger(SharedSecret.class);
+        logger.addAppender(logged);
+        try {
+            write(file, "sixteen-or-more-2\n", 1);
+            assertThat(secret.accepts("sixteen-or-more-2")).isTrue();
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+            assertThat(secret.accepts("sixteen-or-more-2")).isTrue();
+            write(file, "short\n", 2);
+            assertThat(secret.accepts("short")).isTrue();
+            assertThat(secret.shown()).isEqualTo("short");
+        } finally {
+            logger.detachAppender(logged);
+        }
+        assertThat(logged.list).map(ILoggingEvent::getFormattedMessage).filteredOn(line -> line.contains("" + file))
+                .satisfiesExactly(line -> assertThat(line).contains("chmod 600 " + file),
+                        line -> assertThat(line).contains("has 5 characters", "needs 16"));
     }
 
     @Test
