@@ -4,6 +4,7 @@ import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
 import io.althing.files.EditedText;
 import io.althing.registry.Genesis;
+import io.althing.registry.Region;
 import io.althing.security.TokenFileFormat;
 import io.althing.web.SharedSecret;
 import java.io.IOException;
@@ -11,21 +12,36 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Gives new machines' directories the tokens that people and running agents have already. */
 public final class KeptTokens {
     private KeptTokens() {}
 
-    /** These tokens, and those of the agents in the members' directories under {@code home}. */
+    /** These tokens, and from the members' directories under {@code home} those that each region's agent shows and accepts. */
     public static Tokens withAgents(Tokens kept, Path home, List<Genesis.Member> members) throws IOException {
         Map<String, String> tokens = kept.all();
         for (Genesis.Member member : members) {
-            Path file = home.resolve("machines").resolve(member.node().value()).resolve("agent.token");
-            if (Files.exists(file) && !EditedText.lenient(Files.readAllBytes(file)).isBlank()) {
-                tokens.put(Principals.agent(member.region()), SharedSecret.in(file).shown());
+            Path machine = home.resolve("machines").resolve(member.node().value());
+            secret(machine.resolve("agent.token"))
+                    .ifPresent(secret -> tokens.put(Principals.agent(member.region()), secret.shown()));
+            for (String name : List.of(Principals.OPERATIONS, Principals.PROXY)) {
+                secret(machine.resolve(name + ".token"))
+                        .ifPresent(secret -> tokens.put(in(member.region(), name), String.join("\n", secret.all())));
             }
         }
         return new Tokens(tokens);
+    }
+
+    private static Optional<SharedSecret> secret(Path file) throws IOException {
+        return Files.exists(file) && !EditedText.lenient(Files.readAllBytes(file)).isBlank()
+                ? Optional.of(SharedSecret.in(file))
+                : Optional.empty();
+    }
+
+    /** Names the lines that one region has in place of the principal's token. */
+    private static String in(Region region, String principal) {
+        return region + "/" + principal;
     }
 
     /** Replaces what {@link MachineFiles#write} has drawn. */
@@ -41,7 +57,9 @@ public final class KeptTokens {
                     "operations.token", Principals.OPERATIONS, "proxy.token", Principals.PROXY).entrySet()) {
                 if (Files.exists(machine.resolve(file.getKey()))) {
                     JsonNodes.writeAtomically(machine.resolve(file.getKey()),
-                            tokens.of(file.getValue()).orElseThrow() + "\n", true);
+                            kept.of(in(seed.region(), file.getValue())).or(() -> tokens.of(file.getValue()))
+                                    .orElseThrow() + "\n",
+                            true);
                 }
             }
         }

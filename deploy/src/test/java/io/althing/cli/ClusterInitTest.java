@@ -7,6 +7,7 @@ import io.althing.client.ExitCode;
 import io.althing.client.GitIgnore;
 import io.althing.client.Tokens;
 import io.althing.local.KeptTokens;
+import io.althing.local.MachineFiles;
 import io.althing.node.AgentConfig;
 import io.althing.node.GenesisFiles;
 import io.althing.node.NodeConfig;
@@ -76,7 +77,28 @@ class ClusterInitTest {
         assertThat(KeptTokens.withAgents(first, town, members).of("agent-eu-west")).contains("next");
 
         Files.writeString(machine.resolve("agent.token"), "\n");
-        assertThat(KeptTokens.withAgents(first, town, members).all()).isEqualTo(first.all());
+        assertThat(KeptTokens.withAgents(first, town, members).all()).containsAllEntriesOf(first.all());
+    }
+
+    @Test
+    void a_restore_keeps_the_replaced_tokens_of_a_gateway_in_its_region(@TempDir Path parent) throws Exception {
+        Path town = parent.resolve("town");
+        init(town, "eu-1.eu-west@10.0.1.1:7700", "us-1.us-east@10.0.0.1:7700");
+        Files.writeString(town.resolve("machines/eu-1/operations.token"), "replaced\n");
+        Files.writeString(town.resolve("machines/eu-1/proxy.token"), "# both are in use\nformer\nnext\n");
+        Files.delete(town.resolve("machines/us-1/proxy.token"));
+        Path restored = parent.resolve("town-2");
+        init(restored, "eu-2.eu-west@10.0.1.1:7700", "us-2.us-east@10.0.0.1:7700");
+        Tokens first = Tokens.read(town.resolve("tokens.json"));
+
+        KeptTokens.write(new MachineFiles(restored, GenesisFiles.read(restored.resolve("genesis.json"))),
+                KeptTokens.withAgents(first, town, GenesisFiles.read(town.resolve("genesis.json")).seeds()));
+
+        assertThat(restored.resolve("machines/eu-2/operations.token")).hasContent("replaced");
+        assertThat(restored.resolve("machines/eu-2/proxy.token")).hasContent("former\nnext");
+        assertThat(restored.resolve("machines/us-2/operations.token")).hasContent(first.of("operations").orElseThrow());
+        assertThat(restored.resolve("machines/us-2/proxy.token")).hasContent(first.of("proxy").orElseThrow());
+        assertThat(Tokens.read(restored.resolve("tokens.json")).all()).isEqualTo(first.all());
     }
 
     @Test
