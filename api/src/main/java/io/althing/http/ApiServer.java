@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -56,6 +57,7 @@ public final class ApiServer implements AutoCloseable {
     private final AtomicInteger port = new AtomicInteger();
     private final List<HttpServer> servers = new CopyOnWriteArrayList<>();
     private final Settings settings;
+    private volatile boolean closing;
 
     private ApiServer(Vertx vertx, List<Resource> resources, Settings settings) {
         this.vertx = vertx;
@@ -110,6 +112,7 @@ public final class ApiServer implements AutoCloseable {
 
     @Override
     public void close() {
+        closing = true;
         resources.forEach(Resource::close);
         try {
             await(vertx.close());
@@ -145,14 +148,13 @@ public final class ApiServer implements AutoCloseable {
 
     /** The next time begins when this one is over, so that a slow one does not take every thread. */
     private void refreshLater(Authenticator authenticator, Workers workers) {
-        vertx.setTimer(REFRESH.toMillis(), timer -> workers.urgently(() -> {
-            authenticator.refresh();
-            return timer;
-        }).onFailure(e -> LOG.warn("who may sign in could not be renewed; trying again in a second", e))
-                .eventually(() -> {
-                    refreshLater(authenticator, workers);
-                    return Future.succeededFuture();
-                }));
+        vertx.setTimer(REFRESH.toMillis(), timer -> {
+            if (!closing) {
+                workers.urgently(Executors.callable(authenticator::refresh))
+                        .onFailure(e -> LOG.warn("who may sign in could not be renewed; trying again in a second", e))
+                        .onComplete(over -> refreshLater(authenticator, workers));
+            }
+        });
     }
 
     private static <T> T await(Future<T> future) {
