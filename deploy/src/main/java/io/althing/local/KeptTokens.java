@@ -26,11 +26,15 @@ public final class KeptTokens {
             secret(machine.resolve("agent.token"))
                     .ifPresent(secret -> tokens.put(Principals.agent(member.region()), secret.shown()));
             for (String name : List.of(Principals.OPERATIONS, Principals.PROXY)) {
-                secret(machine.resolve(name + ".token"))
-                        .ifPresent(secret -> tokens.put(in(member.region(), name), String.join("\n", secret.all())));
+                accepted(machine, name).ifPresent(lines -> tokens.put(in(member.region(), name), lines));
             }
         }
         return new Tokens(tokens);
+    }
+
+    /** The tokens that the machine's gateway accepts from the principal, one a line. */
+    static Optional<String> accepted(Path machine, String principal) throws IOException {
+        return secret(machine.resolve(principal + ".token")).map(secret -> String.join("\n", secret.all()));
     }
 
     private static Optional<SharedSecret> secret(Path file) throws IOException {

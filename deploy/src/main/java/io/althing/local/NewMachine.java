@@ -161,7 +161,8 @@ public final class NewMachine {
         Tokens kept = Tokens.read(home.path().resolve("tokens.json"));
         secret("agent.token", drawn.of(Principals.agent(member.region())).orElseThrow());
         for (String name : List.of(Principals.OPERATIONS, Principals.PROXY)) {
-            secret(name + ".token", kept.of(name).or(() -> drawn.of(name)).orElseThrow());
+            secret(name + ".token", KeptTokens.accepted(template, name).or(() -> kept.of(name))
+                    .or(() -> drawn.of(name)).orElseThrow());
         }
         Stream<TokenEntry> people = tokensIn(template.resolve(node.path("tokens").asText())).stream()
                 .filter(entry -> entry.region().isEmpty());

@@ -70,7 +70,6 @@ public final class AgentMain implements AutoCloseable {
     private static final FeedbackJoin.Settings LABELS = new FeedbackJoin.Settings(Duration.ofMinutes(1),
             FeedbackJoin.Settings.USUAL_CAPACITY);
 
-    private static final int SHORTEST_TOKEN = 16;
     /** Many model servers close idle connections after 5 s, and a request that is on its way then is lost. */
     private static final String IDLE_SECONDS = "4";
 
@@ -163,9 +162,10 @@ public final class AgentMain implements AutoCloseable {
         }
         AgentConfig.Operations own = config.operations().get();
         SharedSecret token = KeyFiles.token("the operations token file ", own.token());
-        if (token.shown().length() < SHORTEST_TOKEN) {
+        if (token.shown().length() < SharedSecret.SHORTEST) {
             throw new ConfigException("the operations token in " + own.token() + " has " + token.shown().length()
-                    + " characters; it needs at least " + SHORTEST_TOKEN + ", such as `openssl rand -hex 24` makes");
+                    + " characters; it needs at least " + SharedSecret.SHORTEST
+                    + ", such as `openssl rand -hex 24` makes");
         }
         return settings.with(new GatewaySettings.Operations(own.address(), token));
     }

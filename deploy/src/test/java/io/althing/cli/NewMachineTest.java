@@ -139,6 +139,15 @@ class NewMachineTest {
     }
 
     @Test
+    void a_new_region_does_not_bring_back_a_token_that_was_replaced() throws Exception {
+        Files.writeString(old.resolve("operations.token"), "the-next-operations-token\n");
+        Files.writeString(old.resolve("proxy.token"), "the-next-proxy-token\n");
+        machine().asFirstOfRegion(new byte[0]).write();
+        assertThat(fresh.resolve("operations.token")).hasContent("the-next-operations-token");
+        assertThat(fresh.resolve("proxy.token")).hasContent("the-next-proxy-token");
+    }
+
+    @Test
     void a_token_file_with_a_mistake_is_named() throws Exception {
         Path digests = Files.writeString(old.resolve("token-digests.json"), "{");
         assertThatThrownBy(() -> machine().asFirstOfRegion(new byte[0])).hasMessageContaining(digests.toString());
