@@ -216,8 +216,10 @@ final class FuzzStory implements Story {
                         alone && dice.chance(0.5) ? "other users than before" : "", Papers.UNSIGNED)));
     }
 
-    private static ServingTarget.Actual actual(ServingTarget target, Optional<ServingTarget.CanaryShare> canary) {
-        return new ServingTarget.Actual(target.index(), target.stable(),
+    /** Now and then the region names another stable version than it was given. */
+    private ServingTarget.Actual actual(ServingTarget target, Optional<ServingTarget.CanaryShare> canary) {
+        return new ServingTarget.Actual(target.index(),
+                dice.chance(0.1) ? Optional.of(name(dice.below(versions))) : target.stable(),
                 canary.map(ServingTarget.CanaryShare::version),
                 canary.map(ServingTarget.CanaryShare::weightBasisPoints).orElse(0), SimClock.BEGINNING);
     }
