@@ -21,10 +21,11 @@ import java.util.stream.Stream;
 
 /**
  * A person is asked once the pause beside that question is over; the next wave waits for {@code bakeTime} from the last promotion of the one
- * before, no more and no less; and a silent region is waited for as long as {@code regionLostAfter} says, besides the time its own policy gives it.
+ * before, no more and no less; and a silent region is waited for as long as {@code regionLostAfter} says, ten seconds at least, besides the time its own policy gives it.
  */
 final class WaitsAsLongAsItSays implements Promise {
     private static final String GIVEN_UP = "not confirmed in time by";
+    private static final long LEAST_PATIENCE_MILLIS = 10_000;
 
     private final Map<String, Long> full = new HashMap<>();
     private final Map<String, Long> aimed = new HashMap<>();
@@ -131,7 +132,8 @@ final class WaitsAsLongAsItSays implements Promise {
             default -> Stream.<String>empty();
         }).filter(why -> why.contains(GIVEN_UP)).map(why -> why.substring(why.indexOf(GIVEN_UP)).split(";", 2)[0])
                 .findFirst().orElse("");
-        long patience = Policies.global(moment.state(), rollout.policySet()).regionLostAfterMillis();
+        long patience = Math.max(LEAST_PATIENCE_MILLIS,
+                Policies.global(moment.state(), rollout.policySet()).regionLostAfterMillis());
         for (Region region : rollout.scope().stream().filter(r -> given.contains(r.value())).toList()) {
             Optional<ServingTarget> target = moment.past().target(rollout.model(), region).filter(t -> !t.confirmed());
             long told = moment.events().stream().anyMatch(e -> e instanceof Event.TargetChanged c

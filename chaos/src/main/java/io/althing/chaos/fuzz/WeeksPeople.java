@@ -58,9 +58,18 @@ final class WeeksPeople {
         if (undisturbed(state, model)) {
             return orderly(state, model, latest);
         }
+        if (latest.filter(r -> impatient(state, r)).isPresent()) {
+            return Optional.of(ask(latest, new Command.AbortRollout(latest.get().id(), "it leaves too slowly")));
+        }
         return dice.chance(latest.filter(r -> !r.state().ended()).isPresent() ? busy : 0.5)
                 ? Optional.of(ask(latest, wish(state, model, latest)))
                 : Optional.empty();
+    }
+
+    /** Whether somebody will not wait for a version that leaves in steps. */
+    private boolean impatient(RegistryState state, Rollout rollout) {
+        return !rollout.state().ended() && dice.of("impatient " + rollout.id()).chance(0.5)
+                && RolloutPolicies.parts(state, rollout).stream().anyMatch(RegionRollout::gradual);
     }
 
     /** Whether the first versions are still being rolled out, with nobody interfering. */

@@ -63,7 +63,7 @@ final class WeeksPolicies {
         policy = Tampering.with(policy, "rollback", new RegionPolicy.Rollback(2_000,
                 dice.chance(0.4) ? List.of(5_000, 2_500, 0) : List.of()));
         policy = Tampering.with(policy, "analysis",
-                Tampering.with(policy.analysis(), "intervalMillis", dice.pick(List.of(500L, 3_000L))));
+                Tampering.with(policy.analysis(), "intervalMillis", dice.pick(List.of(500L, 4_000L))));
         policy = Tampering.with(policy, "gates", Tampering.with(policy.gates(), "windows", windows()));
         if (theme == Theme.REGIONS && policy.region().equals(Callers.REGIONS.getLast()) && dice.chance(0.6)) {
             policy = Tampering.with(policy, "gates",
