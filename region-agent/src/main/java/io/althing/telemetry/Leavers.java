@@ -6,34 +6,48 @@ import io.althing.serving.Bucketing;
 import io.althing.serving.CanaryShare;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
- * The users of a step who gave up their first request in a queue, or while stable lost callers in its own. They buy nothing and label nothing, whatever the
- * version, so they are not judged; the canary's only as far as stable loses users, too. The shorter queue ends first, so stable's may come later, until the
- * canary's are judged. Times are nanoseconds of a monotonic clock. Not thread-safe.
+ * The users of a step who gave up their first request in a queue, or inside a version while stable lost callers in its queue. They buy nothing and
+ * label nothing, whatever the version, so they are not judged; the canary's only as far as stable loses users, too. The shorter queue ends first, so stable's may
+ * come later, until the canary's are judged. Times are nanoseconds of a monotonic clock. Not thread-safe.
  */
 final class Leavers {
     /** The canary may lose so many times stable's share of users before that is its own doing. */
     private static final double ALLOWED = 2;
     /** Of excuses and of users who wait for one: an overload of long ago excuses few. */
     private static final int MOST = 256;
+    private static final int MANY = 64;
 
     private final Deque<JoinedRequest> unexcused = new ArrayDeque<>();
     /** A pause holds as many of these in either version as it has threads, whatever its weight. They end before the queue behind them does. */
     private final Deque<Leaver> unqueued = new ArrayDeque<>();
-    private OptionalLong behindUntil = OptionalLong.empty();
+    private final Deque<Spell> behind = new ArrayDeque<>();
     private double excuses;
 
     /** @param share by which it was placed; none where every caller waits for stable */
-    private record Leaver(JoinedRequest request, Optional<CanaryShare> share) {}
+    private record Leaver(JoinedRequest request, Optional<CanaryShare> share, long came) {}
+
+    /** A time in which stable always had a caller waiting in vain, and how many it lost. */
+    private record Spell(long from, long until, long lost) {
+        /** A slow request causes the queue behind it, and would excuse itself on stable alone: so the arrival decides, unless it is one among many lost. */
+        boolean has(Leaver leaver) {
+            long latest = lost >= MANY ? leaver.request().assignedAt : leaver.came();
+            return latest - from >= 0 && until - leaver.came() >= 0;
+        }
+
+        Spell after(Spell earlier) {
+            return new Spell(earlier.from - from < 0 ? earlier.from : from, until, earlier.lost + lost);
+        }
+    }
 
     void add(JoinedRequest request, Answered told) {
-        var leaver = new Leaver(request, told.part().share().filter(share -> share.live() > 0));
-        long came = request.assignedAt - told.nanos();
-        boolean behind = behindUntil.isPresent() && behindUntil.getAsLong() - came >= 0;
-        if (told.part().left() || (behind && leaver.share().isPresent())) {
+        var leaver = new Leaver(request, told.part().share().filter(share -> share.live() > 0),
+                request.assignedAt - told.nanos());
+        if (told.part().left()
+                || (leaver.share().isPresent() && behind.stream().anyMatch(spell -> spell.has(leaver)))) {
             add(leaver);
         } else if (leaver.share().isPresent()) {
             unqueued.addLast(leaver);
@@ -59,10 +73,17 @@ final class Leavers {
 
     /** Stable had no room for a request, or kept it in its queue for too long. */
     void stableBehind(long came, long now) {
-        behindUntil = OptionalLong.of(now);
-        while (!unqueued.isEmpty() && unqueued.getLast().request().assignedAt - came >= 0) {
-            add(unqueued.removeLast());
+        var spell = new Spell(came, now, 1);
+        while (!behind.isEmpty() && behind.getLast().until() - came >= 0) {
+            spell = spell.after(behind.removeLast());
         }
+        behind.addLast(spell);
+        if (behind.size() > MOST) {
+            behind.removeFirst();
+        }
+        List<Leaver> met = unqueued.stream().filter(spell::has).toList();
+        unqueued.removeIf(spell::has);
+        met.forEach(this::add);
     }
 
     /** A user of stable gave up, or was turned away: a full queue loses no more users by their giving up, while the canary's still fills. */

@@ -69,6 +69,42 @@ class PausedVersionsTest {
     }
 
     @Test
+    void a_slow_request_counts_for_either_version_although_callers_give_up_behind_it() {
+        for (boolean canary : List.of(false, true)) {
+            users.passes(PAUSE.multipliedBy(2));
+            giveUp(of(canary, 1), false);
+            of(canary, canary ? 1 : 9).forEach(user -> users.givesUp(user, PAUSE.dividedBy(2), true));
+        }
+
+        assertThat(judgedOfStableAndCanary()).containsExactly(1L, 1L);
+    }
+
+    @Test
+    void a_rate_limit_that_turns_a_few_away_hides_no_canary_that_is_too_slow_more_often() {
+        for (int second = 0; second < 70; second++) {
+            users.passes(Duration.ofSeconds(1));
+            users.askInVain(of(false, 1).getFirst(), false);
+            users.passes(Duration.ofMillis(1));
+            giveUp(of(false, 9), false);
+            giveUp(of(true, 2), false);
+        }
+
+        assertThat(judgedOfStableAndCanary()).satisfies(judged -> {
+            assertThat(judged.getFirst()).isEqualTo(9 * 70);
+            assertThat(judged.getLast()).isGreaterThan(2 * 70 - 10);
+        });
+    }
+
+    @Test
+    void who_is_held_before_a_long_queue_forms_counts_against_neither_version() {
+        giveUp(of(false, 64), false);
+        giveUp(of(true, 7), false);
+        of(false, 64).forEach(user -> users.givesUp(user, PAUSE.dividedBy(2), true));
+
+        assertThat(judgedOfStableAndCanary()).containsExactly(0L, 0L);
+    }
+
+    @Test
     void users_who_prove_nothing_new_take_no_excuse_from_those_who_do() {
         List<String> regulars = of(true, 40);
         regulars.forEach(users::ask);
