@@ -66,7 +66,17 @@ public record Journey(Rollout rollout, List<Part> parts) {
                 || policy.steps().get(part.step()) instanceof RegionPolicy.Step.SetWeight;
         boolean never = part.phase() == RegionRollout.Phase.WAITING && rollout.state().ended();
         return new Part(part.region(), never ? "not begun" : Words.of(part.phase()),
-                fixed ? part.weightBasisPoints() : 0, steps(policy, part, rollout.version()), waits);
+                fixed ? part.weightBasisPoints() : 0, steps(policy, part, rollout.version()),
+                quarantine(state, rollout, part) + waits);
+    }
+
+    /** The reason of the request has overridden it, perhaps unknowingly: whoever approves must know. */
+    private static String quarantine(RegistryState state, Rollout rollout, RegionRollout part) {
+        return rollout.state() == Rollout.State.AWAITING_APPROVAL && part.open()
+                ? state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
+                        .flatMap(ModelVersion::quarantine)
+                        .map(why -> rollout.version() + " is quarantined (" + why + "); ").orElse("")
+                : "";
     }
 
     /** Whether the region has yet to confirm its step, and waits for something else first. */

@@ -57,6 +57,18 @@ class RolloutPageTest {
     }
 
     @Test
+    void whoever_is_to_approve_a_version_that_was_rolled_back_is_told() {
+        Town town = Town.serving();
+        town.live(Town.V2);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        town.confirmAll();
+        var again = new RolloutId(town.ulid());
+        town.does(Town.OPERATOR, new Command.RequestRollout(again, Town.DIGITS, Town.V2, List.of(Town.EU), "nightly"));
+        assertThat(RolloutPage.of(town.state(), again, FRAME).orElseThrow().journey().parts().getFirst().waits())
+                .startsWith("v2 is quarantined (rolled back: harm (by olga)); waits for 1 approval");
+    }
+
+    @Test
     void whoever_has_approved_a_rollout_has_no_button_to_approve_it_again() {
         Town town = Town.serving(2);
         var rollout = new RolloutId(town.ulid());

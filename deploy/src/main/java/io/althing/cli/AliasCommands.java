@@ -36,12 +36,8 @@ final class AliasCommands {
         ApiClient client = cluster.client("operator");
         ApiResponse now = client.send(ApiRequest.get(path(model, alias)));
         long revision = now.status() == NOT_FOUND ? 0 : now.orThrow().json().path("revision").asLong();
-        ApiResponse meant = client
-                .send(ApiRequest.get("/v1/models/" + model + "/versions/" + version + "?consistency=local"));
-        if (meant.ok() && meant.json().hasNonNull("quarantine")) {
-            cluster.progress(
-                    "warning: " + model + " " + version + " is quarantined: " + Views.text(meant.json(), "quarantine"));
-        }
+        QuarantineWarning.why(client, model.value(), version.value())
+                .ifPresent(why -> cluster.progress("warning: " + model + " " + version + " is quarantined: " + why));
         ObjectNode body = JsonNodes.object().put("version", version.value());
         return cluster.print(client.need(
                 ApiRequest.put(path(model, alias), body).ifMatch(revision).withKey(UUID.randomUUID().toString())),

@@ -49,7 +49,7 @@ final class RolloutCommands {
         @Option(names = "--regions", split = ",", paramLabel = "REGION,…", description = "only these (default: every region)")
         private List<Region> regions = List.of();
 
-        @Option(names = "--reason", defaultValue = "", description = "recorded; required for a version that is quarantined")
+        @Option(names = "--reason", defaultValue = "", description = "recorded; a quarantined version needs one, and any reason overrides the quarantine")
         private String reason = "";
 
         /** Requests it; the rollout. */
@@ -91,6 +91,7 @@ final class RolloutCommands {
             @Option(names = "--watch", description = "stay and show its progress") boolean watch) {
         ApiClient operator = cluster.client("operator");
         JsonNode rollout = request.send(cluster, operator);
+        QuarantineWarning.print(cluster, operator, rollout);
         if (watch) {
             return watchStarted(cluster, new RolloutId(rollout.path("id").asText()));
         }
@@ -120,6 +121,7 @@ final class RolloutCommands {
         ApiClient client = cluster.reader();
         return cluster.print(client.need(ApiRequest.get("/v1/rollouts/" + rollout)), (json, out) -> {
             RolloutShares shares = RolloutShares.read(client, json);
+            QuarantineWarning.print(cluster, client, json.path("rollout"));
             Views.rollout(json, shares, out);
             List<String> left = shares.left(json.path("parts"));
             if (!left.isEmpty()) {
@@ -247,7 +249,9 @@ final class RolloutCommands {
             ApiRequest call = verb(rollout, verb, body).ifMatch(seen.orElseGet(() -> client
                     .need(ApiRequest.get("/v1/rollouts/" + rollout)).json().path("rollout").path("revision").asLong()));
             try {
-                return cluster.print(client.need(call), Views::rolloutHead);
+                JsonNode changed = client.need(call).json();
+                QuarantineWarning.print(cluster, client, changed);
+                return cluster.print(changed, Views::rolloutHead);
             } catch (ApiProblemException e) {
                 if (!e.problem().type().equals("stale-revision")) {
                     throw e;

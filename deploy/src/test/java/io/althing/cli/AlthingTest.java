@@ -164,7 +164,7 @@ class AlthingTest extends AlthingSetUp {
                 "{\"id\":\"" + ID
                         + "\",\"model\":\"digits\",\"version\":\"v2\",\"state\":\"awaiting-approval\",\"why\":\"\"}");
         assertThat(run("rollout", "start", "digits", "v2", "--reason", "better")).isEqualTo(ExitCode.OK);
-        assertThat(us.asked).singleElement().satisfies(asked -> {
+        assertThat(us.asked).filteredOn(asked -> asked.line().startsWith("POST")).singleElement().satisfies(asked -> {
             assertThat(asked.authorization()).isEqualTo("Bearer op-secret");
             assertThat(asked.key()).isNotBlank();
             assertThat(asked.body()).contains("\"version\":\"v2\"").contains("\"reason\":\"better\"");
@@ -178,7 +178,7 @@ class AlthingTest extends AlthingSetUp {
                 "{\"rollout\":{\"id\":\"" + ID + "\",\"revision\":41},\"parts\":[]}");
         us.answer("POST /v1/rollouts/" + ID + "/approve", 200, "{\"id\":\"" + ID + "\",\"state\":\"running\"}");
         assertThat(run("rollout", "approve", ID)).isEqualTo(ExitCode.OK);
-        assertThat(us.asked).last().satisfies(asked -> {
+        assertThat(us.asked).filteredOn(asked -> asked.line().startsWith("POST")).singleElement().satisfies(asked -> {
             assertThat(asked.ifMatch()).isEqualTo("\"41\"");
             assertThat(asked.authorization()).isEqualTo("Bearer ap-secret");
         });

@@ -100,6 +100,25 @@ class RolloutAbortTest {
     }
 
     @Test
+    void whoever_starts_shows_or_approves_a_rollout_of_a_quarantined_version_is_told() {
+        String waiting = ROLLOUT.replace("aborted", "awaiting-approval");
+        String version = "GET /v1/models/m/versions/v2?consistency=local";
+        us.answer(version, 200, "{\"quarantine\": \"rolled back: leaks\"}").answer(SERVING, 200, "{\"items\": []}");
+        assertThat(run("rollout", "show", ID)).as("aborted").doesNotContain("quarantined");
+
+        us.answer("POST /v1/rollouts", 201, waiting)
+                .answer("GET /v1/rollouts/" + ID, 200, "{\"rollout\": " + waiting + "}")
+                .answer("POST /v1/rollouts/" + ID + "/approve", 200, ROLLOUT.replace("aborted", "running"));
+        assertThat(List.of(run("rollout", "start", "m", "v2", "--reason=release 42"), run("rollout", "show", ID),
+                run("rollout", "approve", ID)))
+                .allSatisfy(said -> assertThat(said).contains("m v2 is quarantined (rolled back: leaks)",
+                        "althing rollback m v2 --reason TEXT"));
+
+        us.answer(version, 200, "{}");
+        assertThat(run("rollout", "start", "m", "v2")).doesNotContain("quarantined");
+    }
+
+    @Test
     void show_names_a_region_that_has_confirmed_neither_its_first_step_nor_the_abort() {
         assertThat(said("show", """
                 {"region": "us-east", "stable": "v1", "index": 9, "confirmed": false,
