@@ -182,6 +182,13 @@ class BackupTest {
     }
 
     @Test
+    void whoever_names_a_version_that_was_rolled_out_after_the_backup_is_told_that_it_can_return() throws Exception {
+        var named = List.of(new Restore.Version(Town.DIGITS, Town.V3));
+        assertThat(restore(new Restore.Plan(dir.resolve("new"), seeds("new"), Optional.empty(), Map.of(), named,
+                "fire")).notes().toString()).contains("digits v3 is served nowhere", "not quarantined", "Rollout file");
+    }
+
+    @Test
     void an_unfinished_rollout_is_aborted_and_a_later_promotion_is_told_also_without_the_old_keys() throws Exception {
         town.advance(town.rollout(Town.V3), Town.AP);
         old.follow(town);

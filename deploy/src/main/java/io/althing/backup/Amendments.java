@@ -7,6 +7,7 @@ import io.althing.registry.Command;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Genesis;
 import io.althing.registry.ModelName;
+import io.althing.registry.ModelVersion;
 import io.althing.registry.Proposal;
 import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
@@ -132,11 +133,15 @@ final class Amendments {
         if (rows.get(Table.VERSIONS, Table.key(version.model(), version.id())).isEmpty()) {
             throw UserError.usage("--rolled-back: the backup has no " + version + "; correct it, or leave it out");
         }
-        Optional<Rejection> refused = ask(new Command.RollbackModel(version.model(), Optional.of(version.id()),
-                Optional.empty(), List.of(), reason));
+        ask(new Command.RollbackModel(version.model(), Optional.of(version.id()), Optional.empty(), List.of(), reason));
+        boolean quarantined = rows.get(Table.VERSIONS, Table.key(version.model(), version.id()))
+                .flatMap(ModelVersion::quarantine).isPresent();
         List<Region> stuck = rows.all(Table.TARGETS, version.model() + "/").stream()
                 .filter(target -> target.names(version.id())).map(ServingTarget::region).toList();
-        notes.add(version + (refused.isEmpty() ? " is rolled back and quarantined: " : " is served nowhere: ") + why);
+        notes.add(version + (quarantined
+                ? " is rolled back and quarantined: " + why
+                : " is served nowhere: " + why + ". It is not quarantined, so any rollout can bring it back;"
+                        + " remove its Rollout file before `policy watch` runs"));
         if (!stuck.isEmpty()) {
             require(new Command.StopServing(version.model(), stuck, reason));
             notes.add(stuck + " had no other version of " + version.model() + ", and will serve none");
