@@ -46,6 +46,7 @@ public final class NewMachine {
     private final Path template;
     private final Genesis.Member former;
     private final Path draft;
+    private final List<Genesis.Member> join;
     private final ObjectNode node;
     private final Set<String> notes = new LinkedHashSet<>();
 
@@ -62,6 +63,7 @@ public final class NewMachine {
         this.template = WholePath.of(template);
         this.former = home.owner(template);
         this.draft = home.machine(member.node()).resolveSibling("." + member.node() + ".part");
+        this.join = List.copyOf(join);
         this.node = settings("node.json");
         if (Files.exists(draft)) {
             Trees.delete(draft);
@@ -73,11 +75,11 @@ public final class NewMachine {
         node.withObjectProperty("audit").put("log", copy(home.key("log"), "keys/log.key"))
                 .remove(List.of("cosigner", "policies"));
         TrustFiles.in(draft).write(home.trust());
-        address(join);
+        address();
         certify();
     }
 
-    private void address(List<Genesis.Member> join) throws ConfigException {
+    private void address() throws ConfigException {
         ObjectNode raft = node.withObjectProperty("raft");
         raft.put("listen",
                 host(HostPort.parse(raft.path("listen").asText()).host()) + ":" + MachinePort.RAFT.of(member.peer()))
@@ -161,8 +163,7 @@ public final class NewMachine {
         Tokens kept = Tokens.read(home.path().resolve("tokens.json"));
         secret("agent.token", drawn.of(Principals.agent(member.region())).orElseThrow());
         for (String name : List.of(Principals.OPERATIONS, Principals.PROXY)) {
-            secret(name + ".token", KeptTokens.accepted(template, name).or(() -> kept.of(name))
-                    .or(() -> drawn.of(name)).orElseThrow());
+            secret(name + ".token", inUse(name).or(() -> kept.of(name)).or(() -> drawn.of(name)).orElseThrow());
         }
         Stream<TokenEntry> people = tokensIn(template.resolve(node.path("tokens").asText())).stream()
                 .filter(entry -> entry.region().isEmpty());
@@ -177,6 +178,15 @@ public final class NewMachine {
         agent.withObjectProperty("gateway").put("host", host);
         agent(agent, home.key(member.region().value()), Optional.of(policy));
         return this;
+    }
+
+    /** The template may be a machine without an agent. */
+    private Optional<String> inUse(String principal) throws IOException {
+        Optional<String> tokens = KeptTokens.accepted(template, principal);
+        for (Genesis.Member other : join) {
+            tokens = tokens.isPresent() ? tokens : KeptTokens.accepted(home.machine(other.node()), principal);
+        }
+        return tokens;
     }
 
     private void cosign() throws IOException, ConfigException {

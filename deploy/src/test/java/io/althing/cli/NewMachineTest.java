@@ -141,7 +141,8 @@ class NewMachineTest {
     @Test
     void a_new_region_does_not_bring_back_a_token_that_was_replaced() throws Exception {
         Files.writeString(old.resolve("operations.token"), "the-next-operations-token\n");
-        Files.writeString(old.resolve("proxy.token"), "the-next-proxy-token\n");
+        Files.delete(old.resolve("proxy.token"));
+        Files.writeString(home.machine(new NodeId("us-1")).resolve("proxy.token"), "the-next-proxy-token\n");
         machine().asFirstOfRegion(new byte[0]).write();
         assertThat(fresh.resolve("operations.token")).hasContent("the-next-operations-token");
         assertThat(fresh.resolve("proxy.token")).hasContent("the-next-proxy-token");
