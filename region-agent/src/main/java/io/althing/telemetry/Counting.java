@@ -111,8 +111,8 @@ final class Counting implements TrafficObserver.ArmObserver {
         if (!belated && key.rollout().isPresent() && !request.part().refused()) {
             visitors.came(request, replaced(request));
         }
-        if (request.part().share().isPresent() && lostByStable(request)) {
-            telemetry.join(key.model()).stableBehind(telemetry.now() - request.nanos(), telemetry.now());
+        if (request.part().share().isPresent() && (request.part().left() || lostByStable(request))) {
+            telemetry.join(key.model()).waitedInVain(telemetry.now() - request.nanos(), telemetry.now());
         }
         boolean thinned = !belated && !named && key.rollout().isPresent()
                 && !telemetry.units(key.model(), key.rollout().get()).unnamed.keeps(request, key.arm().orElseThrow());

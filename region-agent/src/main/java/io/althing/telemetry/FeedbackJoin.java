@@ -195,9 +195,9 @@ public final class FeedbackJoin {
         }
     }
 
-    /** Stable has lost a request of any unit in its queue, or has turned it away. */
-    synchronized void stableBehind(long came, long now) {
-        leavers.stableBehind(came, now);
+    /** A version has lost a request of any unit in its queue, or stable has turned it away. */
+    synchronized void waitedInVain(long came, long now) {
+        leavers.waitedInVain(came, now);
     }
 
     /** Takes note of a request that says nothing of its version, if its unit is being judged: a value may name it. */

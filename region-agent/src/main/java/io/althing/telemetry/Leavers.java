@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The users of a step who gave up their first request in a queue, or inside a version while stable lost callers in its queue. They buy nothing and
+ * The users of a step who gave up their first request in a queue, or inside a version while callers were lost in a queue. They buy nothing and
  * label nothing, whatever the version, so they are not judged; the canary's only as far as stable loses users, too. The shorter queue ends first, so stable's may
  * come later, until the canary's are judged. Times are nanoseconds of a monotonic clock. Not thread-safe.
  */
@@ -30,9 +30,9 @@ final class Leavers {
     /** @param share by which it was placed; none where every caller waits for stable */
     private record Leaver(JoinedRequest request, Optional<CanaryShare> share, long came) {}
 
-    /** A time in which stable always had a caller waiting in vain, and how many it lost. */
+    /** A time in which a caller always waited in vain, and how many were lost. Both versions share it: the one with more users has its queue first. */
     private record Spell(long from, long until, long lost) {
-        /** A slow request causes the queue behind it, and would excuse itself on stable alone: so the arrival decides, unless it is one among many lost. */
+        /** A slow request causes the queue behind it, and would excuse itself only where one forms: so the arrival decides, unless it is one among many lost. */
         boolean has(Leaver leaver) {
             long latest = lost >= MANY ? leaver.request().assignedAt : leaver.came();
             return latest - from >= 0 && until - leaver.came() >= 0;
@@ -71,8 +71,8 @@ final class Leavers {
         }
     }
 
-    /** Stable had no room for a request, or kept it in its queue for too long. */
-    void stableBehind(long came, long now) {
+    /** Stable had no room for a request, or either version kept it in its queue for too long. */
+    void waitedInVain(long came, long now) {
         var spell = new Spell(came, now, 1);
         while (!behind.isEmpty() && behind.getLast().until() - came >= 0) {
             spell = spell.after(behind.removeLast());

@@ -105,6 +105,19 @@ class PausedVersionsTest {
     }
 
     @Test
+    void a_pause_that_gives_a_large_canary_the_longer_queue_costs_neither_version_labels() {
+        users.step(2, 9_000);
+        giveUp(of(false, 8), false);
+        giveUp(of(true, 8), false);
+        of(true, 100).forEach(user -> users.givesUp(user, PAUSE.dividedBy(2), true));
+        of(false, 4).forEach(user -> users.givesUp(user, PAUSE.dividedBy(2), true));
+
+        ArmWindows counted = users.counted();
+        assertThat(List.of(counted.stable().labels().entered(), counted.canary().labels().entered()))
+                .containsExactly(0L, 0L);
+    }
+
+    @Test
     void users_who_prove_nothing_new_take_no_excuse_from_those_who_do() {
         List<String> regulars = of(true, 40);
         regulars.forEach(users::ask);
