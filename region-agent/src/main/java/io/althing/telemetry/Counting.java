@@ -129,8 +129,9 @@ final class Counting implements TrafficObserver.ArmObserver {
             }
             return;
         }
+        boolean labelOnly = named && telemetry.units(key.model(), key.rollout().get()).waitsUnevenly(request.unit());
         boolean counts = !belated && (!named || admitted(request, counters));
-        count(request, counts ? meet(request) : StepUnits.Meeting.FURTHER, counters);
+        count(request, counts ? meet(request) : StepUnits.Meeting.FURTHER, labelOnly, counters);
     }
 
     private boolean lostByStable(Answered request) {
@@ -173,10 +174,11 @@ final class Counting implements TrafficObserver.ArmObserver {
         };
     }
 
-    private void count(Answered request, StepUnits.Meeting meeting, ArmCounters counters) {
+    private void count(Answered request, StepUnits.Meeting meeting, boolean labelOnly, ArmCounters counters) {
         boolean mirrored = mirrored();
+        FeedbackJoin.Part live = labelOnly ? FeedbackJoin.Part.RESUMED : FeedbackJoin.Part.EVIDENCE;
         FeedbackJoin.Part part = switch (meeting) {
-            case NEW -> mirrored ? FeedbackJoin.Part.MIRRORED : FeedbackJoin.Part.EVIDENCE;
+            case NEW -> mirrored ? FeedbackJoin.Part.MIRRORED : live;
             case LABEL_LOST -> mirrored ? FeedbackJoin.Part.MIRRORED : FeedbackJoin.Part.RESUMED;
             case RETURNED, RETURN_LOST -> FeedbackJoin.Part.RETURNED;
             case FURTHER, LEFT_OUT -> FeedbackJoin.Part.FURTHER;

@@ -72,7 +72,7 @@ public final class FeedbackJoin {
     enum Part {
         /** Its unit is judged by it. */
         EVIDENCE,
-        /** The same in place of a request that a restart lost, by its label alone: who comes back, and what they do then, depends on what they did before. */
+        /** The same in place of a request that a restart lost or that did not count, by its label alone: who comes back, and what they do then, depends on what they did before. */
         RESUMED,
         /** The same by its label alone: users of both arms got stable's answers, so what they did then says nothing. */
         MIRRORED,

@@ -73,6 +73,8 @@ final class StepUnits {
     final StepVisits visits = new StepVisits();
     final DatedReports dated = new DatedReports();
     private UnitSample sample = UnitSample.ALL;
+    /** Whether stable has turned units away in this step; after a restart, whether it may have. */
+    private boolean stableLacked;
     /** Where somebody else splits the traffic, requests that came before this time count for nothing. */
     private OptionalLong countsFrom = OptionalLong.empty();
 
@@ -115,6 +117,7 @@ final class StepUnits {
     synchronized boolean turnedAway(String unit, Arm arm) {
         boolean arrives = arrives(unit);
         if (arrives) {
+            stableLacked |= arm == Arm.STABLE;
             placement.share().ifPresent(share -> delays.turnedAway(arm, odds(share)));
         }
         return arrives;
@@ -158,6 +161,11 @@ final class StepUnits {
     /** Whether the unit has arrived in this step and is not counted yet. */
     synchronized boolean waits(String unit) {
         return turnedAway.contains(id(unit));
+    }
+
+    /** Whether it waits while those of the canary had an answer and those of stable had none: what users do only once, the former have done already. */
+    synchronized boolean waitsUnevenly(String unit) {
+        return stableLacked && waits(unit);
     }
 
     /** A unit's request is answered; says whether it may be met. */
@@ -242,6 +250,9 @@ final class StepUnits {
     synchronized void newStep() {
         placement.newStep();
         step.forEach(earlier::add);
+        if (stableLacked) {
+            turnedAway.forEach(earlier::add);
+        }
         clearStep();
         while (earlier.size() >= MOST) {
             halve();
@@ -250,6 +261,7 @@ final class StepUnits {
 
     private void clearStep() {
         Stream.of(step, unlabelled, turnedAway, delayed, early).forEach(LongSet::clear);
+        stableLacked = false;
         delays.clear();
         dated.clear();
         visits.newStep();
@@ -315,6 +327,7 @@ final class StepUnits {
                 stored.unlabelled.forEach(unlabelled::add);
                 stored.turnedAway.forEach(turnedAway::add);
                 stored.delayed.forEach(delayed::add);
+                stableLacked = turnedAway.size() > 0;
                 if (in.available() > 0) {
                     visits.resume(in);
                 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who is judged of the users who give up while their version works on their request. */
+/** Who is judged of the users who give up while their version works on their request, or find no room. */
 class PausedVersionsTest {
     private static final Duration PAUSE = Duration.ofSeconds(4);
 
@@ -115,6 +115,35 @@ class PausedVersionsTest {
         ArmWindows counted = users.counted();
         assertThat(List.of(counted.stable().labels().entered(), counted.canary().labels().entered()))
                 .containsExactly(0L, 0L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void who_signed_up_while_stable_turned_others_away_does_not_count_against_the_canary(boolean returnInNextStep) {
+        List<String> stable = of(false, 18);
+        List<String> canary = of(true, 2);
+        stable.forEach(user -> users.askInVain(user, false));
+        canary.forEach(user -> users.value(users.ask(user), 1));
+        users.counted();
+        if (returnInNextStep) {
+            users.step(2, 1_000);
+        }
+
+        stable.forEach(user -> users.value(users.ask(user), 1));
+        canary.forEach(users::ask);
+
+        assertThat(judgedOfStableAndCanary()).containsExactly(0L, 0L);
+    }
+
+    @Test
+    void who_had_an_answer_while_only_the_canary_was_busy_is_judged_by_the_next_visit() {
+        List<String> both = Stream.concat(of(true, 2).stream(), of(false, 18).stream()).toList();
+        both.forEach(user -> users.ask(user, 10, !users.onCanary(user)));
+        users.counted();
+
+        both.forEach(users::ask);
+
+        assertThat(judgedOfStableAndCanary()).containsExactly(18L, 2L);
     }
 
     @Test
