@@ -10,7 +10,7 @@ import java.util.Set;
 
 /** Any reason overrides a quarantine, also one that a script gives to every rollout. So people are told of it. */
 final class QuarantineWarning {
-    private static final Set<String> BRINGING = Set.of("awaiting-approval", "running");
+    private static final Set<String> BRINGING = Set.of("awaiting-approval", "running", "paused", "monitoring");
 
     private QuarantineWarning() {}
 

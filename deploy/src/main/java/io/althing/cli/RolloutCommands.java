@@ -119,9 +119,10 @@ final class RolloutCommands {
     @Command(description = "Show a rollout's state in each region and what it waits for.")
     int show(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout) {
         ApiClient client = cluster.reader();
-        return cluster.print(client.need(ApiRequest.get("/v1/rollouts/" + rollout)), (json, out) -> {
+        JsonNode whole = client.need(ApiRequest.get("/v1/rollouts/" + rollout)).json();
+        QuarantineWarning.print(cluster, client, whole.path("rollout"));
+        return cluster.print(whole, (json, out) -> {
             RolloutShares shares = RolloutShares.read(client, json);
-            QuarantineWarning.print(cluster, client, json.path("rollout"));
             Views.rollout(json, shares, out);
             List<String> left = shares.left(json.path("parts"));
             if (!left.isEmpty()) {

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What people are told of regions that may still serve v2, whose rollout in us-east is aborted at index 9. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -116,6 +118,15 @@ class RolloutAbortTest {
 
         us.answer(version, 200, "{}");
         assertThat(run("rollout", "start", "m", "v2")).doesNotContain("quarantined");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"paused, text", "monitoring, text", "running, json"})
+    void whoever_looks_at_a_rollout_that_gives_users_a_quarantined_version_is_told(String state, String format) {
+        us.answer("GET /v1/models/m/versions/v2?consistency=local", 200, "{\"quarantine\": \"leaks\"}")
+                .answer("GET /v1/rollouts/" + ID, 200, "{\"rollout\": " + ROLLOUT.replace("aborted", state) + "}");
+
+        assertThat(run("rollout", "show", ID, "-o", format)).contains("m v2 is quarantined (leaks)");
     }
 
     @Test
