@@ -102,7 +102,7 @@ final class RolloutCommands {
     /** The usual exit codes would say that nothing was changed, or that the rollout has failed. */
     private int watchStarted(ClusterOptions cluster, RolloutId rollout) {
         try {
-            return new RolloutWatch(cluster, rollout.value()).run();
+            return new RolloutWatch(cluster, rollout.value()).run(false);
         } catch (UserError e) {
             boolean unreachable = e.exitCode() == ExitCode.UNREACHABLE;
             if (!unreachable && !(e instanceof ApiProblemException)) {
@@ -161,10 +161,11 @@ final class RolloutCommands {
                 Views::rollouts);
     }
 
-    @Command(description = "Show a rollout's progress as it happens, until it ends. Exit code 0 only if every region of the rollout serves the version now.")
-    int watch(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout) {
+    @Command(description = "Show a rollout's progress as it happens, until it ends or only its monitoring is left. Exit code 0 only if every region of the rollout serves the version now.")
+    int watch(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
+            @Option(names = "--until-monitored", description = "stay until the monitoring is over, too") boolean untilMonitored) {
         try {
-            return new RolloutWatch(cluster, rollout.value()).run();
+            return new RolloutWatch(cluster, rollout.value()).run(untilMonitored);
         } catch (ApiProblemException e) {
             // here the code of a refusal reads as a failed rollout
             throw e.problem().temporary() ? new ApiProblemException(e.problem(), ExitCode.UNREACHABLE) : e;

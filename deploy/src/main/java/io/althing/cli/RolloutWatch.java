@@ -52,8 +52,12 @@ final class RolloutWatch {
         this.rollout = rollout;
     }
 
-    /** Whether it succeeded, as an exit code. */
-    int run() {
+    /**
+     * Whether it succeeded, as an exit code.
+     *
+     * @param untilMonitored whether to stay while regions monitor the version
+     */
+    int run(boolean untilMonitored) {
         ApiClient all = cluster.reader();
         while (true) {
             pauseIfStreamsBringNothing();
@@ -61,7 +65,9 @@ final class RolloutWatch {
             try (EventStream events = events(client)) {
                 ApiResponse now = read(client);
                 List<String> behind = behind(client, now.json());
-                Optional<Integer> ended = ended(now.json()).filter(code -> behind.isEmpty());
+                boolean monitoring = Views.text(now.json().path("rollout"), "state").equals("monitoring");
+                Optional<Integer> ended = ended(now.json())
+                        .filter(code -> behind.isEmpty() && !(monitoring && untilMonitored));
                 List<String> unconfirmed = ended.isEmpty() && behind.isEmpty() ? unconfirmed(now.json()) : behind;
                 votes.addAll(now.json().path("rollout").findValuesAsText("rollbackVote"));
                 RolloutShares served = RolloutShares.read(client, now.json());
@@ -75,6 +81,10 @@ final class RolloutWatch {
                     }
                 }
                 if (ended.isPresent()) {
+                    if (monitoring && !cluster.json()) {
+                        cluster.progress("the monitoring goes on; to wait for its end: althing rollout watch " + rollout
+                                + " --until-monitored");
+                    }
                     return ended.get() == ExitCode.OK ? stillServed(client, now.json()) : ended.get();
                 }
                 unconfirmed.forEach(region -> requirePresent(client, region));
@@ -118,13 +128,18 @@ final class RolloutWatch {
     /** A region without a quorum keeps its stream open, but has no events. It shows when another region answers a read in its place. */
     private void closeIfCutOff(ApiClient client, EventStream events) {
         try {
-            String region = events.region();
-            while (region.equals(events.region())) {
+            Optional<String> region = Optional.of(events.region());
+            while (region.orElse(events.region()).equals(events.region())) {
                 Thread.sleep(betweenReads);
-                region = answeringRegion(client).orElse(region);
+                boolean told = region.isEmpty();
+                region = answeringRegion(client);
+                if (region.isEmpty() && !told && !Thread.currentThread().isInterrupted()) {
+                    cluster.progress("no region tells how the rollout goes on, so the lines above may be out of date;"
+                            + " still watching. To look at the regions: althing status");
+                }
             }
-            answering = region;
-            cluster.progress(events.region() + " does not answer with a quorum; watching at " + region);
+            answering = region.orElseThrow();
+            cluster.progress(events.region() + " does not answer with a quorum; watching at " + answering);
             events.close();
         } catch (InterruptedException streamEnded) {
             Thread.currentThread().interrupt();

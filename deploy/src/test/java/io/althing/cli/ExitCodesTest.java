@@ -29,7 +29,7 @@ import picocli.CommandLine;
 /** What scripts rely on: the exit code says what happened, and no token is printed. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ExitCodesTest {
-    private static final String ID = "01J00000000000000000000000";
+    static final String ID = "01J00000000000000000000000";
 
     private final Path dir;
     private final FakeRegion us;
@@ -359,7 +359,7 @@ class ExitCodesTest {
 
         @Override
         public Integer call() {
-            return new RolloutWatch(cluster, ID, Duration.ofMillis(1)).run();
+            return new RolloutWatch(cluster, ID, Duration.ofMillis(1)).run(false);
         }
     }
 

@@ -167,6 +167,24 @@ class ReadsInTroubleTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"succeeded, 0", "aborted, 1"})
+    void whoever_must_wait_for_the_end_of_a_monitoring_is_told_how_and_learns_its_result(String end, int exit) {
+        String id = "01JAAAAAAAAAAAAAAAAAAAA001";
+        String read = "GET /v1/rollouts/" + id;
+        String whole = "{\"rollout\": {\"model\": \"m\", \"state\": \"%s\"}}";
+        us.answer(read, 200, whole.formatted(end)).answer("GET /v1/models/m/serving", 200, "{\"items\": []}")
+                .answer("GET /v1/events?tags=false", 200, "");
+
+        us.answerOnce(read, 200, whole.formatted("monitoring"));
+        assertThat(run("rollout", "watch", id)).isZero();
+        assertThat(said.toString()).contains("althing rollout watch " + id + " --until-monitored");
+
+        us.answerOnce(read, 200, whole.formatted("monitoring"));
+        assertThat(run("rollout", "watch", id, "--until-monitored")).isEqualTo(exit);
+        assertThat(said.toString()).contains(end).doesNotContain("--until-monitored");
+    }
+
+    @ParameterizedTest
     @CsvSource({"v2, 0", "v1, 1"})
     void a_watch_that_hears_late_of_the_success_fails_if_the_version_was_rolled_back_meanwhile(String served,
             int exit) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RolloutWatchTest {
@@ -40,6 +41,27 @@ class RolloutWatchTest {
                 watch.interrupt();
                 watch.join();
             }
+        }
+    }
+
+    @Test
+    void a_watch_says_once_that_no_region_has_a_quorum_and_stays(@TempDir Path dir) throws Exception {
+        String read = "GET /v1/rollouts/" + ExitCodesTest.ID;
+        var said = new StringWriter();
+        Path file = dir.resolve("endpoints.json");
+        Thread watch = Thread.ofPlatform().unstarted(() -> new CommandLine(new ExitCodesTest.QuickWatch())
+                .setOut(new PrintWriter(said)).setErr(new PrintWriter(said)).execute("--target", file.toString()));
+        try (var us = new FakeRegion("us-east")) {
+            us.answer(EVENTS, FakeRegion.SILENT_STREAM, "").answer(read, 503, "{}").answerOnce(read, 200,
+                    "{\"rollout\": {\"state\": \"running\"}}");
+            new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty()).write(file);
+            watch.start();
+
+            Await.fixed().until("several reads", Duration.ofSeconds(30),
+                    () -> us.asked.stream().filter(asked -> asked.line().equals(read)).count() > 4);
+            assertThat(said.toString()).containsOnlyOnce("no region tells how the rollout goes on");
+        } finally {
+            watch.join();
         }
     }
 
