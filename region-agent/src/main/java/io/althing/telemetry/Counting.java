@@ -118,7 +118,7 @@ final class Counting implements TrafficObserver.ArmObserver {
                 && !telemetry.units(key.model(), key.rollout().get()).unnamed.keeps(request, key.arm().orElseThrow());
         if (thinned || !request.counts()) {
             if (!belated && (!named || telemetry.units(key.model(), key.rollout().get()).turnedAway(request.unit(),
-                    key.arm().orElseThrow()))) {
+                    key.arm().orElseThrow(), request.servedBy().isPresent()))) {
                 counters.arrived();
                 request.part().share().filter(share -> lostByStable(request))
                         .ifPresent(share -> telemetry.join(key.model()).stableLost(prediction(request), share));

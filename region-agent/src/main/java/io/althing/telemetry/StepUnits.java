@@ -67,14 +67,13 @@ final class StepUnits {
     private final LongSet early = new LongSet();
     private final Placement placement = new Placement();
     private final Delays delays = new Delays();
+    private final HeadStart headStart = new HeadStart();
     /** Of requests that name no unit. */
     final Thinning unnamed = new Thinning();
     final QuickFailures quick = new QuickFailures();
     final StepVisits visits = new StepVisits();
     final DatedReports dated = new DatedReports();
     private UnitSample sample = UnitSample.ALL;
-    /** Whether stable has turned units away in this step; after a restart, whether it may have. */
-    private boolean stableLacked;
     /** Where somebody else splits the traffic, requests that came before this time count for nothing. */
     private OptionalLong countsFrom = OptionalLong.empty();
 
@@ -113,13 +112,22 @@ final class StepUnits {
         return placement.share().isPresent() && placement.anew(unit);
     }
 
-    /** A unit's request was turned away; whether it is the first of a unit that would be evidence. */
-    synchronized boolean turnedAway(String unit, Arm arm) {
+    /**
+     * A unit's request was turned away; whether it is the first of a unit that would be evidence.
+     *
+     * @param answered whether its caller had an answer all the same
+     */
+    synchronized boolean turnedAway(String unit, Arm arm, boolean answered) {
         boolean arrives = arrives(unit);
-        if (arrives) {
-            stableLacked |= arm == Arm.STABLE;
-            placement.share().ifPresent(share -> delays.turnedAway(arm, odds(share)));
-        }
+        placement.share().ifPresent(share -> {
+            if (arrives) {
+                delays.turnedAway(arm, odds(share));
+                headStart.waits(arm, odds(share), answered);
+            }
+            if (answered && waits(unit)) {
+                headStart.answered(arm, odds(share));
+            }
+        });
         return arrives;
     }
 
@@ -163,9 +171,9 @@ final class StepUnits {
         return turnedAway.contains(id(unit));
     }
 
-    /** Whether it waits while those of the canary had an answer and those of stable had none: what users do only once, the former have done already. */
+    /** Whether it waits while the canary's users have a {@link HeadStart}. */
     synchronized boolean waitsUnevenly(String unit) {
-        return stableLacked && waits(unit);
+        return headStart.matters() && waits(unit);
     }
 
     /** A unit's request is answered; says whether it may be met. */
@@ -185,6 +193,8 @@ final class StepUnits {
         if (share.isPresent() && awaited(id, unit) && delays.delays(arm, odds(share.getAsDouble()))) {
             delayed.add(id);
             arrives(unit);
+            headStart.waits(arm, odds(share.getAsDouble()), true);
+            headStart.answered(arm, odds(share.getAsDouble()));
             return Admission.DELAYED;
         }
         return Admission.AT_ONCE;
@@ -250,7 +260,7 @@ final class StepUnits {
     synchronized void newStep() {
         placement.newStep();
         step.forEach(earlier::add);
-        if (stableLacked) {
+        if (headStart.matters()) {
             turnedAway.forEach(earlier::add);
         }
         clearStep();
@@ -261,7 +271,7 @@ final class StepUnits {
 
     private void clearStep() {
         Stream.of(step, unlabelled, turnedAway, delayed, early).forEach(LongSet::clear);
-        stableLacked = false;
+        headStart.begin(0);
         delays.clear();
         dated.clear();
         visits.newStep();
@@ -327,7 +337,7 @@ final class StepUnits {
                 stored.unlabelled.forEach(unlabelled::add);
                 stored.turnedAway.forEach(turnedAway::add);
                 stored.delayed.forEach(delayed::add);
-                stableLacked = turnedAway.size() > 0;
+                headStart.begin(turnedAway.size());
                 if (in.available() > 0) {
                     visits.resume(in);
                 }
