@@ -50,7 +50,7 @@ final class Hindrances {
     private boolean checked;
     private boolean counted;
     private boolean lostValues;
-    /** So many users the canary had in this step before a restart, up to {@code minSampleSize}. */
+    /** So many users of the canary lost their values in this step, to a restart or an outage of stable, up to {@code minSampleSize}. */
     private long toReplace;
     /** Present while the version is monitored. */
     private Optional<Failures> failures = Optional.empty();
@@ -80,6 +80,9 @@ final class Hindrances {
         excused = visits.map(Visits::canary).map(canary -> excused.plus(new Visits(Visits.Count.NONE,
                 new Visits.Count(canary.arrivals(), canary.excused())))).orElse(Room.UNKNOWN);
         visits.ifPresent(known -> canaryInStep = canaryInStep.plus(known.canary()));
+        if (failures.isEmpty()) {
+            toReplace = Math.max(toReplace, Math.min(came.unvalued(), matter.policy().analysis().minSampleSize()));
+        }
         noteLatencies(Arm.STABLE, windows.stable());
         noteLatencies(Arm.CANARY, windows.canary());
         missing = lacking.or(this::withoutLatencies).or(this::hiddenFailures).or(room::lacking)
@@ -142,7 +145,7 @@ final class Hindrances {
                 .findFirst().map(MetricCounts::stable);
     }
 
-    /** A business metric without a margin asks for no proof, so its step would pass unjudged once a restart has lost its users. */
+    /** A business metric without a margin asks for no proof, so its step would pass unjudged once the values of its users are lost. */
     private Optional<String> lostUsers(Check.Totals totals) {
         return Gating.metrics(matter.policy()).stream()
                 .filter(rule -> MetricNames.source(rule) == MetricNames.Source.BUSINESS

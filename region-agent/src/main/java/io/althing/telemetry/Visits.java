@@ -4,14 +4,15 @@ package io.althing.telemetry;
  * Who came to each version between two checks, by the first request in that time: regular users count in every check. No evidence.
  *
  * @param canaryInStep the canary's users since the step began, each once, by the request that counts
+ * @param unvalued how many of those are no evidence for business metrics, since they had a {@link HeadStart}
  * @param crossed in this step
  */
-public record Visits(Count stable, Count canary, Count canaryInStep, Crossed crossed) {
+public record Visits(Count stable, Count canary, Count canaryInStep, long unvalued, Crossed crossed) {
     static final Visits NONE = new Visits(Count.NONE, Count.NONE);
 
     /** Where nothing is known of the step. */
     public Visits(Count stable, Count canary) {
-        this(stable, canary, Count.NONE, new Crossed(0, 0, false));
+        this(stable, canary, Count.NONE, 0, new Crossed(0, 0, false));
     }
 
     /**

@@ -68,6 +68,31 @@ class ReturningBuyersTest {
     }
 
     @Test
+    void a_step_does_not_pass_without_values_if_stable_was_down_when_all_regular_users_came() {
+        var users = new JudgedUsers("{abTest: {}}", ERRORS + ", " + REVENUE);
+        users.step(0, 5_000);
+        for (String user : regular) {
+            if (users.onCanary(user)) {
+                users.ask(user);
+            } else {
+                users.askInVain(user, false);
+            }
+        }
+        for (int visit = 0; visit < 5; visit++) {
+            users.passes(Duration.ofSeconds(30));
+            regular.forEach(user -> users.value(users.ask(user), 20));
+            users.check();
+        }
+        AnalysisState waiting = users.check();
+        assertThat(waiting.finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
+        assertThat(waiting.words()).contains("value is known of", "and needs 20");
+
+        named("new", 400).forEach(user -> users.value(users.ask(user), 20));
+        users.passes(Duration.ofMinutes(1));
+        assertThat(users.check().finding()).isEqualTo(AnalysisState.Finding.PROMOTE);
+    }
+
+    @Test
     void a_metric_without_a_margin_holds_its_step_up_until_new_users_have_replaced_the_lost_ones() {
         var users = new JudgedUsers("{abTest: {}}", ERRORS + ", " + REVENUE.replace("1m", "1h"));
         users.step(0, 2_500);
