@@ -130,6 +130,18 @@ class MonitoringStoryTest {
         }
     }
 
+    @Test
+    void it_goes_back_at_the_deadline_of_a_vote_in_which_silence_counts_for_a_rollback() {
+        Town strict = Town.serving(p -> p.with(new RegionPolicy.Monitoring(200, 60_000)),
+                g -> RollbackVoteStoryTest.reaching(g, GlobalPolicy.AbortScope.FLEET, GlobalPolicy.OnSilence.ROLLBACK));
+        RolloutId id = strict.live(Town.V2);
+        strict.does(Town.agent(Town.AP), Papers.failedAnalysis(strict, new RollbackVoteId(strict.ulid()), id, Town.AP));
+        assertThat(strict.rollout(id).state()).isEqualTo(Rollout.State.MONITORING);
+        strict.passes(30_000);
+        assertThat(strict.rollout(id).state()).isEqualTo(Rollout.State.ROLLING_BACK);
+        Town.REGIONS.forEach(r -> assertThat(strict.target(r).names(Town.V2)).as(r.value()).isFalse());
+    }
+
     private void failsIn(Region region, RolloutId id, RollbackVoteId vote, long entry) {
         Command.OpenRollbackVote c = Papers.failedAnalysis(town, vote, id, region);
         town.does(Town.agent(region), new Command.OpenRollbackVote(vote, id, region, c.evidence(), c.basis(),

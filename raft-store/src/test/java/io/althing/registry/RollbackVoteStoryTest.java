@@ -270,7 +270,7 @@ class RollbackVoteStoryTest {
         assertThat(Dependence.ofSalts(salts)).isEqualTo(Dependence.INDEPENDENT);
     }
 
-    private static GlobalPolicy reaching(GlobalPolicy g, GlobalPolicy.AbortScope scope,
+    static GlobalPolicy reaching(GlobalPolicy g, GlobalPolicy.AbortScope scope,
             GlobalPolicy.OnSilence silence) {
         GlobalPolicy.RollbackVoteRules v = g.rollbackVote();
         return new GlobalPolicy(g.waves(), g.barrier(), g.bakeMillis(), 1, g.policyQuorum(),
