@@ -72,8 +72,8 @@
     <althing.test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</althing.test.jvm>
     <althing.test.tls/>
     <lint.skip>false</lint.skip>
-    <!-- soak, idle, long matrices: run by name, not in the test run -->
-    <excluded.groups>long</excluded.groups>
+    <!-- `./althing test` with the option for all tests adds "long"; "soak" is run by name -->
+    <excluded.groups>long,soak</excluded.groups>
   </properties>
 
   <dependencyManagement>

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Prints what a tag costs over HTTP: CPU of the event loops alone, and of the whole process with the store in memory and the clients. */
-@Tag("long")
+@Tag("soak")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class TagSpeed {
     private static final int REQUESTS = 10_000;

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class LargeFileTest {
     @Test
+    @Tag("long")
     void a_model_of_150_mebibytes_is_registered_in_48_and_its_progress_told(@TempDir Path dir) throws Exception {
         Path model = dir.resolve("model.onnx");
         try (var file = new RandomAccessFile(model.toFile(), "rw")) {

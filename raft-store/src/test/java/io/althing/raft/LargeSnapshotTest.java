@@ -42,7 +42,7 @@ class LargeSnapshotTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("soak")
     void a_snapshot_of_a_gib_arrives_throttled_while_writes_go_on() throws IOException {
         installs(1L << 30, 64L << 20);
     }

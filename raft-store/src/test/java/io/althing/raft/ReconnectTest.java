@@ -36,7 +36,7 @@ class ReconnectTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("soak")
     void the_order_holds_under_a_thousand_cuts() throws IOException {
         orderHoldsUnder(1000);
     }

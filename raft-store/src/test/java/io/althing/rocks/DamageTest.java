@@ -134,7 +134,7 @@ class DamageTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("soak")
     void no_byte_of_any_file_can_change_unnoticed() throws IOException {
         List<String> unnoticed = new ArrayList<>();
         for (String kind : List.of(".sst", ".log", "MANIFEST-", "CURRENT")) {

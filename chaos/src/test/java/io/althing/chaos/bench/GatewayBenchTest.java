@@ -8,12 +8,14 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class GatewayBenchTest {
     @Test
+    @Tag("long")
     void it_prints_one_json_object_with_a_run_for_each_path() throws Exception {
         StringWriter out = new StringWriter();
         int exit = new CommandLine(new GatewayBench()).setOut(new PrintWriter(out)).execute("--seconds", "1",

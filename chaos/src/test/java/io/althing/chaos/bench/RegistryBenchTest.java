@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -74,6 +75,7 @@ class RegistryBenchTest {
     }
 
     @Test
+    @Tag("long")
     void contenders_are_measured_there_and_back() throws Exception {
         List<String> order = new ArrayList<>();
         var plan = new RegistryBench.Plan(1, Duration.ofMillis(20), Duration.ofMillis(50));

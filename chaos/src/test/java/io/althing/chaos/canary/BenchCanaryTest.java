@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ class BenchCanaryTest {
     }
 
     @Test
+    @Tag("long")
     void the_usual_rules_cry_wolf_in_the_published_order() {
         FigureTable table = new FalseAlarmTable(SMALL).table();
         assertThat(FalseAlarmTable.bars(table)).allMatch(Bar::met);
@@ -67,6 +69,7 @@ class BenchCanaryTest {
     }
 
     @Test
+    @Tag("long")
     void the_quick_benchmark_meets_the_bars_that_have_no_test_of_their_own() throws Exception {
         StringWriter out = new StringWriter();
         Path page = directory.resolve("new/bench.html");

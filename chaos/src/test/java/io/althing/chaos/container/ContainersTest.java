@@ -19,6 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.testcontainers.DockerClientFactory;
 
 /** Three regions as containers on three networks, cut off for real by disconnecting them, under load, judged as every drill is. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+@Tag("long")
 class ContainersTest {
     private static final Logger LOG = LoggerFactory.getLogger(ContainersTest.class);
     private static final Path PROJECT = Path.of("..");

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -57,6 +58,7 @@ class DrillsTest {
 
     @Test
     @Order(2)
+    @Tag("long")
     void killing_each_node_and_then_all_loses_and_doubles_nothing() throws Exception {
         holds(KillDrill.on(running.orElseThrow(), WRITES / 3));
     }
@@ -87,6 +89,7 @@ class DrillsTest {
 
     @Test
     @Order(7)
+    @Tag("long")
     void interpreter_and_compiler_agree_on_a_recorded_log() throws Exception {
         holds(InterpreterDrill.run(home.resolve("replay"), 4 * WRITES));
     }

@@ -7,6 +7,7 @@ import io.althing.chaos.drill.Outcome;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,12 @@ class MixedDrillTest {
     }
 
     @Test
+    void the_edits_of_the_next_build_fit_the_sources_of_this_one(@TempDir Path scratch) throws Exception {
+        assertThat(NextBuild.make(Path.of(".."), scratch)).isNotEmptyFile();
+    }
+
+    @Test
+    @Tag("long")
     void a_new_command_waits_for_every_node_and_halts_the_one_that_does_not_know_it(@TempDir Path home)
             throws Exception {
         Outcome outcome = new MixedDrill(10).run(home);

@@ -16,6 +16,7 @@ import net.bytebuddy.jar.asm.ClassWriter;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +74,7 @@ class MutantsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"acts-before-it-is-journalled", "cosigns-before-fsync"})
+    @Tag("long")
     void a_loss_of_power_shows_what_was_not_synced(String name) {
         assumeThat(PowerDrill.possible()).as("needs strace").isTrue();
         assertThat(Hunt.of(named(name), true, 1, 0).caught()).isPresent();
@@ -80,6 +82,7 @@ class MutantsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"does-not-sync-its-votes", "reads-without-a-quorum", "acknowledges-before-commit"})
+    @Tag("long")
     void a_schedule_for_real_stores_shows_a_bug_in_replication(String name) {
         Mutant mutant = named(name);
         assumeThat(((Where.Stores) mutant.where()).drill().missing()).as("what this machine lacks").isEmpty();

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tribuo.Model;
 import org.tribuo.classification.Label;
@@ -51,6 +52,7 @@ class DigitsModelsTest {
     }
 
     @Test
+    @Tag("long")
     void the_same_digits_and_seed_give_the_same_bytes_and_another_seed_does_not() {
         assertThat(DigitsModels.train(DIGITS, SEED).all()).map(version -> version.model().sha256())
                 .isEqualTo(MODELS.all().stream().map(version -> version.model().sha256()).toList());

@@ -54,12 +54,13 @@ class PeersTest {
     private record Holdings(int threads, long heap, long direct, long timers) {}
 
     @Test
+    @Tag("long")
     void nothing_grows_over_ten_reconnects_of_each_peer() throws Exception {
         doesNotGrowOver(10);
     }
 
     @Test
-    @Tag("long")
+    @Tag("soak")
     void nothing_grows_over_five_hundred_reconnects_of_each_peer() throws Exception {
         doesNotGrowOver(500);
     }
