@@ -195,8 +195,8 @@ final class Counting implements TrafficObserver.ArmObserver {
         }
         if ((meeting == StepUnits.Meeting.NEW || meeting == StepUnits.Meeting.RETURNED)
                 && key.arm().orElseThrow() == Arm.CANARY) {
-            key.rollout().ifPresent(rollout -> telemetry.units(key.model(), rollout).visits.met(replaced(request),
-                    part == FeedbackJoin.Part.RESUMED));
+            key.rollout()
+                    .ifPresent(rollout -> telemetry.units(key.model(), rollout).visits.met(replaced(request), part));
         }
         if (request.part().gone() && part.first()) {
             telemetry.join(key.model()).left(prediction(request), part, request, telemetry.now());

@@ -18,18 +18,20 @@ final class StepVisits {
     private long run;
     private Visits beforeRestart = Visits.NONE;
     private Visits.Count canaryInStep = Visits.Count.NONE;
+    private long valued;
     private long unvalued;
 
     /** A user of the canary counts in this step. */
-    synchronized void met(boolean replaced, boolean labelOnly) {
-        unvalued += labelOnly ? 1 : 0;
+    synchronized void met(boolean replaced, FeedbackJoin.Part part) {
+        valued += part == FeedbackJoin.Part.EVIDENCE ? 1 : 0;
+        unvalued += part == FeedbackJoin.Part.RESUMED ? 1 : 0;
         canaryInStep = canaryInStep.plus(new Visits.Count(1, 0, replaced ? 1 : 0, 0));
     }
 
     /** Takes in those who came since the last check. The first check after a restart also has those who came shortly before it. */
     synchronized Visits check(Visits.Count stable, Visits.Count canary) {
         var check = new Visits(stable.plus(beforeRestart.stable()), canary.plus(beforeRestart.canary()), canaryInStep,
-                unvalued, crossings.count());
+                unvalued > valued ? unvalued : 0, crossings.count());
         beforeRestart = Visits.NONE;
         run = troubled(check.canary()) > 0 ? 0 : run + check.canary().arrivals();
         long arrivals = recent.canary().arrivals();
@@ -52,6 +54,7 @@ final class StepVisits {
     /** Replaced answers hold up their own step only. */
     synchronized void newStep() {
         canaryInStep = Visits.Count.NONE;
+        valued = 0;
         unvalued = 0;
         crossings.newStep();
         recent = unreplaced(recent);

@@ -4,7 +4,7 @@ package io.althing.telemetry;
  * Who came to each version between two checks, by the first request in that time: regular users count in every check. No evidence.
  *
  * @param canaryInStep the canary's users since the step began, each once, by the request that counts
- * @param unvalued how many of those are no evidence for business metrics, since they had a {@link HeadStart}
+ * @param unvalued how many of those are no evidence for business metrics, since they had a {@link HeadStart}; 0 if as many others are evidence in their place
  * @param crossed in this step
  */
 public record Visits(Count stable, Count canary, Count canaryInStep, long unvalued, Crossed crossed) {

@@ -93,6 +93,19 @@ class ReturningBuyersTest {
     }
 
     @Test
+    void a_step_does_not_wait_for_a_long_window_because_stable_turned_one_user_away() {
+        var users = new JudgedUsers("{abTest: {}}", ERRORS + ", " + REVENUE.replace("1m", "12h"));
+        users.step(0, 5_000);
+        users.askInVain(regular.stream().filter(user -> !users.onCanary(user)).findFirst().orElseThrow(), false);
+        for (List<String> visitors : List.of(regular, regular, regular, named("new", 400))) {
+            visitors.forEach(users::ask);
+            users.check();
+        }
+
+        assertThat(users.check().finding()).isEqualTo(AnalysisState.Finding.PROMOTE);
+    }
+
+    @Test
     void a_metric_without_a_margin_holds_its_step_up_until_new_users_have_replaced_the_lost_ones() {
         var users = new JudgedUsers("{abTest: {}}", ERRORS + ", " + REVENUE.replace("1m", "1h"));
         users.step(0, 2_500);
