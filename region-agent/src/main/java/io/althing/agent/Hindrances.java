@@ -50,8 +50,9 @@ final class Hindrances {
     private boolean checked;
     private boolean counted;
     private boolean lostValues;
-    /** So many users of the canary lost their values in this step, to a restart or an outage of stable, up to {@code minSampleSize}. */
+    /** So many users of the canary lost their values in this step, to a restart, up to {@code minSampleSize}. */
     private long toReplace;
+    private Optional<Visits.Unvalued> unvalued = Optional.empty();
     /** Present while the version is monitored. */
     private Optional<Failures> failures = Optional.empty();
 
@@ -80,9 +81,7 @@ final class Hindrances {
         excused = visits.map(Visits::canary).map(canary -> excused.plus(new Visits(Visits.Count.NONE,
                 new Visits.Count(canary.arrivals(), canary.excused())))).orElse(Room.UNKNOWN);
         visits.ifPresent(known -> canaryInStep = canaryInStep.plus(known.canary()));
-        if (failures.isEmpty()) {
-            toReplace = Math.max(toReplace, Math.min(came.unvalued(), matter.policy().analysis().minSampleSize()));
-        }
+        unvalued = came.unvalued().filter(lost -> failures.isEmpty());
         noteLatencies(Arm.STABLE, windows.stable());
         noteLatencies(Arm.CANARY, windows.canary());
         missing = lacking.or(this::withoutLatencies).or(this::hiddenFailures).or(room::lacking)
@@ -118,6 +117,7 @@ final class Hindrances {
      */
     void newStep(int step, Optional<Check> interrupted, long arrived, Observations.Counting counting) {
         canaryInStep = Visits.Count.NONE;
+        unvalued = Optional.empty();
         failures = PolicyTraits.monitors(matter.policy(), step)
                 ? failures.filter(kept -> interrupted.isPresent()).or(() -> Optional.of(new Failures(ArmCounts.NONE)))
                 : Optional.empty();
@@ -134,7 +134,7 @@ final class Hindrances {
 
     /** The first of those that show only beside the counts so far, for people. */
     Optional<String> beside(Check.Totals totals) {
-        return lostUsers(totals)
+        return lostUsers(totals).or(this::usersOfAnOutage)
                 .or(() -> failures.flatMap(monitored -> errorsOfStable(totals).flatMap(monitored::beside)));
     }
 
@@ -146,10 +146,23 @@ final class Hindrances {
     }
 
     /** A business metric without a margin asks for no proof, so its step would pass unjudged once the values of its users are lost. */
+    private Stream<MetricRule> withoutMargin() {
+        return Gating.metrics(matter.policy()).stream().filter(
+                rule -> MetricNames.source(rule) == MetricNames.Source.BUSINESS && rule.promoteWithin().isEmpty());
+    }
+
+    private Optional<String> usersOfAnOutage() {
+        return unvalued.filter(lost -> lost.others() < matter.policy().analysis().minSampleSize())
+                .flatMap(lost -> withoutMargin().findFirst()
+                        .map(rule -> lost.users() + " users of the canary came while"
+                                + " the stable version turned users away, and are no evidence for " + rule.name()
+                                + "; the step waits for "
+                                + (matter.policy().analysis().minSampleSize() - lost.others())
+                                + " new ones: if too few come, start the rollout again"));
+    }
+
     private Optional<String> lostUsers(Check.Totals totals) {
-        return Gating.metrics(matter.policy()).stream()
-                .filter(rule -> MetricNames.source(rule) == MetricNames.Source.BUSINESS
-                        && rule.labelWindowMillis().isPresent() && rule.promoteWithin().isEmpty())
+        return withoutMargin().filter(rule -> rule.labelWindowMillis().isPresent())
                 .flatMap(rule -> totals.cumulative().stream().filter(counts -> counts.metric().equals(rule.name())))
                 .filter(counts -> counts.canary().n() < toReplace).findFirst()
                 .map(counts -> counts.metric() + " is known of " + counts.canary().n()
@@ -179,8 +192,7 @@ final class Hindrances {
         boolean open = switch (found) {
             case NONE, ROLLBACK, INVALID -> false;
             case CONTINUE, INCONCLUSIVE, NO_DATA, PARTIAL, DOUBTFUL -> true;
-            case PROMOTE -> Gating.metrics(matter.policy()).stream().anyMatch(
-                    rule -> MetricNames.source(rule) == MetricNames.Source.BUSINESS && rule.promoteWithin().isEmpty());
+            case PROMOTE -> withoutMargin().findAny().isPresent();
         };
         return lostValues && open
                 ? "; the agent has restarted, so users whose values were awaited then are no evidence for business"

@@ -193,10 +193,10 @@ final class Counting implements TrafficObserver.ArmObserver {
         } else if (meeting == StepUnits.Meeting.RETURNED) {
             counters.countReturned();
         }
-        if ((meeting == StepUnits.Meeting.NEW || meeting == StepUnits.Meeting.RETURNED)
-                && key.arm().orElseThrow() == Arm.CANARY) {
+        if (meeting == StepUnits.Meeting.NEW || meeting == StepUnits.Meeting.RETURNED) {
             key.rollout()
-                    .ifPresent(rollout -> telemetry.units(key.model(), rollout).visits.met(replaced(request), part));
+                    .ifPresent(rollout -> telemetry.units(key.model(), rollout).visits.met(key.arm().orElseThrow(),
+                            replaced(request), part));
         }
         if (request.part().gone() && part.first()) {
             telemetry.join(key.model()).left(prediction(request), part, request, telemetry.now());

@@ -1,9 +1,11 @@
 package io.althing.telemetry;
 
+import io.althing.canary.Arm;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** What holds a rollout's step up among its {@link Visits}, kept so that a restart lets no step pass. Safe for use by several threads. */
 final class StepVisits {
@@ -18,11 +20,17 @@ final class StepVisits {
     private long run;
     private Visits beforeRestart = Visits.NONE;
     private Visits.Count canaryInStep = Visits.Count.NONE;
+    private long valuedEarlier;
     private long valued;
+    private long valuedOfStable;
     private long unvalued;
 
-    /** A user of the canary counts in this step. */
-    synchronized void met(boolean replaced, FeedbackJoin.Part part) {
+    /** A user counts in this step. */
+    synchronized void met(Arm arm, boolean replaced, FeedbackJoin.Part part) {
+        if (arm == Arm.STABLE) {
+            valuedOfStable += part == FeedbackJoin.Part.EVIDENCE ? 1 : 0;
+            return;
+        }
         valued += part == FeedbackJoin.Part.EVIDENCE ? 1 : 0;
         unvalued += part == FeedbackJoin.Part.RESUMED ? 1 : 0;
         canaryInStep = canaryInStep.plus(new Visits.Count(1, 0, replaced ? 1 : 0, 0));
@@ -31,7 +39,9 @@ final class StepVisits {
     /** Takes in those who came since the last check. The first check after a restart also has those who came shortly before it. */
     synchronized Visits check(Visits.Count stable, Visits.Count canary) {
         var check = new Visits(stable.plus(beforeRestart.stable()), canary.plus(beforeRestart.canary()), canaryInStep,
-                unvalued > valued ? unvalued : 0, crossings.count());
+                Optional.of(new Visits.Unvalued(unvalued, Math.min(valued, valuedOfStable)))
+                        .filter(most -> unvalued > valuedEarlier + valued),
+                crossings.count());
         beforeRestart = Visits.NONE;
         run = troubled(check.canary()) > 0 ? 0 : run + check.canary().arrivals();
         long arrivals = recent.canary().arrivals();
@@ -54,7 +64,9 @@ final class StepVisits {
     /** Replaced answers hold up their own step only. */
     synchronized void newStep() {
         canaryInStep = Visits.Count.NONE;
+        valuedEarlier += valued;
         valued = 0;
+        valuedOfStable = 0;
         unvalued = 0;
         crossings.newStep();
         recent = unreplaced(recent);

@@ -1,19 +1,28 @@
 package io.althing.telemetry;
 
+import java.util.Optional;
+
 /**
  * Who came to each version between two checks, by the first request in that time: regular users count in every check. No evidence.
  *
  * @param canaryInStep the canary's users since the step began, each once, by the request that counts
- * @param unvalued how many of those are no evidence for business metrics, since they had a {@link HeadStart}; 0 if as many others are evidence in their place
+ * @param unvalued those of them who are no evidence for business metrics, if they outnumber the rollout's users who are
  * @param crossed in this step
  */
-public record Visits(Count stable, Count canary, Count canaryInStep, long unvalued, Crossed crossed) {
+public record Visits(Count stable, Count canary, Count canaryInStep, Optional<Unvalued> unvalued, Crossed crossed) {
     static final Visits NONE = new Visits(Count.NONE, Count.NONE);
 
     /** Where nothing is known of the step. */
     public Visits(Count stable, Count canary) {
-        this(stable, canary, Count.NONE, 0, new Crossed(0, 0, false));
+        this(stable, canary, Count.NONE, Optional.empty(), new Crossed(0, 0, false));
     }
+
+    /**
+     * So many users had a {@link HeadStart}.
+     *
+     * @param others the users of the same step who are evidence, of the version that has fewer
+     */
+    public record Unvalued(long users, long others) {}
 
     /**
      * Of so many users of one version, how many got the other one, too, from a router of the user's own.

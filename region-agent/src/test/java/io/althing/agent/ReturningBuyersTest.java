@@ -15,6 +15,7 @@ import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Users whose requests a restart has lost are no evidence for business metrics, whether they come back or not. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -67,11 +68,9 @@ class ReturningBuyersTest {
         assertThat(waiting.words()).contains("has restarted", "start the rollout again");
     }
 
-    @Test
-    void a_step_does_not_pass_without_values_if_stable_was_down_when_all_regular_users_came() {
-        var users = new JudgedUsers("{abTest: {}}", ERRORS + ", " + REVENUE);
-        users.step(0, 5_000);
-        for (String user : regular) {
+    /** Stable turns these users away when they first come; then all return and buy. */
+    private static AnalysisState afterAnOutageOfStable(JudgedUsers users, List<String> visitors) {
+        for (String user : visitors) {
             if (users.onCanary(user)) {
                 users.ask(user);
             } else {
@@ -80,16 +79,50 @@ class ReturningBuyersTest {
         }
         for (int visit = 0; visit < 5; visit++) {
             users.passes(Duration.ofSeconds(30));
-            regular.forEach(user -> users.value(users.ask(user), 20));
+            visitors.forEach(user -> users.value(users.ask(user), 20));
             users.check();
         }
-        AnalysisState waiting = users.check();
+        return users.check();
+    }
+
+    private JudgedUsers afterAFirstStep(String metric) {
+        var users = new JudgedUsers(
+                "{canary: {steps: [{setWeight: 5}, {pause: {}}, {setWeight: 50}, {pause: {}}, {setWeight: 100}]}}",
+                ERRORS + ", " + metric);
+        users.step(0, 500);
+        regular.forEach(user -> users.value(users.ask(user), 20));
+        users.check();
+        users.step(2, 5_000);
+        return users;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {", labelWindow: 1m", ", labelWindow: 12h", ""})
+    void a_step_waits_for_new_users_if_stable_was_down_when_all_regular_users_came(String window) {
+        var users = new JudgedUsers("{abTest: {}}", ERRORS + ", " + REVENUE.replace(", labelWindow: 1m", window));
+        users.step(0, 5_000);
+
+        AnalysisState waiting = afterAnOutageOfStable(users, regular);
         assertThat(waiting.finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
-        assertThat(waiting.words()).contains("value is known of", "and needs 20");
+        assertThat(waiting.words()).contains("the stable version turned users away", "start the rollout again");
 
         named("new", 400).forEach(user -> users.value(users.ask(user), 20));
-        users.passes(Duration.ofMinutes(1));
         assertThat(users.check().finding()).isEqualTo(AnalysisState.Finding.PROMOTE);
+    }
+
+    @Test
+    void the_few_values_of_an_earlier_step_do_not_stand_in_for_those_that_an_outage_has_cost() {
+        AnalysisState waiting = afterAnOutageOfStable(afterAFirstStep(REVENUE), regular);
+
+        assertThat(waiting.finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
+        assertThat(waiting.words()).contains("the stable version turned users away");
+    }
+
+    @Test
+    void a_later_step_does_not_wait_for_fewer_users_than_earlier_steps_had() {
+        AnalysisState state = afterAnOutageOfStable(afterAFirstStep(REVENUE), regular.subList(0, 60));
+
+        assertThat(state.words()).doesNotContain("turned users away");
     }
 
     @Test
