@@ -64,9 +64,6 @@ public final class PrometheusSource implements MetricSource {
     private final Map<ModelName, SinceRollback> takenBack = new ConcurrentHashMap<>();
     private volatile UnaryOperator<String> own = UnaryOperator.identity();
 
-    /** A model's latest canary, the stable version beside it, and the canary before. */
-    private record Candidates(VersionId latest, Optional<VersionId> stable, Optional<FormerCanary> before) {}
-
     /**
      * Where and what to ask. In the expressions {@code $model} and {@code $arm} ({@code canary} or {@code stable}) are replaced;
      * each must yield an instant vector of counters, the last with a label {@code le} in seconds.
@@ -263,10 +260,8 @@ public final class PrometheusSource implements MetricSource {
             times.hadSeries(time);
         }
         if (arms.contains(CANARY)) {
-            Optional.ofNullable(candidates.get(model)).flatMap(known -> known.before()
-                    .map(before -> before.leftOut(counters.getOrDefault(CANARY + REQUESTS, Map.of()), time,
-                            known.stable())))
-                    .ifPresent(series -> leaveOut(counters, series));
+            Optional.ofNullable(candidates.get(model)).ifPresent(known -> leaveOut(counters,
+                    known.leftOut(counters.getOrDefault(CANARY + REQUESTS, Map.of()), time)));
         }
         return counters;
     }

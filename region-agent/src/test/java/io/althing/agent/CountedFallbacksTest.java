@@ -62,12 +62,24 @@ class CountedFallbacksTest {
                 source, Observations.Counting.REQUESTS, AgentClock.system(), Runnable::run));
         observations.serves(weights("v1", EARLIER, "v2"));
         observations.serves(weights(stable, ROLLOUT, "v3"));
+        return counted(source);
+    }
+
+    private ArmWindow counted(PrometheusSource source) {
         ArmWindow all = source.drain(DIGITS, ROLLOUT).canary();
         for (int next = 1; next <= SCRAPES; next++) {
             scrape = next;
             all = all.plus(source.drain(DIGITS, ROLLOUT).canary());
         }
         return all;
+    }
+
+    /** What the checks count at an agent that knows of no other canary than this one. */
+    private ArmWindow countedAlone(String canary) {
+        var source = new PrometheusSource(PrometheusSource.Settings.ofGateway(server.address()), http,
+                () -> Instant.EPOCH.plusSeconds(1_000L + scrape));
+        source.candidate(DIGITS, new VersionId(canary), Optional.of(new VersionId("v1")));
+        return counted(source);
     }
 
     private static ActualWeights weights(String stable, RolloutId rollout, String canary) {
@@ -107,5 +119,22 @@ class CountedFallbacksTest {
         process = "'instance':'a','althing_region':'eu-west'";
 
         assertThat(counted("v2", Duration.ZERO).errors()).isZero();
+    }
+
+    @Test
+    void the_canary_of_an_agent_that_is_in_another_rollout_does_not_count() {
+        process = "'instance':'a','althing_region':'eu-west'";
+
+        ArmWindow canary = countedAlone("v3");
+
+        assertThat(canary.errors()).isZero();
+        assertThat(canary.requests()).isEqualTo(70 * SCRAPES);
+    }
+
+    @Test
+    void a_label_version_that_never_names_the_canary_leaves_nothing_out() {
+        process = "'instance':'a','althing_region':'eu-west'";
+
+        assertThat(countedAlone("v7").requests()).isEqualTo(100 * SCRAPES);
     }
 }
