@@ -90,7 +90,7 @@ final class ActionExecutor {
             case AgentAction.ApplyTarget apply -> readings
                     .allowed(apply.target(), placed(apply.target()), view)
                     .ifPresent(target -> applyOrNote(target, view, now));
-            case AgentAction.ReadRouter read -> read(read.model());
+            case AgentAction.ReadRouter read -> read(read.model(), desk.contacts().contact().allowsForward(now));
             case AgentAction.StartAnalysis start -> desk.analyses().start(start, now);
             case AgentAction.StopAnalysis stop -> desk.analyses().stop(stop);
             case AgentAction.LocalRollback back -> goBack(back, now);
@@ -218,7 +218,7 @@ final class ActionExecutor {
         }
     }
 
-    private void read(ModelName model) {
+    private void read(ModelName model, boolean quorum) {
         LocalState.Placed before = placed.get(model);
         lanes.add(AgentAction.ReadRouter.LANE);
         parts.background().execute(() -> {
@@ -227,14 +227,18 @@ final class ActionExecutor {
                 lanes.remove(AgentAction.ReadRouter.LANE);
                 reading.found().ifPresent(served -> desk.troubles().over(RouterReadings.learning(model)));
                 if (before != null && before.equals(placed.get(model))) {
-                    compare(before, reading, parts.clock().now());
+                    compare(before, reading, quorum, parts.clock().now());
                 }
             });
         });
     }
 
-    private void compare(LocalState.Placed before, RouterReadings.Reading reading, AgentTime now) {
+    private void compare(LocalState.Placed before, RouterReadings.Reading reading, boolean quorum, AgentTime now) {
         placed.put(before.actual().model(), before.read(now));
+        readings.note(before.actual(), reading);
+        if (!quorum) {
+            return;
+        }
         readings.strayed(before.actual(), reading).ifPresent(other -> {
             LOG.warn("the router serves another version of model {} than this agent placed; the target "
                     + "is applied again. Check whether the router restarted", other.model());

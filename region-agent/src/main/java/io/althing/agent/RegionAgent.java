@@ -234,7 +234,7 @@ public final class RegionAgent implements AutoCloseable {
     }
 
     private ActualWeights actual(ModelName model) {
-        return LocalState.actual(doing.placed(), model);
+        return doing.readings().counted(LocalState.actual(doing.placed(), model));
     }
 
     private LocalState localState() {

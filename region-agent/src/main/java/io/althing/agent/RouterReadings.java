@@ -17,13 +17,15 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Holds what a router of the user's own says that it serves against what the agent placed. Only two readings in a row count. Not thread-safe. */
+/** Holds what a router of the user's own says that it serves against what the agent placed. Only two readings in a row make it act. Not thread-safe. */
 final class RouterReadings {
     private static final Logger LOG = LoggerFactory.getLogger(RouterReadings.class);
 
     private final Map<ModelName, ActualWeights> last = new HashMap<>();
     /** Canaries that are gone from the router. That may be somebody's rollback, so they are not put back. */
     private final Map<ModelName, CanaryShare> gone = new HashMap<>();
+    /** What was read of other versions than those placed, until the placed canary is read again. */
+    private final Map<ModelName, ActualWeights> others = new HashMap<>();
 
     /** Why the latest reading of a model failed, by the model's name. */
     private final Map<String, Silence> silent = new TreeMap<>();
@@ -68,13 +70,29 @@ final class RouterReadings {
                 + reason;
     }
 
+    /** Takes in any reading, also one without a quorum. */
+    void note(ActualWeights placed, Reading latest) {
+        noteSilence(placed.model().value(), latest);
+        latest.found().ifPresent(reading -> {
+            if (differs(reading, placed)) {
+                others.put(placed.model(), reading);
+            } else if (reading.canary().isPresent()) {
+                others.remove(placed.model());
+            }
+        });
+    }
+
+    /** Whose requests a metrics server counts as the canary's and as stable's: it knows arms, not rollouts. */
+    ActualWeights counted(ActualWeights placed) {
+        return others.getOrDefault(placed.model(), placed);
+    }
+
     /**
-     * Takes a reading in.
+     * Compares a reading that was taken with a quorum.
      *
      * @return what the router serves, if that has a stable version or a rollout's canary that the agent did not place
      */
     Optional<ActualWeights> strayed(ActualWeights placed, Reading latest) {
-        noteSilence(placed.model().value(), latest);
         Optional<ActualWeights> found = latest.found();
         ActualWeights earlier = last.remove(placed.model());
         found.ifPresent(reading -> last.put(placed.model(), reading));
@@ -82,11 +100,15 @@ final class RouterReadings {
         found.filter(reading -> !lacksCanary(reading, placed)).ifPresent(reading -> gone.remove(placed.model()));
         twice.filter(reading -> lacksCanary(reading, placed)).flatMap(reading -> placed.canary())
                 .ifPresent(share -> gone.put(placed.model(), share));
-        return twice.filter(reading -> !reading.stable().equals(placed.stable()) || reading.canary()
+        return twice.filter(reading -> differs(reading, placed));
+    }
+
+    private static boolean differs(ActualWeights reading, ActualWeights placed) {
+        return !reading.stable().equals(placed.stable()) || reading.canary()
                 .filter(share -> placed.canary()
                         .filter(own -> own.rollout().equals(share.rollout()) && own.version().equals(share.version()))
                         .isEmpty())
-                .isPresent());
+                .isPresent();
     }
 
     /** Copies do not stand in for users: a step would pass although nobody has had the canary's answers. */
@@ -143,15 +165,16 @@ final class RouterReadings {
     void forget(ModelName model) {
         last.remove(model);
         gone.remove(model);
+        others.remove(model);
     }
 
     /** What is wrong with the router, a sentence each. */
     Stream<String> troubles() {
         List<Map.Entry<String, Silence>> unread = silent.entrySet().stream().filter(e -> e.getValue().repeated())
                 .toList();
-        String others = unread.size() > 1 ? " and " + (unread.size() - 1) + " more" : "";
+        String more = unread.size() > 1 ? " and " + (unread.size() - 1) + " more" : "";
         return Stream.concat(missing(),
-                unread.stream().limit(1).map(first -> silence(first.getKey() + others, first.getValue().reason())));
+                unread.stream().limit(1).map(first -> silence(first.getKey() + more, first.getValue().reason())));
     }
 
     private Stream<String> missing() {

@@ -11,6 +11,8 @@ import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
+import io.althing.serving.ActualWeights;
+import io.althing.serving.RouteTarget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class SeveralAgentsTest {
@@ -126,6 +130,51 @@ class SeveralAgentsTest {
         world.passes(1_000);
         assertThat(a.journal.entries()).isNotEmpty();
         assertThat(a.router.history()).hasSize(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void an_agent_that_starts_at_a_node_that_is_behind_takes_no_users_from_a_shared_router(boolean inFirstStep)
+            throws IOException {
+        World.Station b = standby(a.router);
+        b.down = !inFirstStep;
+        RolloutId id = canary(World.V2, World.AP);
+        b.down = true;
+        world.until("the second step", () -> world.weight(World.AP) == 2_500);
+        world.pause(id);
+        b.link.now(FakeLink.Trouble.CUT);
+        b.restart();
+        b.down = false;
+        world.passes(3_000);
+        assertThat(world.weight(World.AP)).isEqualTo(2_500);
+    }
+
+    @Test
+    void it_still_takes_off_a_canary_whose_rollback_its_node_knows() throws IOException {
+        RolloutId id = canary(World.V2, World.AP);
+        ActualWeights old = a.router.actual(World.DIGITS);
+        world.abort(id);
+        world.passes(1_000);
+        a.link.now(FakeLink.Trouble.CUT);
+        a.router.apply(new RouteTarget(World.DIGITS, Long.MAX_VALUE, old.stable(), old.canary()));
+        a.restart();
+        world.passes(1_000);
+        assertThat(world.serves(World.AP, World.V1)).isTrue();
+    }
+
+    @Test
+    void an_agent_without_quorum_takes_no_check_once_a_shared_router_has_the_next_rollout() throws IOException {
+        World.Station b = standby(a.router);
+        RolloutId id = canary(World.V2, World.AP);
+        b.traffic.silent.addAll(List.of(World.V1, World.V2));
+        b.link.now(FakeLink.Trouble.DOWN);
+        reaches(id, Rollout.State.SUCCEEDED);
+        canary(World.V3, World.AP);
+        world.passes(6_000);
+        long checks = b.status().analyses().getFirst().state().evidence().check();
+        world.passes(20_000);
+        assertThat(b.status().analyses().getFirst().state().evidence().check()).isEqualTo(checks);
+        assertThat(b.status().troubles()).isEmpty();
     }
 
     @Test

@@ -78,7 +78,7 @@ public record LocalState(Region region, Optional<PolicyFile.Result.ForRegion> po
      */
     public record Contact(long freshAt, boolean linearizable, long written) {
         /** Whether the view at hand allows moves forward. */
-        boolean allowsForward(AgentTime now) {
+        public boolean allowsForward(AgentTime now) {
             return linearizable && now.since(freshAt).compareTo(FRESH) <= 0;
         }
     }

@@ -1,17 +1,23 @@
 package io.althing.agent.plan;
 
+import io.althing.registry.RegionRollout;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.rules.RegionView;
+import io.althing.serving.CanaryShare;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Watching a router of the user's own: it may restart with older settings, or carry out a request that timed out. Two readings are further apart than a
- * fresh view is old, so the agent knows of any target by which another agent steered the same router before the first.
+ * fresh view is old, so the agent knows of any target by which another agent steered the same router before the first. Others may steer it while
+ * this agent has no quorum, so one that has a name reads it then, too.
  */
 final class RouterPlan {
     private RouterPlan() {}
 
     static List<AgentAction> actions(AgentPlan.Situation now) {
-        if (!now.local().contact().allowsForward(now.now())
+        if ((now.team().alone() && !now.local().contact().allowsForward(now.now()))
                 || now.local().asked().lanes().contains(AgentAction.ReadRouter.LANE)) {
             return List.of();
         }
@@ -21,5 +27,23 @@ final class RouterPlan {
                 .min(Comparator.<LocalState.Placed, Long>comparing(placed -> placed.readAt().orElseThrow())
                         .thenComparing(placed -> placed.actual().model().value()))
                 .<AgentAction>map(placed -> new AgentAction.ReadRouter(placed.actual().model())).stream().toList();
+    }
+
+    /** Whether another agent may have steered the router by a later target than this one's node has: it had followed the target, and now exceeds it. */
+    static boolean ahead(AgentPlan.Situation now, ServingTarget target) {
+        return target.confirmed() && !now.team().alone() && !now.local().contact().allowsForward(now.now())
+                && Optional.ofNullable(now.local().placed().get(target.model()))
+                        .filter(placed -> placed.readAt().isPresent()).flatMap(placed -> placed.actual().canary())
+                        .filter(running -> exceeds(running, target) && !takenBack(now, running)).isPresent();
+    }
+
+    private static boolean exceeds(CanaryShare running, ServingTarget target) {
+        return target.canary().filter(share -> share.rollout().equals(running.rollout())
+                && share.weightBasisPoints() >= running.weightBasisPoints()).isEmpty();
+    }
+
+    private static boolean takenBack(AgentPlan.Situation now, CanaryShare running) {
+        return now.view().rollouts().stream().map(RegionView.Part::part).anyMatch(
+                part -> part.rollout().equals(running.rollout()) && part.phase() == RegionRollout.Phase.ROLLED_BACK);
     }
 }

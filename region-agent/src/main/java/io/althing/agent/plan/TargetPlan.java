@@ -38,6 +38,9 @@ public final class TargetPlan {
                         new RouteTarget(target.model(), target.index(), Optional.of(last), Optional.empty())))
                         .orElseGet(List::of);
             }
+            if (RouterPlan.ahead(now, target)) {
+                return List.of();
+            }
             RouteTarget wanted = wanted(now, target);
             ActualWeights actual = now.local().actual(target.model());
             var actions = new ArrayList<>(move(now, target, wanted, actual));
