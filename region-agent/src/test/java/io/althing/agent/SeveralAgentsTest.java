@@ -163,6 +163,21 @@ class SeveralAgentsTest {
     }
 
     @Test
+    void it_still_takes_off_a_canary_that_it_has_rolled_back_by_itself() throws IOException {
+        canary(World.V2, World.AP);
+        world.passes(1_000);
+        ActualWeights old = a.router.actual(World.DIGITS);
+        a.link.now(FakeLink.Trouble.CUT);
+        a.traffic.failing.add(World.V2);
+        world.until("the rollback", () -> a.router.actual(World.DIGITS).canary().isEmpty());
+        a.router.apply(
+                new RouteTarget(World.DIGITS, Long.MAX_VALUE, old.stable(), old.canary().map(was -> was.at(2_500))));
+        a.restart();
+        world.passes(1_000);
+        assertThat(a.router.actual(World.DIGITS).canary()).isEmpty();
+    }
+
+    @Test
     void an_agent_without_quorum_takes_no_check_once_a_shared_router_has_the_next_rollout() throws IOException {
         World.Station b = standby(a.router);
         RolloutId id = canary(World.V2, World.AP);
