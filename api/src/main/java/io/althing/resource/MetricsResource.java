@@ -36,7 +36,7 @@ final class MetricsResource implements Resource {
 
     MetricsResource(ApiContext api) {
         this.api = api;
-        this.rollouts = new RolloutMeters(api.store(), api.meters());
+        this.rollouts = new RolloutMeters(api.store(), api.meters(), api.clock().instant());
         this.weights = MultiGauge.builder("althing.target.weight")
                 .description("Share of traffic a version is meant to get, 0 to 1")
                 .register(api.meters());

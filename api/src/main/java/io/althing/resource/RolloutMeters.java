@@ -7,6 +7,8 @@ import io.althing.registry.Table;
 import io.althing.store.RegistryStore;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -19,13 +21,14 @@ import java.util.stream.Stream;
 /**
  * {@code althing_rollouts_total}: how many rollouts reached each state since this node started, {@code althing_rollbacks_total}: how often
  * regions took a version back that did harm, and {@code althing_failed_recoveries_total}: how often a region's users were no better off after that.
- * Every node counts all, so take the highest. What a snapshot brought is not counted. Any thread.
+ * Every node counts all, so take the highest. What happened before its start is not counted, though it catches up on that; nor is a large snapshot. Any thread.
  */
 final class RolloutMeters {
     /** More entries than this at once came by a snapshot. */
     private static final long MOST = 10_000;
 
     private final RegistryStore store;
+    private final Instant started;
     private final Map<String, Counter> reached = new HashMap<>();
     private final Counter rollbacks;
     private final Counter failedRecoveries;
@@ -39,8 +42,9 @@ final class RolloutMeters {
     private record Span(long from, long to) {}
 
     /** Begins to count; the store ends it when it is closed. */
-    RolloutMeters(RegistryStore store, MeterRegistry meters) {
+    RolloutMeters(RegistryStore store, MeterRegistry meters, Instant started) {
         this.store = store;
+        this.started = started.truncatedTo(ChronoUnit.MILLIS);
         for (Rollout.State state : Rollout.State.values()) {
             String name = state.toString().replace(' ', '-');
             reached.put(name, Counter.builder("althing.rollouts").tag("state", name)
@@ -84,10 +88,13 @@ final class RolloutMeters {
 
     private void count(byte[] entry) {
         if (CanonicalJson.parse(entry) instanceof Json.JObject object
+                && object.fields().get("time") instanceof Json.JString time
+                && !Instant.parse(time.value()).isBefore(started)
                 && object.fields().get("events") instanceof Json.JArray events) {
             List<SortedMap<String, Json>> all = events.items().stream().filter(Json.JObject.class::isInstance)
                     .map(event -> ((Json.JObject) event).fields()).toList();
-            all.stream().filter(event -> is(event, "rollout-moved")).forEach(this::moved);
+            all.stream().filter(event -> is(event, "rollout-requested") || is(event, "rollout-moved"))
+                    .forEach(this::reached);
             failedRecoveries.increment((double) all.stream().filter(RolloutMeters::unrecovered).count());
             if (all.stream().anyMatch(event -> is(event, "target-changed") || is(event, "local-rollback-reported"))
                     && all.stream().anyMatch(RolloutMeters::harmed)) {
@@ -96,7 +103,7 @@ final class RolloutMeters {
         }
     }
 
-    private void moved(SortedMap<String, Json> event) {
+    private void reached(SortedMap<String, Json> event) {
         if (event.get("state") instanceof Json.JString state) {
             Optional.ofNullable(reached.get(state.value())).ifPresent(Counter::increment);
         }

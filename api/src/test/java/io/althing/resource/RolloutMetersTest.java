@@ -10,8 +10,11 @@ import io.althing.registry.RollbackVoteId;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
 import io.althing.registry.Vote;
+import io.micrometer.core.instrument.search.Search;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -24,13 +27,17 @@ import org.junit.jupiter.api.io.TempDir;
 class RolloutMetersTest {
     private final Town town = Town.serving();
 
+    private void replay(TestRegion region) {
+        for (Proposal asked : town.asked()) {
+            if (!(asked.command() instanceof Command.FormCluster)) {
+                assertThat(region.store().propose(asked, Duration.ofSeconds(5)).join().rejection()).isEmpty();
+            }
+        }
+    }
+
     private void counted(Path data, String rollbacks, String failedRecoveries) {
         try (TestRegion region = TestRegion.start(data)) {
-            for (Proposal asked : town.asked()) {
-                if (!(asked.command() instanceof Command.FormCluster)) {
-                    assertThat(region.store().propose(asked, Duration.ofSeconds(5)).join().rejection()).isEmpty();
-                }
-            }
+            replay(region);
             assertThat(region.anyone().get("/metrics").body()).contains("althing_rollbacks_total " + rollbacks,
                     "althing_failed_recoveries_total " + failedRecoveries);
         }
@@ -71,6 +78,31 @@ class RolloutMetersTest {
         town.promote(rollout, Town.EU);
         town.does(Town.agent(Town.AP), Papers.alone(Town.AP, rollout, 1, true));
         counted(data, "1.0", "0.0");
+    }
+
+    @Test
+    void a_new_node_raises_no_alert_for_the_history_that_it_catches_up_on(@TempDir Path data) {
+        town.live(Town.V2);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        var meters = new SimpleMeterRegistry();
+        try (TestRegion region = TestRegion.start(data)) {
+            var nextDay = new RolloutMeters(region.store(), meters, Instant.now().plus(Duration.ofDays(1)));
+            replay(region);
+            assertThat(region.anyone().get("/metrics").body()).contains("althing_rollbacks_total 1.0");
+            nextDay.count();
+        }
+        assertThat(Search.in(meters).counters()).isNotEmpty().allMatch(counter -> counter.count() == 0);
+    }
+
+    @Test
+    void a_rollout_is_counted_in_the_state_that_it_begins_in(@TempDir Path data) {
+        town.rollout(Town.V2);
+        try (TestRegion region = TestRegion.start(data)) {
+            replay(region);
+            assertThat(region.anyone().get("/metrics").body())
+                    .contains("althing_rollouts_total{state=\"awaiting-approval\"} 2.0",
+                            "althing_rollouts_total{state=\"running\"} 2.0");
+        }
     }
 
     @Test
