@@ -47,6 +47,8 @@ final class Hindrances {
     private boolean used;
     /** Whether the agent's own gateway has had nobody, not even a user whom it knows from before a restart. */
     private boolean unvisited = true;
+    /** The same in this step. A metrics server counts the requests of other agents' gateways, too. */
+    private boolean bypassed;
     private boolean checked;
     private boolean counted;
     private boolean lostValues;
@@ -90,8 +92,10 @@ final class Hindrances {
         noteLabels(windows);
         failures.ifPresent(monitored -> monitored.check(windows.canary()));
         used |= Stream.of(windows.stable(), windows.canary()).anyMatch(arm -> arm.arrivals() + arm.requests() > 0);
+        boolean nobody = came.stable().arrivals() + came.canary().arrivals() == 0;
         // the first check after a restart repeats the last visits before it
-        unvisited &= placed && (!checked || came.stable().arrivals() + came.canary().arrivals() == 0);
+        unvisited &= placed && (!checked || nobody);
+        bypassed &= placed && nobody;
         checked = true;
         counted = lacking.isEmpty();
     }
@@ -102,6 +106,10 @@ final class Hindrances {
             return AnalysisState.Visitors.SOME;
         }
         return unvisited ? AnalysisState.Visitors.NONE : AnalysisState.Visitors.UNKNOWN;
+    }
+
+    boolean bypassed() {
+        return bypassed;
     }
 
     /** Whether no check saw a request, and the last one had all numbers. */
@@ -118,6 +126,7 @@ final class Hindrances {
     void newStep(int step, Optional<Check> interrupted, long arrived, Observations.Counting counting) {
         canaryInStep = Visits.Count.NONE;
         unvalued = Optional.empty();
+        bypassed = true;
         failures = PolicyTraits.monitors(matter.policy(), step)
                 ? failures.filter(kept -> interrupted.isPresent()).or(() -> Optional.of(new Failures(ArmCounts.NONE)))
                 : Optional.empty();

@@ -327,7 +327,8 @@ final class RolloutAnalysis {
                 MetricWords.figures(hindrances.lostFigures(), metrics(), mirrored),
                 !entered() || explored().isPresent() ? chosen : weight,
                 signals, signalsDue, finding(true),
-                lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.visitors());
+                lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.visitors(),
+                hindrances.bypassed());
     }
 
     /** @param extended whether there is more time than the policy's {@code maxDuration} */

@@ -27,12 +27,13 @@ import java.util.Map;
  * @param watchedEarlier how much of the step's pause was over at {@code since}, by what the agent saw before it restarted; less the time whose numbers are missing
  * @param unseen for how much of {@code stepLasted} one of the versions had been without users at the last check
  * @param visitors whether any user came since the agent started, even one who could not be counted
+ * @param bypassed whether nobody came to the agent's own gateway in this step, whatever a metrics server has counted
  */
 public record AnalysisState(ModelName model, RolloutId rollout, int step, int weightBasisPoints, long since,
         RegionEvidence evidence, Finding finding, String words, long stepCanary, long stepStable,
         boolean minor, String figures, int chosen, Map<io.althing.registry.Finding, String> signals, boolean signalsDue,
         Finding early, Duration lasted, Duration stepLasted, Duration watchedEarlier, Duration unseen,
-        Visitors visitors) {
+        Visitors visitors, boolean bypassed) {
     /** Characters; an audit entry repeats a region's reason several times. */
     private static final int LONGEST_BASIS = 1_000;
 
@@ -41,7 +42,7 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
             RegionEvidence evidence, Finding finding, String words, long stepCanary, long stepStable) {
         this(model, rollout, step, weightBasisPoints, since, evidence, finding, words, stepCanary, stepStable, false,
                 "", weightBasisPoints, Map.of(), false, finding, Duration.ZERO, Duration.ZERO, Duration.ZERO,
-                Duration.ZERO, Visitors.UNKNOWN);
+                Duration.ZERO, Visitors.UNKNOWN, false);
     }
 
     /** Whether any metric has evidence of a user, in whichever step. */
@@ -70,7 +71,7 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
     AnalysisState extended() {
         return new AnalysisState(model, rollout, step, weightBasisPoints, since, evidence, early, words, stepCanary,
                 stepStable, minor, figures, chosen, signals, signalsDue, early, lasted, stepLasted, watchedEarlier,
-                unseen, visitors);
+                unseen, visitors, bypassed);
     }
 
     /** Only an agent whose gateway splits the traffic knows that there were none. */

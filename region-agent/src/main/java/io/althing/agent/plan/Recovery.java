@@ -58,6 +58,11 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
                 && seen.requests() + seen.visits().arrivals() == 0;
     }
 
+    /** Whether the agent has seen no user itself: a metrics server gives it the requests of others, but not their labels. */
+    boolean bypassed() {
+        return seen.arrivals() + seen.visits().arrivals() == 0;
+    }
+
     /**
      * Compares each metric with its baseline. A rate is well if it is no worse than the baseline by more than {@code promoteWithin}, or five points
      * without it; a latency or a mean if it is within {@code promoteWithin}, or half again as much.

@@ -39,10 +39,11 @@ final class RecoveryPlan {
         }
         long window = part.policy().rollback().recoveryWindowMillis();
         long late = now.now().since(recovery.since()).toMillis() - window;
-        if (late < 0) {
+        boolean othersFirst = late < Math.min(window, OTHERS_FIRST_MILLIS);
+        if (late < 0 || (othersFirst && !now.team().alone() && recovery.bypassed())) {
             return List.of();
         }
-        if (recovery.idle() && now.team().leads() && late >= Math.min(window, OTHERS_FIRST_MILLIS)) {
+        if (recovery.idle() && now.team().leads() && !othersFirst) {
             return tell(now, part, new Recovery.Finding(true, "no request was counted during the rollout or since"));
         }
         return recovery.finding(part.policy()).map(finding -> tell(now, part, finding)).orElseGet(List::of);

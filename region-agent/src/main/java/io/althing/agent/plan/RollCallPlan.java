@@ -144,7 +144,8 @@ public final class RollCallPlan {
     }
 
     private static boolean unusedInStep(AgentPlan.Situation now, AnalysisState state) {
-        return state.finding() != AnalysisState.Finding.NONE && state.stepCanary() + state.stepStable() == 0
+        return state.finding() != AnalysisState.Finding.NONE
+                && (state.bypassed() || state.stepCanary() + state.stepStable() == 0)
                 && now.now().since(state.since()).compareTo(LEASE) >= 0;
     }
 

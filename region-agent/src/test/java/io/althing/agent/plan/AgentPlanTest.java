@@ -154,7 +154,7 @@ class AgentPlanTest {
                 s.since(), s.evidence(), s.finding(), s.words(), s.stepCanary(), s.stepStable(), s.minor(),
                 "accuracy -4 points", s.chosen(), s.signals(), false, AnalysisState.Finding.CONTINUE,
                 Duration.ofMillis((long) (times * POLICY.analysis().maxDurationMillis())), Duration.ofSeconds(1),
-                Duration.ZERO, Duration.ZERO, AnalysisState.Visitors.UNKNOWN));
+                Duration.ZERO, Duration.ZERO, AnalysisState.Visitors.UNKNOWN, false));
     }
 
     private void wentBack(JournalAct.Cause cause, boolean waiting) {
