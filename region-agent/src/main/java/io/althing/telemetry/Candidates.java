@@ -8,18 +8,25 @@ import java.util.function.Predicate;
 
 /** A model's latest canary, the stable version beside it, and the canary before. */
 record Candidates(VersionId latest, Optional<VersionId> stable, Optional<FormerCanary> before) {
-    /**
-     * Which series of the canary's arm are of another version. An agent without a quorum is in another rollout than the others of its region, and
-     * agents' meters name their versions, unless an expression or a scrape has replaced that label.
-     */
-    Predicate<JsonNode> leftOut(Map<JsonNode, Double> requests, long time) {
-        boolean named = requests.keySet().stream().anyMatch(this::names);
-        Predicate<JsonNode> other = series -> named && series.has(TrafficMeters.REGION)
-                && series.has(SinceRollback.VERSION) && !names(series);
+    /** Which series of the canary's arm are of another version. */
+    Predicate<JsonNode> notCanary(Map<JsonNode, Double> requests, long time) {
+        Predicate<JsonNode> other = otherThan(latest, requests);
         return before.map(former -> other.or(former.leftOut(requests, time, stable))).orElse(other);
     }
 
-    private boolean names(JsonNode series) {
-        return series.path(SinceRollback.VERSION).asText().equals(latest.value());
+    /** The same of the stable arm. */
+    Predicate<JsonNode> notStable(Map<JsonNode, Double> requests) {
+        return stable.map(version -> otherThan(version, requests)).orElse(series -> false);
+    }
+
+    /**
+     * An agent without a quorum serves other versions than the rest of its region. Agents' meters name their versions, unless an expression or a
+     * scrape has replaced that label.
+     */
+    private static Predicate<JsonNode> otherThan(VersionId version, Map<JsonNode, Double> requests) {
+        Predicate<JsonNode> names = series -> series.path(SinceRollback.VERSION).asText().equals(version.value());
+        boolean named = requests.keySet().stream().anyMatch(names);
+        return series -> named && series.has(TrafficMeters.REGION) && series.has(SinceRollback.VERSION)
+                && !names.test(series);
     }
 }

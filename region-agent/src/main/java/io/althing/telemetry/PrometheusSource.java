@@ -260,8 +260,10 @@ public final class PrometheusSource implements MetricSource {
             times.hadSeries(time);
         }
         if (arms.contains(CANARY)) {
-            Optional.ofNullable(candidates.get(model)).ifPresent(known -> leaveOut(counters,
-                    known.leftOut(counters.getOrDefault(CANARY + REQUESTS, Map.of()), time)));
+            Optional.ofNullable(candidates.get(model)).ifPresent(known -> {
+                leaveOut(counters, CANARY, known.notCanary(counters.getOrDefault(CANARY + REQUESTS, Map.of()), time));
+                leaveOut(counters, STABLE, known.notStable(counters.getOrDefault(STABLE + REQUESTS, Map.of())));
+            });
         }
         return counters;
     }
@@ -316,9 +318,9 @@ public final class PrometheusSource implements MetricSource {
         return all;
     }
 
-    private static void leaveOut(Map<String, Map<JsonNode, Double>> counters, Predicate<JsonNode> series) {
+    private static void leaveOut(Map<String, Map<JsonNode, Double>> counters, String arm, Predicate<JsonNode> series) {
         for (String counter : List.of(REQUESTS, ERRORS, LATENCY)) {
-            counters.getOrDefault(CANARY + counter, new HashMap<>()).keySet().removeIf(series);
+            counters.getOrDefault(arm + counter, new HashMap<>()).keySet().removeIf(series);
         }
     }
 
