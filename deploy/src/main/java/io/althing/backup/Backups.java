@@ -59,11 +59,13 @@ public record Backups(Storage storage, Consumer<String> progress) {
     public Manifest chosen(Optional<String> name) throws IOException {
         List<String> names = names();
         if (names.isEmpty()) {
-            throw UserError.usage("there is no backup in " + storage + "; `althing backup " + storage + "` makes one");
+            throw UserError.usage("there is no backup in " + storage
+                    + "; `althing backup` with this place and the same options makes one");
         }
         if (!names.contains(name.orElse(names.getLast()))) {
             throw UserError.usage(
-                    "there is no backup '" + name.orElseThrow() + "'; see `althing backup list " + storage + "`");
+                    "there is no backup '" + name.orElseThrow() + "' in " + storage + "; the newest is '"
+                            + names.getLast() + "', and `althing backup list` shows all");
         }
         return manifest(name.orElse(names.getLast()));
     }
