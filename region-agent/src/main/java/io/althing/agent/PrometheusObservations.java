@@ -89,6 +89,7 @@ public final class PrometheusObservations implements Observations {
     @Override
     public void serves(ActualWeights actual) {
         parts.own().serves(actual);
+        actual.stable().ifPresent(version -> parts.source().stable(actual.model(), version));
         actual.canary().ifPresent(share -> parts.source().candidate(actual.model(), share.version(), actual.stable()));
         canaryAlone.remove(actual.model());
         actual.canary().filter(share -> share.live() == StepStart.FULL)

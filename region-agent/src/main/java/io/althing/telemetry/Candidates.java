@@ -14,16 +14,11 @@ record Candidates(VersionId latest, Optional<VersionId> stable, Optional<FormerC
         return before.map(former -> other.or(former.leftOut(requests, time, stable))).orElse(other);
     }
 
-    /** The same of the stable arm. */
-    Predicate<JsonNode> notStable(Map<JsonNode, Double> requests) {
-        return stable.map(version -> otherThan(version, requests)).orElse(series -> false);
-    }
-
     /**
      * An agent without a quorum serves other versions than the rest of its region. Agents' meters name their versions, unless an expression or a
      * scrape has replaced that label.
      */
-    private static Predicate<JsonNode> otherThan(VersionId version, Map<JsonNode, Double> requests) {
+    static Predicate<JsonNode> otherThan(VersionId version, Map<JsonNode, Double> requests) {
         Predicate<JsonNode> names = series -> series.path(SinceRollback.VERSION).asText().equals(version.value());
         boolean named = requests.keySet().stream().anyMatch(names);
         return series -> named && series.has(TrafficMeters.REGION) && series.has(SinceRollback.VERSION)

@@ -61,6 +61,7 @@ public final class PrometheusSource implements MetricSource {
     private final Random chance = new Random(1);
     private final Map<Object, Reading> last = new ConcurrentHashMap<>();
     private final Map<ModelName, Candidates> candidates = new ConcurrentHashMap<>();
+    private final Map<ModelName, VersionId> stables = new ConcurrentHashMap<>();
     private final Map<ModelName, SinceRollback> takenBack = new ConcurrentHashMap<>();
     private volatile UnaryOperator<String> own = UnaryOperator.identity();
 
@@ -200,6 +201,11 @@ public final class PrometheusSource implements MetricSource {
         return split.read(reader, torn, contradicts, times.next());
     }
 
+    /** Names a model's stable version. Agents that have another one do not count for it. */
+    public void stable(ModelName model, VersionId version) {
+        stables.put(model, version);
+    }
+
     /** Names a model's canary. The requests of the {@linkplain FormerCanary one before} do not count for it. */
     public void candidate(ModelName model, VersionId version, Optional<VersionId> stable) {
         candidates.merge(model, new Candidates(version, stable, Optional.empty()),
@@ -260,11 +266,11 @@ public final class PrometheusSource implements MetricSource {
             times.hadSeries(time);
         }
         if (arms.contains(CANARY)) {
-            Optional.ofNullable(candidates.get(model)).ifPresent(known -> {
-                leaveOut(counters, CANARY, known.notCanary(counters.getOrDefault(CANARY + REQUESTS, Map.of()), time));
-                leaveOut(counters, STABLE, known.notStable(counters.getOrDefault(STABLE + REQUESTS, Map.of())));
-            });
+            Optional.ofNullable(candidates.get(model)).ifPresent(known -> leaveOut(counters, CANARY,
+                    known.notCanary(counters.getOrDefault(CANARY + REQUESTS, Map.of()), time)));
         }
+        Optional.ofNullable(stables.get(model)).ifPresent(version -> leaveOut(counters, STABLE,
+                Candidates.otherThan(version, counters.getOrDefault(STABLE + REQUESTS, Map.of()))));
         return counters;
     }
 

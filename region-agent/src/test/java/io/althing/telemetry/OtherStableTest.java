@@ -7,7 +7,6 @@ import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
 import java.net.http.HttpClient;
 import java.time.Instant;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -40,10 +39,15 @@ class OtherStableTest {
         server.close();
     }
 
-    private ArmWindow counted(String stable) {
+    private PrometheusSource beside(String stable) {
         var source = new PrometheusSource(PrometheusSource.Settings.ofGateway(server.address()), http,
                 () -> Instant.EPOCH.plusSeconds(1_000L + scrape));
-        source.candidate(DIGITS, new VersionId("v3"), Optional.of(new VersionId(stable)));
+        source.stable(DIGITS, new VersionId(stable));
+        return source;
+    }
+
+    private ArmWindow counted(String stable) {
+        PrometheusSource source = beside(stable);
         source.drain(DIGITS, ROLLOUT);
         scrape = 2;
         return source.drain(DIGITS, ROLLOUT).stable();
@@ -55,6 +59,17 @@ class OtherStableTest {
 
         assertThat(stable.errors()).isZero();
         assertThat(stable.requests()).isEqualTo(70);
+    }
+
+    @Test
+    void a_recovery_is_judged_by_the_same_agents_as_the_time_before() {
+        PrometheusSource source = beside("v1");
+        source.drainStable(DIGITS);
+        scrape = 2;
+        ArmWindow since = source.drainStable(DIGITS);
+
+        assertThat(since.errors()).isZero();
+        assertThat(since.requests()).isEqualTo(70);
     }
 
     @Test
