@@ -49,6 +49,8 @@ final class Hindrances {
     private boolean unvisited = true;
     /** The same in this step. A metrics server counts the requests of other agents' gateways, too. */
     private boolean bypassed;
+    /** Whether the agent itself saw nobody in the last check. */
+    private boolean nobody;
     private boolean checked;
     private boolean counted;
     private boolean lostValues;
@@ -92,7 +94,7 @@ final class Hindrances {
         noteLabels(windows);
         failures.ifPresent(monitored -> monitored.check(windows.canary()));
         used |= Stream.of(windows.stable(), windows.canary()).anyMatch(arm -> arm.arrivals() + arm.requests() > 0);
-        boolean nobody = came.stable().arrivals() + came.canary().arrivals() == 0;
+        nobody = came.stable().arrivals() + came.canary().arrivals() == 0;
         // the first check after a restart repeats the last visits before it
         unvisited &= placed && (!checked || nobody);
         bypassed &= placed && nobody;
@@ -108,8 +110,9 @@ final class Hindrances {
         return unvisited ? AnalysisState.Visitors.NONE : AnalysisState.Visitors.UNKNOWN;
     }
 
-    boolean bypassed() {
-        return bypassed;
+    /** Whether the step has had no user here. Its counts alone do not tell: a metrics server's first ones are left out. */
+    boolean bypassed(Check.Totals totals) {
+        return bypassed || (nobody && totals.stepCanary() + totals.stepStable() == 0);
     }
 
     /** Whether no check saw a request, and the last one had all numbers. */

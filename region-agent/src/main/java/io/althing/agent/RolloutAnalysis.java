@@ -328,7 +328,7 @@ final class RolloutAnalysis {
                 !entered() || explored().isPresent() ? chosen : weight,
                 signals, signalsDue, finding(true),
                 lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.visitors(),
-                hindrances.bypassed());
+                ofStep.filter(hindrances::bypassed).isPresent());
     }
 
     /** @param extended whether there is more time than the policy's {@code maxDuration} */

@@ -5,12 +5,14 @@ import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.AnalysisState;
+import io.althing.registry.Event;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.telemetry.PrometheusSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -56,6 +58,22 @@ class PrometheusUsersTest extends UsersStory {
         world.passes(1_000);
 
         assertThat(world.state(rollsOutFor(13))).isEqualTo(Rollout.State.SUCCEEDED);
+    }
+
+    @Test
+    void a_leader_with_users_keeps_the_lead_although_a_step_begins_without_counts() throws IOException {
+        policy(steps("{setWeight: 25}, {pause: {duration: 23s}}, {setWeight: 50}, {pause: {duration: 23s}}"),
+                "interval: 11s, minSampleSize: 50, maxDuration: 2m", ERRORS);
+        users.perTick = 10;
+        World.Station standby = standby();
+        standby.users().perTick = 10;
+        standby.users().prometheus = Optional.of(prometheus);
+        standby.restart();
+        world.passes(1_000);
+        List<Event.AgentsChanged> before = world.events(Event.AgentsChanged.class);
+
+        assertThat(world.state(rollsOutFor(50))).isEqualTo(Rollout.State.SUCCEEDED);
+        assertThat(world.events(Event.AgentsChanged.class)).isEqualTo(before);
     }
 
     @Test

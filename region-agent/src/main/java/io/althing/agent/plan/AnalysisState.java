@@ -27,7 +27,7 @@ import java.util.Map;
  * @param watchedEarlier how much of the step's pause was over at {@code since}, by what the agent saw before it restarted; less the time whose numbers are missing
  * @param unseen for how much of {@code stepLasted} one of the versions had been without users at the last check
  * @param visitors whether any user came since the agent started, even one who could not be counted
- * @param bypassed whether nobody came to the agent's own gateway in this step, whatever a metrics server has counted
+ * @param bypassed whether this step has had checks, and no user of the agent in them, whatever a metrics server has counted
  */
 public record AnalysisState(ModelName model, RolloutId rollout, int step, int weightBasisPoints, long since,
         RegionEvidence evidence, Finding finding, String words, long stepCanary, long stepStable,

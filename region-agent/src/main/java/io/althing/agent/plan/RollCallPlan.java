@@ -115,7 +115,7 @@ public final class RollCallPlan {
                         .toList(),
                 running.stream().filter(id -> local.wentBack(id) && !local.wentBackForLittle(id))
                         .limit(AgentReport.MOST).toList(),
-                !analyses.isEmpty() && analyses.stream().allMatch(state -> unused(state) || unusedInStep(now, state)));
+                !analyses.isEmpty() && analyses.stream().allMatch(state -> unusedInStep(now, state)));
     }
 
     /** After the steps, doubts keep the leader from voting for the version, but not from ending a monitoring. */
@@ -144,9 +144,7 @@ public final class RollCallPlan {
     }
 
     private static boolean unusedInStep(AgentPlan.Situation now, AnalysisState state) {
-        return state.finding() != AnalysisState.Finding.NONE
-                && (state.bypassed() || state.stepCanary() + state.stepStable() == 0)
-                && now.now().since(state.since()).compareTo(LEASE) >= 0;
+        return state.bypassed() && now.now().since(state.since()).compareTo(LEASE) >= 0;
     }
 
     private static boolean unused(AnalysisState state) {
