@@ -35,10 +35,21 @@ final class LoadGenerator implements AutoCloseable {
 
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final AtomicLong numbers;
+    private final Waiting waiting;
+
+    /** Lets a phase of the load pass. */
+    interface Waiting {
+        void pass(Duration phase) throws InterruptedException;
+    }
 
     /** @param first the number of the first request; each run goes on where the last one ended */
     LoadGenerator(long first) {
+        this(first, Thread::sleep);
+    }
+
+    LoadGenerator(long first, Waiting waiting) {
         this.numbers = new AtomicLong(first);
+        this.waiting = waiting;
     }
 
     /** How many numbers were given out. */
@@ -54,12 +65,12 @@ final class LoadGenerator implements AutoCloseable {
             for (int i = 0; i < load.connections(); i++) {
                 channels.add(connect(load, run));
             }
-            rest(load.window().warmUp());
+            waiting.pass(load.window().warmUp());
             ProcessUse serversBefore = ProcessUse.of(load.servers());
             ProcessUse ownBefore = ProcessUse.of(List.of(ProcessHandle.current().pid()));
             long start = System.nanoTime();
             run.phase = Phase.MEASURING;
-            rest(load.window().measured());
+            waiting.pass(load.window().measured());
             run.phase = Phase.ENDING;
             double seconds = (System.nanoTime() - start) / 1e9;
             ProcessUse servers = ProcessUse.of(load.servers());
@@ -75,10 +86,6 @@ final class LoadGenerator implements AutoCloseable {
                 var unused = channel.close();
             });
         }
-    }
-
-    private static void rest(Duration time) throws InterruptedException {
-        TimeUnit.NANOSECONDS.sleep(time.toNanos());
     }
 
     private Channel connect(Load load, Run run) throws IOException, InterruptedException {

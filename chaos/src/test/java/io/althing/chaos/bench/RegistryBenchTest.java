@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,7 +26,10 @@ import org.junit.jupiter.api.Test;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RegistryBenchTest {
     private static final Load.Window WINDOW = new Load.Window(Duration.ofMillis(20), Duration.ofMillis(200));
+    /** More than any load has connections, so that some connection has had an answer and asked again. */
+    private static final int REQUESTS_OF_A_PHASE = 200;
 
+    private final Semaphore arrivals = new Semaphore(0);
     private final Vertx vertx = Vertx.vertx();
     private final AtomicInteger asked = new AtomicInteger();
     private InetSocketAddress address = new InetSocketAddress(0);
@@ -33,6 +38,7 @@ class RegistryBenchTest {
     void listen() {
         HttpServer server = vertx.createHttpServer().requestHandler(request -> {
             asked.incrementAndGet();
+            arrivals.release();
             request.response().setStatusCode(request.path().equals("/bad") ? 500 : 200).end("answer");
         }).listen(0, "127.0.0.1").toCompletionStage().toCompletableFuture().join();
         address = new InetSocketAddress(InetAddress.getLoopbackAddress(), server.actualPort());
@@ -41,6 +47,14 @@ class RegistryBenchTest {
     @AfterEach
     void close() {
         vertx.close().toCompletionStage().toCompletableFuture().join();
+    }
+
+    /** A generator whose phases end after a number of requests, however slow the machine is. */
+    private LoadGenerator generator(long first) {
+        return new LoadGenerator(first, phase -> {
+            arrivals.drainPermits();
+            assertThat(arrivals.tryAcquire(REQUESTS_OF_A_PHASE, 1, TimeUnit.MINUTES)).isTrue();
+        });
     }
 
     private static Requests get(String path) {
@@ -55,10 +69,11 @@ class RegistryBenchTest {
     @Test
     void every_request_is_told_of_once_and_those_in_the_window_are_measured() throws Exception {
         BitSet told = new BitSet();
-        try (LoadGenerator generator = new LoadGenerator(0)) {
+        try (LoadGenerator generator = generator(0)) {
             Measurement measured = generator.run(load("/good", number -> told.set((int) number)));
             assertThat(told.cardinality()).isEqualTo(asked.get()).isEqualTo((int) generator.next());
-            assertThat(measured.answered()).isPositive().isLessThanOrEqualTo(asked.get());
+            assertThat(measured.answered()).as("without those of the warm-up").isPositive()
+                    .isLessThan(asked.get() - REQUESTS_OF_A_PHASE / 2);
             assertThat(measured.failed()).isZero();
         }
     }
@@ -66,7 +81,7 @@ class RegistryBenchTest {
     @Test
     void answers_other_than_success_are_failures_and_acknowledge_nothing() throws Exception {
         BitSet told = new BitSet();
-        try (LoadGenerator generator = new LoadGenerator(0)) {
+        try (LoadGenerator generator = generator(0)) {
             Measurement measured = generator.run(load("/bad", number -> told.set((int) number)));
             assertThat(told.isEmpty()).isTrue();
             assertThat(measured.answered()).isZero();
@@ -80,7 +95,7 @@ class RegistryBenchTest {
         List<String> order = new ArrayList<>();
         var plan = new RegistryBench.Plan(1, Duration.ofMillis(20), Duration.ofMillis(50));
         var cell = new Cell(BenchOperation.LOCAL_READ, 2);
-        try (LoadGenerator generator = new LoadGenerator(Keys.COUNT)) {
+        try (LoadGenerator generator = generator(Keys.COUNT)) {
             Map<String, Map<Cell, BenchFigures>> figures = new RegistryBench(List.of(cell), plan, line -> {
                 if (line.contains("/s")) {
                     order.add(line.substring(0, line.indexOf(',')));
