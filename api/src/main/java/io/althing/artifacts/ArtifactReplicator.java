@@ -67,7 +67,7 @@ public final class ArtifactReplicator implements AutoCloseable {
     /**
      * How artifacts are fetched.
      *
-     * @param sources nodes in other regions, asked in this order
+     * @param sources nodes in other regions, asked in this order, but last while they do not answer
      * @param shortest the first pause before a source is asked again
      * @param longest the longest such pause, and the pause between two checks of the files
      * @param timeout in which a source must get on with an artifact, and for each question to the registry

@@ -12,6 +12,7 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -47,7 +48,7 @@ final class ArtifactSources {
 
     /** Fetches the artifact from the first source that has the right bytes; false if none has, which was logged. */
     boolean fetch(ArtifactStore store, Artifact artifact) throws InterruptedException {
-        for (URI source : sources.addresses()) {
+        for (URI source : inTurn()) {
             URI address = source.resolve("/v1/artifacts/" + artifact.digest());
             try {
                 boolean came = fetch(store, artifact, address);
@@ -59,6 +60,7 @@ final class ArtifactSources {
             } catch (ExecutionException e) {
                 failed(artifact, source, e);
             } catch (TimeoutException e) {
+                away.add(source);
                 LOG.warn("less than {} bytes of artifact {} came from {} in {} s; trying the next region", LEAST,
                         artifact.digest(), source, timeout.toSeconds());
             } catch (IOException | ArtifactFailure e) {
@@ -67,6 +69,12 @@ final class ArtifactSources {
             }
         }
         return false;
+    }
+
+    /** Sources that are away come last: each file would wait for a silent one anew. */
+    private List<URI> inTurn() {
+        Set<URI> last = Set.copyOf(away);
+        return sources.addresses().stream().sorted(Comparator.comparing(last::contains)).toList();
     }
 
     /** A source that is away is named once, not once for each artifact and try. */
