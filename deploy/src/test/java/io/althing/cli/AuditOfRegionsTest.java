@@ -85,6 +85,22 @@ class AuditOfRegionsTest extends AuditRegionsSetUp {
     }
 
     @Test
+    void a_first_region_without_a_quorum_is_asked_once_however_many_pages_the_entries_fill() throws IOException {
+        var asked = new AtomicInteger();
+        region("ap-south", entries(3, "digits")).server().createContext("/v1/audit/entries", exchange -> {
+            try (exchange) {
+                asked.incrementAndGet();
+                exchange.sendResponseHeaders(503, -1);
+            }
+        });
+        answer(region("us-east", entries(3, "digits")), "/v1/audit/entries", 200,
+                "{\"items\":[{\"auditIndex\":1}],\"nextPageToken\":\"more\"}".getBytes(StandardCharsets.UTF_8));
+
+        assertThat(audit("entries", "--limit", "3")).as(said.toString()).isZero();
+        assertThat(asked).hasValue(1);
+    }
+
+    @Test
     void a_misspelt_action_or_event_is_not_taken_in_silence_for_one_that_never_happened() throws IOException {
         answer(region("us-east", entries(3, "digits")), "/v1/audit/entries", 200,
                 "{\"items\":[]}".getBytes(StandardCharsets.UTF_8));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.cli.ClusterOptions;
+import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
@@ -42,10 +43,11 @@ final class EntriesCommand implements Callable<Integer> {
             throw UserError.usage("--limit must be at least 1");
         }
         filter.warnOfUnknown(cluster.err());
+        ApiClient client = cluster.reader();
         ArrayNode found = JsonNodes.mapper().createArrayNode();
         Optional<String> next = Optional.empty();
         do {
-            JsonNode page = cluster.reader().need(ApiRequest.get(path(limit - found.size(), next))).json();
+            JsonNode page = client.need(ApiRequest.get(path(limit - found.size(), next))).json();
             page.path("items").forEach(found::add);
             next = Optional.ofNullable(page.get("nextPageToken")).map(JsonNode::asText);
         } while (next.isPresent() && found.size() < limit);
