@@ -300,6 +300,7 @@ final class StepUnits {
             delayed.save(out);
             visits.save(out);
             visits.crossings.save(out);
+            visits.saveValued(out);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -308,7 +309,7 @@ final class StepUnits {
 
     /**
      * Goes on from a snapshot; units met since the start are forgotten. One of a mirrored step says nothing once the candidate is live. Those of earlier
-     * builds end after the lost labels, the delayed units or the visits.
+     * builds end after the lost labels, the delayed units, the visits or the crossings.
      *
      * @throws IllegalArgumentException if the bytes are not one
      */
@@ -343,6 +344,9 @@ final class StepUnits {
                 }
                 if (in.available() > 0) {
                     visits.crossings.resume(in);
+                }
+                if (in.available() > 0) {
+                    visits.resumeValued(in);
                 }
             }
         } catch (IOException e) {

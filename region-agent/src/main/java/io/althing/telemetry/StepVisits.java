@@ -93,6 +93,20 @@ final class StepVisits {
         canaryInStep = canaryInStep.plus(read(in));
     }
 
+    /** How many users are evidence for business metrics, and how many are not. */
+    synchronized void saveValued(DataOutput out) throws IOException {
+        for (long users : new long[]{valuedEarlier, valued, valuedOfStable, unvalued}) {
+            out.writeLong(users);
+        }
+    }
+
+    synchronized void resumeValued(DataInput in) throws IOException {
+        valuedEarlier = in.readLong();
+        valued = in.readLong();
+        valuedOfStable = in.readLong();
+        unvalued = in.readLong();
+    }
+
     private static Visits.Count read(DataInput in) throws IOException {
         return new Visits.Count(in.readLong(), in.readLong(), in.readLong(), in.readLong());
     }

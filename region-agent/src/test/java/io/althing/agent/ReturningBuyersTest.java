@@ -125,6 +125,32 @@ class ReturningBuyersTest {
         assertThat(state.words()).doesNotContain("turned users away");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {", labelWindow: 1m", ""})
+    void a_restart_does_not_end_the_wait_for_users_that_an_outage_has_cost(String window) {
+        JudgedUsers users = afterAFirstStep(REVENUE.replace(", labelWindow: 1m", window));
+        afterAnOutageOfStable(users, regular);
+        users.restart(5_000);
+        users.goesOn();
+        regular.forEach(user -> users.value(users.ask(user), users.onCanary(user) ? 0 : 20));
+
+        AnalysisState waiting = users.check();
+        assertThat(waiting.finding()).as(waiting.words()).isEqualTo(AnalysisState.Finding.PARTIAL);
+        assertThat(waiting.words()).contains("the stable version turned users away");
+
+        named("new", 400).forEach(user -> users.value(users.ask(user), 20));
+        assertThat(users.check().finding()).isEqualTo(AnalysisState.Finding.PROMOTE);
+    }
+
+    @Test
+    void the_users_of_earlier_steps_still_outweigh_a_small_outage_after_a_restart() {
+        JudgedUsers users = afterAFirstStep(REVENUE);
+        users.restart(5_000);
+        users.goesOn();
+
+        assertThat(afterAnOutageOfStable(users, regular.subList(0, 60)).words()).doesNotContain("turned users away");
+    }
+
     @Test
     void a_step_does_not_wait_for_a_long_window_because_stable_turned_one_user_away() {
         var users = new JudgedUsers("{abTest: {}}", ERRORS + ", " + REVENUE.replace("1m", "12h"));
