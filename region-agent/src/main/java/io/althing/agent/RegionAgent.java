@@ -233,8 +233,10 @@ public final class RegionAgent implements AutoCloseable {
         parts.observations().watchOnly(recovering.keySet());
     }
 
+    /** Nobody else steers the router of an agent without a name, and it takes no reading without a quorum that could end a wait. */
     private ActualWeights actual(ModelName model) {
-        return doing.readings().counted(LocalState.actual(doing.placed(), model));
+        ActualWeights placed = LocalState.actual(doing.placed(), model);
+        return lease.named() ? doing.readings().counted(placed) : placed;
     }
 
     private LocalState localState() {

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.Command;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import io.althing.serving.ActualWeights;
 import io.althing.serving.RouteTarget;
 import java.nio.file.Path;
 import java.util.List;
@@ -114,6 +115,23 @@ class GoneCanaryTest {
         world.station(AP).router.hangs(Set.of(), () -> {});
         world.passes(6_000);
         assertThat(world.station(AP).status().troubles()).isEmpty();
+    }
+
+    @Test
+    void a_canary_is_still_judged_if_the_last_reading_before_a_partition_showed_older_settings() {
+        world.writePolicy(AP, "ap-south",
+                file -> file.replace("after: 5s", "after: 1h").replaceAll("\\{duration: \\w+}", "{}"));
+        World.Station station = world.serving().station(AP);
+        world.rollout(V2, AP);
+        world.until("the canary runs", () -> world.weight(AP) > 0);
+        ActualWeights placed = station.router.actual(DIGITS);
+        station.router.apply(new RouteTarget(DIGITS, placed.index(), Optional.empty(), Optional.empty()));
+        world.passes(6_000);
+        station.link.now(FakeLink.Trouble.DOWN);
+        station.router.apply(new RouteTarget(DIGITS, placed.index(), placed.stable(), placed.canary()));
+        station.accuracy.put(V2, 0.1);
+
+        world.until("the canary is rolled back", () -> world.weight(AP) == 0);
     }
 
     private RolloutId switchedBack() {
