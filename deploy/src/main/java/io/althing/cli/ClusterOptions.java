@@ -143,7 +143,11 @@ public final class ClusterOptions {
 
     /** Reads without a quorum, from the region that knows best, and says so if even its answer is old. */
     ApiResponse readLocally(String path) {
-        ApiResponse answer = reader().newest(ApiRequest.get(path + "?consistency=local"));
+        return readLocally(reader(), path);
+    }
+
+    ApiResponse readLocally(ApiClient client, String path) {
+        ApiResponse answer = client.newest(ApiRequest.get(path + "?consistency=local"));
         if (answer.stale()) {
             progress("this may be out of date: " + answer.region() + " answers, and has not heard from a leader for "
                     + answer.age().toSeconds() + " s");

@@ -25,7 +25,7 @@ final class FollowedEndpoints implements Supplier<ApiClient> {
     public ApiClient get() {
         List<ApiClient.Place> places = places();
         if (!places.isEmpty()) {
-            client = client.asking(places);
+            client = client.among(places);
         }
         return client;
     }

@@ -107,7 +107,7 @@ final class Members {
         List<Genesis.Member> all = get("/v1/regions").path("items").valueStream().flatMap(Members::nodes).toList();
         if (portsInARow() && !cluster.asksOneRegion()) {
             client = client
-                    .asking(Stream.concat(client.places().stream(), all.stream().map(this::place)).distinct().toList());
+                    .among(Stream.concat(client.places().stream(), all.stream().map(this::place)).distinct().toList());
         }
         return all;
     }

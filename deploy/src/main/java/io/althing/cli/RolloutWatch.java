@@ -61,7 +61,7 @@ final class RolloutWatch {
         ApiClient all = cluster.reader();
         while (true) {
             pauseIfStreamsBringNothing();
-            ApiClient client = all.first(answering);
+            ApiClient client = all.first(answering).connectedFirst();
             try (EventStream events = events(client)) {
                 ApiResponse now = read(client);
                 List<String> behind = behind(client, now.json());

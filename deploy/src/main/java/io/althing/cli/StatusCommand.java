@@ -47,7 +47,8 @@ final class StatusCommand implements Callable<Integer> {
             cluster.write(nodes);
         } else {
             print(nodes);
-            serving();
+            serving(nodes.valueStream().filter(node -> !node.path("status").has("error")).findFirst()
+                    .map(node -> client.first(Views.text(node, "region"))).orElse(client));
         }
         cluster.out().flush();
         return !answered ? ExitCode.UNREACHABLE : well ? ExitCode.OK : ExitCode.REFUSED;
@@ -124,9 +125,9 @@ final class StatusCommand implements Callable<Integer> {
         return status.hasNonNull("leader") ? "follower" : "no leader";
     }
 
-    private void serving() {
+    private void serving(ApiClient client) {
         try {
-            JsonNode regions = cluster.readLocally("/v1/regions").json();
+            JsonNode regions = cluster.readLocally(client, "/v1/regions").json();
             cluster.out().println();
             Views.regions(regions, cluster.out());
         } catch (ApiProblemException e) {

@@ -169,6 +169,12 @@ public final class ApiClient {
         return new ApiClient(http, otherPlaces, token);
     }
 
+    /** The same, asking these, but still first the one that answered last. */
+    public ApiClient among(List<Place> otherPlaces) {
+        Place last = order.getFirst();
+        return asking(otherPlaces.stream().sorted(Comparator.comparing(place -> !place.equals(last))).toList());
+    }
+
     /** The regions this client asks, in order. */
     public List<Place> places() {
         return places;

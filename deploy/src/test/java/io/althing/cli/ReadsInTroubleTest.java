@@ -2,6 +2,8 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.client.ApiClient;
+import io.althing.client.ApiRequest;
 import io.althing.client.ArtifactFile;
 import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
@@ -76,6 +78,16 @@ class ReadsInTroubleTest {
     }
 
     @Test
+    void status_does_not_wait_a_second_time_for_a_region_that_gave_no_answer() {
+        us.answer("GET /v1/cluster?consistency=local", FakeRegion.NO_ANSWER, "");
+        eu.answer("GET /v1/cluster?consistency=local", 200, "{\"leader\": \"eu-1\"}");
+
+        assertThat(run("status")).isEqualTo(ExitCode.REFUSED);
+        assertThat(us.asked).extracting(FakeRegion.Asked::line).doesNotContain(REGIONS);
+        assertThat(said.toString()).contains("good");
+    }
+
+    @Test
     void an_old_answer_is_shown_with_its_age_if_no_region_knows_better() {
         us.stalenessMillis = 60_000;
         eu.close();
@@ -121,6 +133,48 @@ class ReadsInTroubleTest {
 
         assertThat(eu.asked).extracting(FakeRegion.Asked::line).contains("POST " + path);
         assertThat(us.asked).isEmpty();
+    }
+
+    @Test
+    void a_watch_does_not_listen_at_a_first_region_that_is_cut_off() {
+        String id = "01JAAAAAAAAAAAAAAAAAAAA001";
+        String quorum = "GET /v1/models?consistency=linearizable&pageSize=1";
+        String events = "GET /v1/events?tags=false";
+        String read = "GET /v1/rollouts/" + id;
+        us.answer(quorum, 503, "{}").answer(read, 503, "{}").answer(events, 200, "");
+        eu.answer(quorum, 200, "{}").answerOnce(read, 200, "{\"rollout\": {\"state\": \"running\"}}")
+                .answer(read, 200, "{\"rollout\": {\"state\": \"aborted\"}}").answer(events, 200, """
+                        data: {"id": "7.0", "type": "rollout-moved", "data": {"rollout": "%s", "state": "aborted"}}
+
+                        """.formatted(id));
+
+        assertThat(run("rollout", "watch", id, "-o", "json")).isEqualTo(ExitCode.REFUSED);
+        assertThat(said.toString()).contains("rollout-moved");
+        assertThat(us.asked).extracting(FakeRegion.Asked::line).doesNotContain(events, read);
+    }
+
+    @Test
+    void a_command_that_stays_does_not_wait_for_a_cut_off_region_at_each_look() {
+        Path file = dir.resolve("endpoints.json");
+        var followed = new FollowedEndpoints(file, Optional.empty(),
+                ApiClient.of(Endpoints.read(file), Optional.empty()));
+        us.answer("GET /v1/models", 503, "{}");
+        eu.answer("GET /v1/models", 200, "{}");
+
+        followed.get().need(ApiRequest.get("/v1/models"));
+        followed.get().need(ApiRequest.get("/v1/models"));
+
+        assertThat(us.asked).hasSize(1);
+    }
+
+    @Test
+    void a_change_of_members_waits_for_a_cut_off_region_once() throws IOException {
+        Files.createDirectory(dir.resolve("machines"));
+        us.answer("GET /v1/regions", 503, "{}").answer("DELETE /v1/cluster/members/us-1", 503, "{}");
+        eu.answer("GET /v1/regions", 200, "{\"items\": []}").answer("DELETE /v1/cluster/members/us-1", 200, "{}");
+
+        assertThat(run("cluster", "remove", "us-1")).as(said.toString()).isZero();
+        assertThat(us.asked).extracting(FakeRegion.Asked::line).containsExactly("GET /v1/regions");
     }
 
     @Test
