@@ -40,7 +40,6 @@ final class Hindrances {
     private Room room = Room.UNKNOWN;
     /** The same of the canary's failures that do not count. Its answers do, so it looks better than it is. */
     private Room excused = Room.UNKNOWN;
-    private Visits.Count canaryInStep = Visits.Count.NONE;
     private Optional<String> missing = Optional.empty();
     private Optional<String> unequal = Optional.empty();
     private Optional<Duration> lastBucket = Optional.empty();
@@ -84,12 +83,12 @@ final class Hindrances {
         room = visits.map(room::plus).orElse(Room.UNKNOWN);
         excused = visits.map(Visits::canary).map(canary -> excused.plus(new Visits(Visits.Count.NONE,
                 new Visits.Count(canary.arrivals(), canary.excused())))).orElse(Room.UNKNOWN);
-        visits.ifPresent(known -> canaryInStep = canaryInStep.plus(known.canary()));
         unvalued = came.unvalued().filter(lost -> failures.isEmpty());
         noteLatencies(Arm.STABLE, windows.stable());
         noteLatencies(Arm.CANARY, windows.canary());
         missing = lacking.or(this::withoutLatencies).or(this::hiddenFailures).or(room::lacking)
-                .or(() -> visits.map(Visits::canaryInStep).flatMap(this::replaced)).or(() -> replaced(canaryInStep))
+                .or(() -> visits.map(Visits::canaryInStep).flatMap(this::replaced))
+                .or(() -> visits.map(Visits::canaryVisits).flatMap(this::replaced))
                 .or(() -> came.crossed().copies() ? lateCopies(came.crossed()) : crossed(came.crossed()));
         noteLabels(windows);
         failures.ifPresent(monitored -> monitored.check(windows.canary()));
@@ -127,7 +126,6 @@ final class Hindrances {
      * @param arrived the canary's users until then, without those who prove nothing new
      */
     void newStep(int step, Optional<Check> interrupted, long arrived, Observations.Counting counting) {
-        canaryInStep = Visits.Count.NONE;
         unvalued = Optional.empty();
         bypassed = true;
         failures = PolicyTraits.monitors(matter.policy(), step)

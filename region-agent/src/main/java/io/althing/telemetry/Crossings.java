@@ -18,6 +18,9 @@ import java.util.OptionalLong;
  */
 final class Crossings {
     private static final int MOST = 1 << 15;
+    /** So much of a hash is kept: enough to tell these users apart, and little to store. */
+    private static final int DROPPED_BITS = 24;
+    private static final int UNKNOWN = -1;
     private static final long LATEST_REPORT = Duration.ofMinutes(1).toNanos();
 
     private Side stable = new Side();
@@ -53,7 +56,7 @@ final class Crossings {
         if (changed.isPresent() && now - changed.getAsLong() < LATEST_REPORT) {
             return;
         }
-        long id = LongSet.hash(mirrored() ? request.requestId() : request.unit()) | 1;
+        long id = LongSet.hash(mirrored() ? request.requestId() : request.unit()) >>> DROPPED_BITS | 1;
         Side own = arm == Arm.CANARY ? canary : stable;
         Side other = arm == Arm.CANARY ? stable : canary;
         if (other.seen.contains(id)) {
@@ -96,6 +99,24 @@ final class Crossings {
         for (Side side : new Side[]{stable, canary}) {
             side.users += in.readLong();
             side.both += in.readLong();
+        }
+    }
+
+    /** Who the users are; else one who returns after a restart would count once more, and lower the share. */
+    synchronized void saveUsers(DataOutput out) throws IOException {
+        out.writeInt(share.map(CanaryShare::live).orElse(UNKNOWN));
+        for (Side side : new Side[]{stable, canary}) {
+            side.seen.save(out);
+            side.crossed.save(out);
+        }
+    }
+
+    /** They are forgotten if the weight is another by now, as in {@link #split}. */
+    synchronized void resumeUsers(DataInput in) throws IOException {
+        boolean same = in.readInt() == share.map(CanaryShare::live).orElse(UNKNOWN);
+        for (Side side : same ? new Side[]{stable, canary} : new Side[]{new Side(), new Side()}) {
+            side.seen.load(in);
+            side.crossed.load(in);
         }
     }
 }

@@ -301,6 +301,7 @@ final class StepUnits {
             visits.save(out);
             visits.crossings.save(out);
             visits.saveValued(out);
+            visits.saveReturning(out);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -309,7 +310,7 @@ final class StepUnits {
 
     /**
      * Goes on from a snapshot; units met since the start are forgotten. One of a mirrored step says nothing once the candidate is live. Those of earlier
-     * builds end after the lost labels, the delayed units, the visits or the crossings.
+     * builds end after the lost labels, the delayed units, the visits, the crossings or the valued users.
      *
      * @throws IllegalArgumentException if the bytes are not one
      */
@@ -347,6 +348,9 @@ final class StepUnits {
                 }
                 if (in.available() > 0) {
                     visits.resumeValued(in);
+                }
+                if (in.available() > 0) {
+                    visits.resumeReturning(in);
                 }
             }
         } catch (IOException e) {

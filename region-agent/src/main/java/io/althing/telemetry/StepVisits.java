@@ -20,6 +20,7 @@ final class StepVisits {
     private long run;
     private Visits beforeRestart = Visits.NONE;
     private Visits.Count canaryInStep = Visits.Count.NONE;
+    private Visits.Count canaryVisits = Visits.Count.NONE;
     private long valuedEarlier;
     private long valued;
     private long valuedOfStable;
@@ -38,7 +39,9 @@ final class StepVisits {
 
     /** Takes in those who came since the last check. The first check after a restart also has those who came shortly before it. */
     synchronized Visits check(Visits.Count stable, Visits.Count canary) {
+        canaryVisits = canaryVisits.plus(canary);
         var check = new Visits(stable.plus(beforeRestart.stable()), canary.plus(beforeRestart.canary()), canaryInStep,
+                canaryVisits,
                 Optional.of(new Visits.Unvalued(unvalued, Math.min(valued, valuedOfStable)))
                         .filter(most -> unvalued > valuedEarlier + valued),
                 crossings.count());
@@ -64,6 +67,7 @@ final class StepVisits {
     /** Replaced answers hold up their own step only. */
     synchronized void newStep() {
         canaryInStep = Visits.Count.NONE;
+        canaryVisits = Visits.Count.NONE;
         valuedEarlier += valued;
         valued = 0;
         valuedOfStable = 0;
@@ -81,16 +85,15 @@ final class StepVisits {
 
     synchronized void save(DataOutput out) throws IOException {
         for (Visits.Count count : List.of(recent.stable(), recent.canary(), canaryInStep)) {
-            out.writeLong(count.arrivals());
-            out.writeLong(count.unanswered());
-            out.writeLong(count.replaced());
-            out.writeLong(count.excused());
+            write(count, out);
         }
     }
 
     synchronized void resume(DataInput in) throws IOException {
         beforeRestart = new Visits(read(in), read(in));
         canaryInStep = canaryInStep.plus(read(in));
+        // stands if the snapshot ends before the visits of the whole step
+        canaryVisits = beforeRestart.canary();
     }
 
     /** How many users are evidence for business metrics, and how many are not. */
@@ -105,6 +108,24 @@ final class StepVisits {
         valued = in.readLong();
         valuedOfStable = in.readLong();
         unvalued = in.readLong();
+    }
+
+    /** What users met who came more than once in the step. */
+    synchronized void saveReturning(DataOutput out) throws IOException {
+        write(canaryVisits, out);
+        crossings.saveUsers(out);
+    }
+
+    synchronized void resumeReturning(DataInput in) throws IOException {
+        canaryVisits = read(in);
+        crossings.resumeUsers(in);
+    }
+
+    private static void write(Visits.Count count, DataOutput out) throws IOException {
+        out.writeLong(count.arrivals());
+        out.writeLong(count.unanswered());
+        out.writeLong(count.replaced());
+        out.writeLong(count.excused());
     }
 
     private static Visits.Count read(DataInput in) throws IOException {

@@ -6,15 +6,17 @@ import java.util.Optional;
  * Who came to each version between two checks, by the first request in that time: regular users count in every check. No evidence.
  *
  * @param canaryInStep the canary's users since the step began, each once, by the request that counts
+ * @param canaryVisits the same users, once in each of the step's checks
  * @param unvalued those of them who are no evidence for business metrics, if they outnumber the rollout's users who are
  * @param crossed in this step
  */
-public record Visits(Count stable, Count canary, Count canaryInStep, Optional<Unvalued> unvalued, Crossed crossed) {
+public record Visits(Count stable, Count canary, Count canaryInStep, Count canaryVisits,
+        Optional<Unvalued> unvalued, Crossed crossed) {
     static final Visits NONE = new Visits(Count.NONE, Count.NONE);
 
     /** Where nothing is known of the step. */
     public Visits(Count stable, Count canary) {
-        this(stable, canary, Count.NONE, Optional.empty(), new Crossed(0, 0, false));
+        this(stable, canary, Count.NONE, canary, Optional.empty(), new Crossed(0, 0, false));
     }
 
     /**

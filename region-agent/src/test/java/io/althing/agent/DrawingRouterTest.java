@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.agent.plan.AnalysisState;
 import io.althing.agent.plan.AnalysisState.Finding;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -64,6 +65,35 @@ class DrawingRouterTest {
         verdict(users, "value", true, 0.5);
         users.restartBehindOwnRouter();
         assertThat(users.check().finding()).isEqualTo(Finding.PARTIAL);
+    }
+
+    private static void eachComesOnce(JudgedUsers users) {
+        IntStream.range(0, 2_000).mapToObj(each -> "user-" + each)
+                .forEach(user -> users.observed(user, users.onCanary(user)));
+    }
+
+    @Test
+    void users_who_return_after_a_restart_do_not_lower_the_share_of_those_who_got_both_versions() {
+        JudgedUsers users = users("value");
+        eachComesOnce(users);
+        IntStream.range(0, 300).mapToObj(each -> "user-" + each)
+                .forEach(user -> users.observed(user, !users.onCanary(user)));
+        users.check();
+        users.restartBehindOwnRouter();
+        eachComesOnce(users);
+
+        assertThat(users.check().words()).contains("the router gave both versions");
+    }
+
+    @Test
+    void users_whom_a_new_weight_moves_during_a_restart_did_not_get_both_versions() {
+        JudgedUsers users = users("value");
+        eachComesOnce(users);
+        users.check();
+        users.restartBehindOwnRouter(5_000);
+        eachComesOnce(users);
+
+        assertThat(users.check().words()).doesNotContain("the router gave both versions");
     }
 
     @Test

@@ -119,6 +119,11 @@ final class JudgedUsers {
         ask(user, 10, true, !onCanary(user), Optional.empty());
     }
 
+    /** The canary is too slow for this request. */
+    void getsStablesAnswer(String user) {
+        ask(user, 10, true, false, Optional.of(STABLE));
+    }
+
     void fail(String user, double millis) {
         ask(user, millis, true, true, Optional.empty());
     }
@@ -163,7 +168,12 @@ final class JudgedUsers {
     }
 
     void restartBehindOwnRouter() {
+        restartBehindOwnRouter(share.weightBasisPoints());
+    }
+
+    void restartBehindOwnRouter(int weight) {
         byte[] counted = telemetry.counted(MODEL, ROLLOUT);
+        share = share.at(weight);
         telemetry = telemetry(analysis.matter());
         servedByOwnRouter();
         telemetry.resume(MODEL, ROLLOUT, counted);

@@ -7,7 +7,9 @@ import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.Visits;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,26 @@ class LateCanaryTest {
         assertThat(hindrance("{name: error_rate, kind: rate, bad: increase}",
                 new Visits(new Visits.Count(1_800, 1_200), new Visits.Count(200, 20, 0, 20))))
                 .hasValueSatisfying(why -> assertThat(why).contains("failed for 20 of its last 200"));
+    }
+
+    @Test
+    void a_slow_spell_that_regular_users_met_holds_its_step_up_after_a_restart_and_no_later_one() {
+        var users = new JudgedUsers("{abTest: {}}", BOUGHT);
+        List<String> regular = IntStream.range(0, 2_000).mapToObj(each -> "user-" + each).toList();
+        users.step(0, 5_000);
+        for (int check = 0; check < 12; check++) {
+            boolean slow = check >= 1 && check <= 5;
+            regular.forEach(slow ? users::getsStablesAnswer : users::ask);
+            users.check();
+        }
+        users.restart(5_000);
+        users.goesOn();
+        regular.forEach(users::ask);
+        assertThat(users.check().words()).contains("too slow");
+
+        users.step(1, 6_000);
+        regular.forEach(users::ask);
+        assertThat(users.check().words()).doesNotContain("too slow");
     }
 
     @Test
