@@ -130,6 +130,7 @@ final class RolloutAnalysis {
         var analysis = new RolloutAnalysis(matter, CanaryAnalysis.restore(matter.settings(), memory.analysis().bytes()),
                 memory.checks(), memory.earlierChecks(), memory.labels());
         if (!memory.checks().isEmpty()) {
+            Feed.size(analysis.analysis, matter.policy());
             analysis.judgeAsIn(memory.checks().getLast().step());
             analysis.note(analysis.analysis.again(memory.checks().getLast(), memory.at().orElse(Instant.EPOCH)));
         }

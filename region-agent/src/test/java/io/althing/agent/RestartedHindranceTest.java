@@ -60,6 +60,22 @@ class RestartedHindranceTest extends UsersStory {
     }
 
     @Test
+    void a_region_does_not_vote_to_keep_a_version_by_a_step_that_has_only_labels_of_the_step_before() {
+        policy(steps("{setWeight: 25}, {pause: {duration: 10s}}, {setWeight: 50}, {pause: {duration: 10s}}"), BRISK,
+                ERRORS + "," + ACCURACY);
+        RolloutId id = world.rollout(V2, AP);
+        world.until("the second step", () -> world.weight(AP) == 5_000);
+        users.perTick = 1;
+        world.passes(5_500);
+        world.station(AP).restart();
+        world.callVote(id);
+        world.passes(1_500);
+
+        assertThat(world.events(Event.VoteCast.class)).extracting(cast -> cast.vote().choice())
+                .containsExactly(Vote.Choice.ABSTAIN);
+    }
+
+    @Test
     void labels_whose_example_is_cut_within_a_character_hold_a_step_up_and_call_a_person() {
         policy(SHORT, BRISK.replace("20s", "8s"), ERRORS + "," + ACCURACY);
         users.labelsOfAnotherKind = true;

@@ -22,13 +22,18 @@ public final class Feed {
     private Feed() {}
 
     public static void all(CanaryAnalysis analysis, RegionPolicy policy, ArmWindows windows) {
-        analysis.sizeBy(Gating.metrics(policy).stream().filter(Feed::immediate).map(MetricRule::name).toList());
+        size(analysis, policy);
         analysis.arrivals(Arm.CANARY, windows.canary().arrivals());
         analysis.arrivals(Arm.STABLE, windows.stable().arrivals());
         for (MetricRule rule : policy.analysis().metrics()) {
             one(analysis, rule, Arm.CANARY, windows.canary());
             one(analysis, rule, Arm.STABLE, windows.stable());
         }
+    }
+
+    /** Tells which metrics give the size of a step. */
+    public static void size(CanaryAnalysis analysis, RegionPolicy policy) {
+        analysis.sizeBy(Gating.metrics(policy).stream().filter(Feed::immediate).map(MetricRule::name).toList());
     }
 
     /** Whether the metric counts a user in the step of the request; labels and values may be of the step before. */
