@@ -115,7 +115,7 @@ public final class RaftTestCluster implements AutoCloseable {
     }
 
     /** For tests that count on one leader: it is elected at once, and a stall of the machine of a few seconds does not unseat it. */
-    RaftTestCluster startSteady() {
+    public RaftTestCluster startSteady() {
         Duration seconds = Duration.ofSeconds(5);
         return settings(settings.with(new RaftSettings.Timing(seconds, Duration.ofMillis(500), seconds, seconds)))
                 .startAll().electAtOnce();

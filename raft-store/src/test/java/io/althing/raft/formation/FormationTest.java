@@ -75,7 +75,7 @@ class FormationTest {
 
     @Test
     void a_wiped_node_refuses_its_old_name_and_the_remedy_works() throws IOException {
-        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startAll()) {
+        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startSteady()) {
             cluster.put(cluster.awaitLeader(), "r1", "a", "1");
             String wiped = cluster.awaitFollower();
             cluster.stop(wiped);
