@@ -1,5 +1,6 @@
 package io.althing.agent;
 
+import io.althing.files.DurableFiles;
 import io.althing.files.GitWorkTree;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.Blob;
@@ -48,7 +49,7 @@ public interface AgentFiles {
     Optional<byte[]> analysis(RolloutId rollout) throws IOException;
 
     /**
-     * Replaces what is kept of a rollout's analysis: after a crash the former or the new one is there, never a mixture.
+     * Replaces what is kept of a rollout's analysis: after a crash or a loss of power the former or the new one is there, never a mixture.
      *
      * @param memory the same bytes whenever it is asked
      */
@@ -98,11 +99,7 @@ public interface AgentFiles {
 
             @Override
             public void keepAnalysis(RolloutId rollout, Supplier<byte[]> bytes) throws IOException {
-                Path file = file(rollout);
-                Path draft = file.resolveSibling(file.getFileName() + ".new");
-                Files.createDirectories(memory);
-                Files.write(draft, bytes.get());
-                Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+                DurableFiles.replace(file(rollout), bytes.get());
             }
 
             @Override

@@ -34,6 +34,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -190,6 +192,20 @@ class RolloutAnalysesTest {
             disk.remove().run();
         }
         assertThat(new Agent().step(0, 1_000).everybodyAsks(1_000).evidence().check()).isEqualTo(3);
+    }
+
+    @Test
+    void a_memory_is_on_the_disk_before_it_replaces_the_former_so_a_loss_of_power_leaves_one() throws IOException {
+        Path syncs = memories.resolveSibling("syncs.jfr");
+        try (var recording = new Recording()) {
+            recording.enable("jdk.FileForce");
+            recording.start();
+            new Agent().step(0, 1_000).everybodyAsks(1_000);
+            recording.dump(syncs);
+        }
+
+        assertThat(RecordingFile.readAllEvents(syncs)).extracting(sync -> sync.getString("path"))
+                .contains(memories.resolve("analysis-" + ROLLOUT + ".json.new").toString());
     }
 
     @Test
