@@ -26,6 +26,7 @@ final class Crossings {
     private Side stable = new Side();
     private Side canary = new Side();
     private Optional<CanaryShare> share = Optional.empty();
+    private long toldAt;
     private OptionalLong changed = OptionalLong.empty();
 
     /** The users whose first request went to one version. */
@@ -50,6 +51,7 @@ final class Crossings {
             }
         }
         share = Optional.of(next);
+        toldAt = now;
     }
 
     synchronized void came(Answered request, Arm arm, long now) {
@@ -111,9 +113,12 @@ final class Crossings {
         }
     }
 
-    /** They are forgotten if the weight is another by now, as in {@link #split}. */
+    /** If the weight is another by now, that is a change as in {@link #split}. */
     synchronized void resumeUsers(DataInput in) throws IOException {
         boolean same = in.readInt() == share.map(CanaryShare::live).orElse(UNKNOWN);
+        if (!same && share.isPresent()) {
+            changed = OptionalLong.of(toldAt);
+        }
         for (Side side : same ? new Side[]{stable, canary} : new Side[]{new Side(), new Side()}) {
             side.seen.load(in);
             side.crossed.load(in);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.AnalysisState;
 import io.althing.agent.plan.AnalysisState.Finding;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -91,6 +92,19 @@ class DrawingRouterTest {
         eachComesOnce(users);
         users.check();
         users.restartBehindOwnRouter(5_000);
+        eachComesOnce(users);
+
+        assertThat(users.check().words()).doesNotContain("the router gave both versions");
+    }
+
+    @Test
+    void reports_of_the_weight_before_that_come_after_a_restart_do_not_show_users_with_both_versions() {
+        JudgedUsers users = users("value");
+        users.check();
+        List<String> moved = IntStream.range(0, 2_000).mapToObj(each -> "user-" + each)
+                .filter(user -> !users.onCanary(user)).toList();
+        users.restartBehindOwnRouter(5_000);
+        moved.forEach(user -> users.observed(user, false));
         eachComesOnce(users);
 
         assertThat(users.check().words()).doesNotContain("the router gave both versions");
