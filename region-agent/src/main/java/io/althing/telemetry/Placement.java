@@ -111,6 +111,18 @@ final class Placement {
         }
     }
 
+    /** The weight told last. */
+    int weight() {
+        return weight;
+    }
+
+    /** Before a restart the weight was this; a bandit may never choose it again. */
+    void was(int stored) {
+        if (weight != NONE && stored != NONE && stored != weight) {
+            earlier.add(stored);
+        }
+    }
+
     /** Remembers the weights of a stored one; the split itself is told by the gateway. */
     void resume(Placement stored, boolean wasMirrored) {
         atStep = stored.atStep;

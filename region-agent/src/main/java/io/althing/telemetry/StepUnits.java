@@ -302,6 +302,7 @@ final class StepUnits {
             visits.crossings.save(out);
             visits.saveValued(out);
             visits.saveReturning(out);
+            out.writeInt(placement.weight());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -310,7 +311,7 @@ final class StepUnits {
 
     /**
      * Goes on from a snapshot; units met since the start are forgotten. One of a mirrored step says nothing once the candidate is live. Those of earlier
-     * builds end after the lost labels, the delayed units, the visits, the crossings or the valued users.
+     * builds end after the lost labels, the delayed units, the visits, the crossings, the valued users or the returning ones.
      *
      * @throws IllegalArgumentException if the bytes are not one
      */
@@ -351,6 +352,9 @@ final class StepUnits {
                 }
                 if (in.available() > 0) {
                     visits.resumeReturning(in);
+                }
+                if (in.available() > 0) {
+                    placement.was(in.readInt());
                 }
             }
         } catch (IOException e) {

@@ -90,6 +90,23 @@ class StepUnitsTest {
     }
 
     @Test
+    void users_whom_a_bandits_last_weight_gave_the_canary_are_no_evidence_again_after_a_restart() {
+        step(units, 5_000);
+        units.split(share(8_000));
+        evidence(8_000);
+        byte[] kept = units.snapshot(List.of());
+        units.split(share(5_000));
+        step(units, 9_000);
+        var again = new StepUnits();
+        again.split(share(5_000));
+        again.resume(kept);
+        step(again, 9_000);
+        for (int u = 0; u < 500; u++) {
+            assertThat(again.meet("user-" + u)).isEqualTo(units.meet("user-" + u));
+        }
+    }
+
+    @Test
     void a_lower_weight_takes_users_back_and_compares_them_with_those_who_stay() {
         step(units, 8_000);
         evidence(8_000);
