@@ -1,19 +1,20 @@
 package io.althing.agent;
 
-import io.althing.registry.VersionId;
-import io.althing.serving.ActualWeights;
-import io.althing.telemetry.Visits;
-import java.util.Locale;
 import io.althing.registry.Blob;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
+import io.althing.registry.VersionId;
+import io.althing.serving.ActualWeights;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.FeedbackJoin;
 import io.althing.telemetry.Sighting;
+import io.althing.telemetry.Snapshot;
 import io.althing.telemetry.Telemetry;
+import io.althing.telemetry.Visits;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -107,7 +108,7 @@ public interface Observations {
     void newStep(ModelName model, RolloutId rollout);
 
     /** Who was counted in a rollout, for {@link #resume} after a restart; empty where nobody is remembered. */
-    default Optional<Blob> counted(ModelName model, RolloutId rollout) {
+    default Optional<Snapshot> counted(ModelName model, RolloutId rollout) {
         return Optional.empty();
     }
 
@@ -212,8 +213,8 @@ public interface Observations {
             }
 
             @Override
-            public Optional<Blob> counted(ModelName model, RolloutId rollout) {
-                return Optional.of(Blob.of(telemetry.counted(model, rollout)));
+            public Optional<Snapshot> counted(ModelName model, RolloutId rollout) {
+                return Optional.of(telemetry.counted(model, rollout));
             }
 
             @Override

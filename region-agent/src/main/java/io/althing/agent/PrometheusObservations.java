@@ -11,6 +11,7 @@ import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.PrometheusSource;
 import io.althing.telemetry.Sighting;
+import io.althing.telemetry.Snapshot;
 import io.althing.telemetry.Telemetry;
 import io.althing.telemetry.Visits;
 import java.io.IOException;
@@ -116,7 +117,7 @@ public final class PrometheusObservations implements Observations {
     }
 
     @Override
-    public Optional<Blob> counted(ModelName model, RolloutId rollout) {
+    public Optional<Snapshot> counted(ModelName model, RolloutId rollout) {
         return parts.own().counted(model, rollout);
     }
 

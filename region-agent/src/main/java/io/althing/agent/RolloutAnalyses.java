@@ -1,8 +1,5 @@
 package io.althing.agent;
 
-import io.althing.registry.rules.RegionView;
-import io.althing.telemetry.Visits;
-import io.althing.registry.MetricRule;
 import io.althing.agent.plan.AgentAction;
 import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.AnalysisState;
@@ -10,14 +7,19 @@ import io.althing.canary.CheckCounts;
 import io.althing.canary.MetricCounts;
 import io.althing.codec.RecordJson;
 import io.althing.foresight.RequestWatch;
+import io.althing.registry.Blob;
 import io.althing.registry.Finding;
+import io.althing.registry.MetricRule;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
+import io.althing.registry.rules.RegionView;
 import io.althing.serving.ActualWeights;
 import io.althing.telemetry.ArmWindows;
+import io.althing.telemetry.Snapshot;
 import io.althing.telemetry.Telemetry;
+import io.althing.telemetry.Visits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
@@ -50,7 +52,7 @@ final class RolloutAnalyses {
     private final Map<RolloutId, Outlook> outlooks = new HashMap<>();
     private final Map<RolloutId, Telemetry.Shares> counted = new HashMap<>();
     /** What was stored at the last check, where the policy reacts to drift. */
-    private final Map<RolloutId, RolloutAnalysis.Memory> stored = new HashMap<>();
+    private final Map<RolloutId, Checked> stored = new HashMap<>();
     /** The rollouts under a vote whose memories were looked for. */
     private Set<RolloutId> recalled = Set.of();
     private SharedAlpha alpha = new SharedAlpha(1);
@@ -62,6 +64,15 @@ final class RolloutAnalyses {
      */
     record Learned(Foresight foresight, VersionHost host, Executor beside) {}
 
+    /** A memory whose users are packed only when it is written: a rollback must not wait for that. */
+    private record Checked(RolloutAnalysis.Memory rest, Optional<Snapshot> counted) {
+        RolloutAnalysis.Memory with(Optional<Blob> requests) {
+            return new RolloutAnalysis.Memory(rest.schema(), rest.rollout(), rest.analysis(), rest.checks(),
+                    rest.earlierChecks(), requests, rest.labels(), counted.map(Snapshot::bytes).map(Blob::of),
+                    rest.running(), rest.at());
+        }
+    }
+
     RolloutAnalyses(Region region, Observations observations, RecordJson json, AgentFiles files,
             Learned learned) {
         this.region = region;
@@ -70,7 +81,7 @@ final class RolloutAnalyses {
         this.files = files;
         this.foresight = learned.foresight();
         this.beside = learned.beside();
-        this.memories = new AnalysisMemories(files, beside);
+        this.memories = new AnalysisMemories(files, new Computing(beside));
         this.host = learned.host();
     }
 
@@ -277,26 +288,26 @@ final class RolloutAnalyses {
     }
 
     private void remember(RolloutAnalysis analysis) {
-        RolloutAnalysis.Memory memory = analysis.memory(outlook(analysis).remembered(json),
+        var checked = new Checked(analysis.memory(),
                 observations.counted(analysis.matter().model(), analysis.matter().rollout()));
-        keep(memory);
+        keep(analysis, checked);
         if (analysis.matter().policy().signals().stream().anyMatch(rule -> rule.signal() == Finding.DRIFT)) {
-            stored.put(memory.rollout(), memory);
+            stored.put(analysis.matter().rollout(), checked);
         }
     }
 
     /** A check is stored before its requests are compared. Its users count only once, so a restart must not lose what they showed. */
     private void rememberRequests(RolloutAnalysis analysis) {
-        RolloutAnalysis.Memory last = stored.get(analysis.matter().rollout());
+        Checked last = stored.get(analysis.matter().rollout());
         if (last != null && outlook(analysis).hasNews()) {
-            keep(new RolloutAnalysis.Memory(last.schema(), last.rollout(), last.analysis(), last.checks(),
-                    last.earlierChecks(), outlook(analysis).remembered(json), last.labels(), last.counted(),
-                    last.running(), last.at()));
+            keep(analysis, last);
         }
     }
 
-    private void keep(RolloutAnalysis.Memory memory) {
-        memories.keep(memory.rollout(), () -> json.write(RolloutAnalysis.Memory.class, memory));
+    private void keep(RolloutAnalysis analysis, Checked checked) {
+        Optional<Blob> requests = outlook(analysis).remembered(json);
+        memories.keep(analysis.matter().rollout(),
+                () -> json.write(RolloutAnalysis.Memory.class, checked.with(requests)));
     }
 
     void stop(AgentAction.StopAnalysis action) {

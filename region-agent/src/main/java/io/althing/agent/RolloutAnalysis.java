@@ -141,9 +141,9 @@ final class RolloutAnalysis {
         return analysis;
     }
 
-    Memory memory(Optional<Blob> requests, Optional<Blob> counted) {
+    Memory memory() {
         return new Memory(3, matter.rollout(), Blob.of(analysis.snapshot()), history.checks(), history.earlier(),
-                requests, hindrances.labels(), counted,
+                Optional.empty(), hindrances.labels(), Optional.empty(),
                 step < 0
                         ? interrupted
                         : Optional.of(new RunningStep(step, weight, Optional.of(time.keptOfStep().toMillis()),

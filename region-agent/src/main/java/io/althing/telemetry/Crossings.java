@@ -105,11 +105,11 @@ final class Crossings {
     }
 
     /** Who the users are; else one who returns after a restart would count once more, and lower the share. */
-    synchronized void saveUsers(DataOutput out) throws IOException {
-        out.writeInt(share.map(CanaryShare::live).orElse(UNKNOWN));
+    synchronized void saveUsers(Snapshot to) throws IOException {
+        to.out.writeInt(share.map(CanaryShare::live).orElse(UNKNOWN));
         for (Side side : new Side[]{stable, canary}) {
-            side.seen.save(out);
-            side.crossed.save(out);
+            to.add(side.seen);
+            to.add(side.crossed);
         }
     }
 

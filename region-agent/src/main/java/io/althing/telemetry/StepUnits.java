@@ -4,9 +4,8 @@ import io.althing.canary.Arm;
 import io.althing.canary.LongSet;
 import io.althing.serving.CanaryShare;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
+import java.io.DataOutput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -283,30 +282,28 @@ final class StepUnits {
     }
 
     /** @param awaited units of this step whose labels are awaited, and would be lost with the process */
-    synchronized byte[] snapshot(Collection<String> awaited) {
-        var bytes = new ByteArrayOutputStream();
-        try (var out = new DataOutputStream(bytes)) {
+    synchronized Snapshot snapshot(Collection<String> awaited) {
+        var snapshot = new Snapshot();
+        DataOutput out = snapshot.out;
+        try {
             out.writeByte(FORMAT);
             out.writeByte(sample.halvings());
             placement.save(out);
             var lost = new LongSet();
             unlabelled.forEach(lost::add);
             awaited.forEach(unit -> lost.add(id(unit)));
-            for (LongSet set : new LongSet[]{earlier, step, lost}) {
-                set.save(out);
-            }
+            Stream.of(earlier, step, lost).forEach(snapshot::add);
             out.writeBoolean(placement.mirrored());
-            turnedAway.save(out);
-            delayed.save(out);
+            Stream.of(turnedAway, delayed).forEach(snapshot::add);
             visits.save(out);
             visits.crossings.save(out);
             visits.saveValued(out);
-            visits.saveReturning(out);
+            visits.saveReturning(snapshot);
             out.writeInt(placement.weight());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return bytes.toByteArray();
+        return snapshot;
     }
 
     /**

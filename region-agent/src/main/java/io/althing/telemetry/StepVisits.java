@@ -111,9 +111,9 @@ final class StepVisits {
     }
 
     /** What users met who came more than once in the step. */
-    synchronized void saveReturning(DataOutput out) throws IOException {
-        write(canaryVisits, out);
-        crossings.saveUsers(out);
+    synchronized void saveReturning(Snapshot to) throws IOException {
+        write(canaryVisits, to.out);
+        crossings.saveUsers(to);
     }
 
     synchronized void resumeReturning(DataInput in) throws IOException {

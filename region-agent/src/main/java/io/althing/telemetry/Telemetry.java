@@ -202,7 +202,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
     }
 
     /** Who was counted in a rollout, for {@link #resume} after a restart. */
-    public byte[] counted(ModelName model, RolloutId rollout) {
+    public Snapshot counted(ModelName model, RolloutId rollout) {
         return units(model, rollout).snapshot(join(model).awaited(rollout));
     }
 

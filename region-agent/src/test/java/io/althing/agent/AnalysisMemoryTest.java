@@ -27,7 +27,7 @@ class AnalysisMemoryTest extends AnalysisSetUp {
         first.enter(0, 2_500, at(0));
         whole.check(HARM, at(500));
         first.check(HARM, at(500));
-        byte[] today = json.write(RolloutAnalysis.Memory.class, first.memory(Optional.empty(), Optional.empty()));
+        byte[] today = json.write(RolloutAnalysis.Memory.class, first.memory());
         byte[] written = new String(today, StandardCharsets.UTF_8)
                 .replaceAll(ofEarlierBuild ? "\"watchedMillis\":\\d+," : "^", "").getBytes(StandardCharsets.UTF_8);
         assertThat(written.length < today.length).isEqualTo(ofEarlierBuild);
@@ -48,7 +48,7 @@ class AnalysisMemoryTest extends AnalysisSetUp {
         for (int check = 1; check <= 3_000; check++) {
             whole.check(WELL, at(500L * check));
         }
-        byte[] written = json.write(RolloutAnalysis.Memory.class, whole.memory(Optional.empty(), Optional.empty()));
+        byte[] written = json.write(RolloutAnalysis.Memory.class, whole.memory());
         RolloutAnalysis second = RolloutAnalysis.resume(MATTER,
                 json.read(RolloutAnalysis.Memory.class, written, RecordJson.Reading.EXACT));
 
@@ -79,7 +79,7 @@ class AnalysisMemoryTest extends AnalysisSetUp {
         var first = new RolloutAnalysis(MATTER, 0);
         first.enter(0, 1_000, at(0));
         first.check(WELL, at(500));
-        RolloutAnalysis second = RolloutAnalysis.resume(MATTER, first.memory(Optional.empty(), Optional.empty()));
+        RolloutAnalysis second = RolloutAnalysis.resume(MATTER, first.memory());
         assertThat(second.interruptedIn(0, 1_000)).isTrue();
         assertThat(second.interruptedIn(0, 2_500)).isFalse();
         second.enter(0, 1_000, at(700));
@@ -92,7 +92,7 @@ class AnalysisMemoryTest extends AnalysisSetUp {
     @Test
     void a_memory_of_another_rollout_is_refused() {
         var other = new RolloutAnalysis.Memory(1, new RolloutId("01JBBBBBBBBBBBBBBBBBBBBBBB"),
-                new RolloutAnalysis(MATTER, 0).memory(Optional.empty(), Optional.empty()).analysis(), List.of(), 0,
+                new RolloutAnalysis(MATTER, 0).memory().analysis(), List.of(), 0,
                 Optional.empty(),
                 LabelTrust.NONE, Optional.empty(), Optional.empty(), Optional.empty());
         assertThatThrownBy(() -> RolloutAnalysis.resume(MATTER, other)).isInstanceOf(IllegalArgumentException.class);

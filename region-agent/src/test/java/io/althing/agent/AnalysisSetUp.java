@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 
@@ -40,6 +39,6 @@ abstract class AnalysisSetUp {
     static final ArmWindows HARM = new ArmWindows(arm(150, 143), arm(50, 30));
 
     List<CheckCounts> checks(RolloutAnalysis analysis) {
-        return analysis.memory(Optional.empty(), Optional.empty()).checks();
+        return analysis.memory().checks();
     }
 }

@@ -52,7 +52,7 @@ final class JudgedUsers {
 
     /** The telemetry starts again under a live split, with what it had stored. */
     void restart(int weight) {
-        byte[] counted = telemetry.counted(MODEL, ROLLOUT);
+        byte[] counted = telemetry.counted(MODEL, ROLLOUT).bytes();
         telemetry = telemetry(analysis.matter());
         route(new CanaryShare(ROLLOUT, CANARY, weight, share.salt()));
         telemetry.resume(MODEL, ROLLOUT, counted);
@@ -61,7 +61,7 @@ final class JudgedUsers {
     /** The analysis starts again in its step, too. */
     void goesOn() {
         AnalysisState before = analysis.state();
-        analysis = RolloutAnalysis.resume(analysis.matter(), analysis.memory(Optional.empty(), Optional.empty()));
+        analysis = RolloutAnalysis.resume(analysis.matter(), analysis.memory());
         analysis.enter(before.step(), before.weightBasisPoints(), time());
     }
 
@@ -172,7 +172,7 @@ final class JudgedUsers {
     }
 
     void restartBehindOwnRouter(int weight) {
-        byte[] counted = telemetry.counted(MODEL, ROLLOUT);
+        byte[] counted = telemetry.counted(MODEL, ROLLOUT).bytes();
         share = share.at(weight);
         telemetry = telemetry(analysis.matter());
         servedByOwnRouter();

@@ -10,7 +10,6 @@ import io.althing.telemetry.LabelCounts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -81,7 +80,7 @@ class OneSidedChecksTest {
         RolloutAnalysis before = proven();
         after(3, before, requests(300, 0), ArmWindow.EMPTY);
         RolloutAnalysis analysis = RolloutAnalysis.resume(before.matter(),
-                before.memory(Optional.empty(), Optional.empty()));
+                before.memory());
         analysis.counts(Observations.Counting.REQUESTS);
         analysis.enter(0, 5_000, time());
         assertThat(after(1, analysis, requests(300, 0), ArmWindow.EMPTY)).isEqualTo(Finding.PARTIAL);

@@ -11,7 +11,6 @@ import io.althing.telemetry.LabelCounts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -39,7 +38,7 @@ class ResumedStepTest {
 
     private RolloutAnalysis rebooted(RolloutAnalysis before) {
         var json = new RecordJson();
-        byte[] stored = json.write(RolloutAnalysis.Memory.class, before.memory(Optional.empty(), Optional.empty()));
+        byte[] stored = json.write(RolloutAnalysis.Memory.class, before.memory());
         uptime = Duration.ofSeconds(40);
         return entered(RolloutAnalysis.resume(before.matter(),
                 json.read(RolloutAnalysis.Memory.class, stored, RecordJson.Reading.EXACT)));

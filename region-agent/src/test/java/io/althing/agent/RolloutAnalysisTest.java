@@ -242,7 +242,7 @@ class RolloutAnalysisTest extends AnalysisSetUp {
         for (long t = 500; t <= 60_000; t += 500) {
             analysis.check(new ArmWindows(odd, odd), at(t));
         }
-        RolloutAnalysis resumed = RolloutAnalysis.resume(MATTER, analysis.memory(Optional.empty(), Optional.empty()));
+        RolloutAnalysis resumed = RolloutAnalysis.resume(MATTER, analysis.memory());
         resumed.enter(0, 5_000, at(60_000));
         resumed.check(WELL, at(60_500));
 
@@ -269,7 +269,7 @@ class RolloutAnalysisTest extends AnalysisSetUp {
         for (long check = 1; check <= 20; check++) {
             analysis.check(new ArmWindows(profits(0), profits(-30)), at(30_000 * check));
         }
-        RolloutAnalysis resumed = RolloutAnalysis.resume(matter, analysis.memory(Optional.empty(), Optional.empty()));
+        RolloutAnalysis resumed = RolloutAnalysis.resume(matter, analysis.memory());
         resumed.enter(0, 5_000, at(630_000));
         resumed.check(new ArmWindows(profits(0), profits(0)), at(660_000));
 

@@ -234,7 +234,7 @@ class FeedbackOverHttpTest {
             reportAt(25, http, url, aged("b", "stable", 0));
             errorsAt(30, rollout);
             if (restart) {
-                byte[] counted = telemetry.counted(DIGITS, rollout);
+                byte[] counted = telemetry.counted(DIGITS, rollout).bytes();
                 telemetry.forget(DIGITS, rollout);
                 telemetry.resume(DIGITS, rollout, counted);
             }

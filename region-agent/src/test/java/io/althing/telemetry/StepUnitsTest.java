@@ -78,7 +78,7 @@ class StepUnitsTest {
     void after_a_restart_before_a_steps_first_check_users_of_the_step_before_are_no_more_evidence_than_without() {
         step(units, 2_500);
         evidence(2_500);
-        byte[] kept = units.snapshot(List.of());
+        byte[] kept = units.snapshot(List.of()).bytes();
         step(units, 5_000);
         var again = new StepUnits();
         again.split(share(5_000));
@@ -94,7 +94,7 @@ class StepUnitsTest {
         step(units, 5_000);
         units.split(share(8_000));
         evidence(8_000);
-        byte[] kept = units.snapshot(List.of());
+        byte[] kept = units.snapshot(List.of()).bytes();
         units.split(share(5_000));
         step(units, 9_000);
         var again = new StepUnits();
@@ -104,6 +104,21 @@ class StepUnitsTest {
         for (int u = 0; u < 500; u++) {
             assertThat(again.meet("user-" + u)).isEqualTo(units.meet("user-" + u));
         }
+    }
+
+    @Test
+    void users_who_come_while_a_snapshot_waits_to_be_packed_are_not_in_it() {
+        step(units, 500);
+        units.meet("before");
+        Snapshot taken = units.snapshot(List.of());
+        units.meet("after");
+        step(units, 2_500);
+
+        var again = new StepUnits();
+        again.resume(taken.bytes());
+
+        assertThat(again.meet("before")).isEqualTo(Meeting.FURTHER);
+        assertThat(again.meet("after")).isEqualTo(Meeting.NEW);
     }
 
     @Test
@@ -123,7 +138,7 @@ class StepUnitsTest {
         step(units, 2_500);
         units.meet("user-1");
         boolean proves = units.meet("user-2") == Meeting.NEW;
-        byte[] kept = units.snapshot(List.of("user-2"));
+        byte[] kept = units.snapshot(List.of("user-2")).bytes();
 
         var again = new StepUnits();
         again.split(share(2_500));
@@ -154,6 +169,6 @@ class StepUnitsTest {
         }
         assertThat(units.share()).isEqualTo(0.25);
         assertThat(lastMillion).isBetween(240_000L, 500_000L);
-        assertThat(units.snapshot(List.of()).length).isLessThan(4 << 20);
+        assertThat(units.snapshot(List.of()).bytes().length).isLessThan(4 << 20);
     }
 }

@@ -1,0 +1,60 @@
+package io.althing.telemetry;
+
+import io.althing.canary.LongSet;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutput;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.LongBuffer;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Queue;
+
+/**
+ * Who was counted at one moment. Taking it only copies the sets of units, since requests wait meanwhile; sorting a million takes many times as long, and is
+ * left to whoever first asks for the {@link #bytes}.
+ */
+public final class Snapshot {
+    private final ByteArrayOutputStream rest = new ByteArrayOutputStream();
+    private final Queue<Part> parts = new ArrayDeque<>();
+    private byte[] bytes = new byte[0];
+    /** For all that is no set. */
+    final DataOutput out = new DataOutputStream(rest);
+
+    private record Part(byte[] before, long[] members) {}
+
+    Snapshot() {}
+
+    /** Appends the set as {@link LongSet#save} would. */
+    void add(LongSet set) {
+        var members = LongBuffer.allocate(set.size());
+        set.forEach(members::put);
+        parts.add(new Part(rest.toByteArray(), members.array()));
+        rest.reset();
+    }
+
+    /** What {@link Telemetry#resume} takes; the same whenever it is asked. Any thread. */
+    public synchronized byte[] bytes() {
+        if (bytes.length == 0) {
+            bytes = pack();
+        }
+        return bytes.clone();
+    }
+
+    private byte[] pack() {
+        var all = new ByteArrayOutputStream();
+        try (var packed = new DataOutputStream(all)) {
+            for (Part part = parts.poll(); part != null; part = parts.poll()) {
+                var set = new LongSet();
+                Arrays.stream(part.members()).forEach(set::add);
+                packed.write(part.before());
+                set.save(packed);
+            }
+            rest.writeTo(packed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return all.toByteArray();
+    }
+}
