@@ -3,6 +3,7 @@ package io.althing.canary;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.nio.LongBuffer;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
@@ -85,9 +86,15 @@ public final class LongSet {
 
     /** Writes the members, none of them negative, by the gaps between them: a million hashes of 40 bits take 3 MB. */
     public void save(DataOutput out) throws IOException {
-        Packed.write(size, out);
+        save(members(), out);
+    }
+
+    /** The same for a copy of the {@link #members}, which is sorted in place. */
+    public static void save(long[] members, DataOutput out) throws IOException {
+        Arrays.sort(members);
+        Packed.write(members.length, out);
         long before = 0;
-        for (long value : sorted()) {
+        for (long value : members) {
             Packed.write(value - before, out);
             before = value;
         }
@@ -108,11 +115,11 @@ public final class LongSet {
         size = 0;
     }
 
-    /** The members in ascending order. */
-    long[] sorted() {
-        long[] members = Arrays.stream(slots).filter(v -> v != 0).toArray();
-        Arrays.sort(members);
-        return members;
+    /** A copy of the members, in no order. */
+    public long[] members() {
+        var members = LongBuffer.allocate(size);
+        forEach(members::put);
+        return members.array();
     }
 
     private void grow() {

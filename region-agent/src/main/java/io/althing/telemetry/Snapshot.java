@@ -6,9 +6,7 @@ import java.io.DataOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.LongBuffer;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Queue;
 
 /**
@@ -28,9 +26,7 @@ public final class Snapshot {
 
     /** Appends the set as {@link LongSet#save} would. */
     void add(LongSet set) {
-        var members = LongBuffer.allocate(set.size());
-        set.forEach(members::put);
-        parts.add(new Part(rest.toByteArray(), members.array()));
+        parts.add(new Part(rest.toByteArray(), set.members()));
         rest.reset();
     }
 
@@ -46,10 +42,8 @@ public final class Snapshot {
         var all = new ByteArrayOutputStream();
         try (var packed = new DataOutputStream(all)) {
             for (Part part = parts.poll(); part != null; part = parts.poll()) {
-                var set = new LongSet();
-                Arrays.stream(part.members()).forEach(set::add);
                 packed.write(part.before());
-                set.save(packed);
+                LongSet.save(part.members(), packed);
             }
             rest.writeTo(packed);
         } catch (IOException e) {
