@@ -27,7 +27,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLException;
 
 /**
  * Asks the cluster over HTTP: a given region, or the first that can answer. A call that may be repeated goes on to the next region
@@ -171,8 +170,11 @@ public final class ApiClient {
 
     /** The same, asking these, but still first the one that answered last. */
     public ApiClient among(List<Place> otherPlaces) {
-        Place last = order.getFirst();
-        return asking(otherPlaces.stream().sorted(Comparator.comparing(place -> !place.equals(last))).toList());
+        return asking(inFront(order.getFirst(), otherPlaces));
+    }
+
+    private static List<Place> inFront(Place first, List<Place> all) {
+        return all.stream().sorted(Comparator.comparing(place -> !place.equals(first))).toList();
     }
 
     /** The regions this client asks, in order. */
@@ -208,7 +210,7 @@ public final class ApiClient {
                 boolean busy = answer.status() == TOO_MANY && !call.changes();
                 if (!call.repeatable()
                         || !(busy || othersMayDoBetter(answer) || (unknown && UNHEARD.contains(answer.status())))) {
-                    order = places.stream().sorted(Comparator.comparing(other -> !other.equals(place))).toList();
+                    order = inFront(place, places);
                     return answer;
                 }
                 refused = Optional.of(refused.filter(earlier -> earlier.outweighs(answer)).orElse(answer));
@@ -219,7 +221,7 @@ public final class ApiClient {
                     continue;
                 }
                 tried.append(why(place, e));
-                if (call.changes() && !neverSent(e)) {
+                if (call.changes() && !Unreached.neverSent(e)) {
                     unanswered = Optional.of(e);
                     if (!call.repeatable()) {
                         break;
@@ -233,11 +235,6 @@ public final class ApiClient {
         }
         return refused.orElseThrow(() -> new UserError(ExitCode.UNREACHABLE,
                 "no region can be reached; is the cluster running?" + tried));
-    }
-
-    private static boolean neverSent(IOException failure) {
-        return failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException
-                || failure instanceof SSLException || failure instanceof NoApiException;
     }
 
     private static String why(Place place, IOException failure) {
@@ -355,6 +352,7 @@ public final class ApiClient {
                 boolean page = type.startsWith("text/html");
                 boolean given = answer.statusCode() == HTTP_OK && !page;
                 if (given && whole.test(into)) {
+                    order = inFront(place, places);
                     return;
                 }
                 RateLimit.pause(answer.statusCode(), answer.headers()).ifPresent(pauses::add);
@@ -363,7 +361,7 @@ public final class ApiClient {
                         .append(given ? ": it arrived damaged" : " answers " + answer.statusCode())
                         .append(page ? " with a web page" : "");
             } catch (IOException e) {
-                refused |= !neverSent(e) && !(e instanceof HttpTimeoutException);
+                refused |= !Unreached.neverSent(e) && !(e instanceof HttpTimeoutException);
                 tried.append("\n  ").append(place.region()).append(": ").append(e);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

@@ -1,10 +1,14 @@
 package io.althing.client;
 
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.http.HttpConnectTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertPathBuilderException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 
 /** Causes of a failed connection that Java's client hides behind others. */
 public final class Unreached {
@@ -21,6 +25,11 @@ public final class Unreached {
                 .map(cause -> "its certificate is by an authority that is not trusted here. For a node, use the"
                         + " cluster's current endpoints.json and ca/authorities.pem (--target); for another server,"
                         + " add its authority to Java's trust store (deploy/INSTALL.md, \"People\")");
+    }
+
+    static boolean neverSent(IOException failure) {
+        return failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException
+                || failure instanceof SSLException || failure instanceof NoApiException;
     }
 
     private static Stream<Throwable> causes(Throwable failure) {

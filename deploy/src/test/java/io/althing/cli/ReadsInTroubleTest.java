@@ -302,6 +302,19 @@ class ReadsInTroubleTest {
     }
 
     @Test
+    void a_region_that_is_lost_during_a_fetch_is_not_waited_for_at_each_file() throws IOException {
+        String digest = ArtifactFile.of(Files.writeString(dir.resolve("original"), "weights")).digest();
+        String file = "GET /v1/artifacts/" + digest;
+        us.answer("GET /v1/models/digits/versions/v1", 200, """
+                {"artifacts": [{"name": "a", "digest": "%s"}, {"name": "b", "digest": "%s"}]}"""
+                .formatted(digest, digest)).answer(file, 504, "<html>");
+        eu.answer(file, 200, "weights");
+
+        assertThat(run("artifact", "get", "digits", "v1", dir.toString())).isZero();
+        assertThat(us.asked).filteredOn(asked -> asked.line().equals(file)).hasSize(1);
+    }
+
+    @Test
     void a_fetch_that_fails_leaves_the_files_of_the_version_before_together() throws IOException {
         String digest = ArtifactFile.of(Files.writeString(dir.resolve("original"), "new graph")).digest();
         Path files = Files.createDirectory(dir.resolve("files"));
