@@ -27,6 +27,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -177,10 +178,30 @@ final class VersionCommands {
                 known.orThrow();
             }
         }
-        files.values().forEach(part -> part.store(client, cluster::progress));
+        Map<ArtifactFile, String> holders = new LinkedHashMap<>();
+        files.values().forEach(part -> holders.put(part, part.store(client, cluster::progress)));
         ApiRequest call = ApiRequest.post("/v1/models/" + model + "/versions", body)
                 .withKey(UUID.randomUUID().toString());
-        return cluster.print(client.need(call), Views::version);
+        ApiResponse registered = client.need(call);
+        gather(holders, registered.region(), client, cluster::progress);
+        return cluster.print(registered, Views::version);
+    }
+
+    /** Sends the files to the region that took the registration: one that was lost meanwhile cannot pass them on. */
+    private static void gather(Map<ArtifactFile, String> holders, String region, ApiClient client,
+            Consumer<String> progress) {
+        List<ArtifactFile> elsewhere = holders.keySet().stream().filter(part -> !region.equals(holders.get(part)))
+                .toList();
+        if (elsewhere.isEmpty()) {
+            return;
+        }
+        progress.accept(region + " has registered the version; sending it the files that another region took");
+        try {
+            elsewhere.forEach(part -> part.store(client.only(region), progress));
+        } catch (UserError e) {
+            progress.accept("warning: the version stays pending while no region that has a quorum holds its files."
+                    + " To send one again: althing artifact put FILE\n  " + region + ": " + e.text());
+        }
     }
 
     @Command(description = "List the versions of a model, the newest first.")

@@ -60,18 +60,22 @@ public record ArtifactFile(Path file, String digest, long size) {
         return JsonNodes.object().put("name", name).put("format", format).put("digest", digest).put("size", size);
     }
 
-    /** Stores it in the region that answers first, unless it is there already, undamaged by its size. Tells of every tenth of a large file. */
-    public void store(ApiClient client, Consumer<String> progress) {
+    /**
+     * Stores it in the region that answers first, unless it is there already, undamaged by its size. Tells of every tenth of a large file.
+     *
+     * @return the region that has it
+     */
+    public String store(ApiClient client, Consumer<String> progress) {
         String path = "/v1/artifacts/" + digest;
         ApiResponse there = client.send(ApiRequest.head(path));
         if (there.ok() && there.headers().firstValueAsLong("Content-Length").orElse(size) == size) {
-            return;
+            return there.region();
         }
-        send(client, progress);
+        return send(client, progress);
     }
 
-    /** Sends it even if it is there already, since what is there may be damaged: the node that takes it looks. */
-    public void send(ApiClient client, Consumer<String> progress) {
+    /** As {@link #store}, even if it is there already, since what is there may be damaged: the node that takes it looks. */
+    public String send(ApiClient client, Consumer<String> progress) {
         if (isLarge()) {
             // the client reads no answer before it has sent all; a node looks at the token before the digest
             ApiResponse trial = client.send(ApiRequest.putBytes("/v1/artifacts/none", new byte[0]));
@@ -81,12 +85,12 @@ public record ArtifactFile(Path file, String digest, long size) {
         }
         String path = "/v1/artifacts/" + digest;
         var told = new AtomicLong();
-        client.need(ApiRequest.putFile(path, file, size, sent -> {
+        return client.need(ApiRequest.putFile(path, file, size, sent -> {
             long tenth = TENTHS * sent / size;
             if (isLarge() && tenth > told.getAndSet(tenth)) {
                 progress.accept(
                         "sent " + tenth * TENTHS + " % of " + file.getFileName() + " (" + (size >> 20) + " MiB)");
             }
-        }));
+        })).region();
     }
 }

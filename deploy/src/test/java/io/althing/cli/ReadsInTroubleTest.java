@@ -122,6 +122,25 @@ class ReadsInTroubleTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"201, false", "507, true"})
+    void files_follow_a_registration_to_the_next_region_if_the_first_is_lost_after_the_upload(int taken,
+            boolean warned) throws IOException {
+        Path model = Files.writeString(dir.resolve("model.bin"), "weights");
+        Path schema = Files.writeString(dir.resolve("io.json"), "{\"inputs\": [], \"outputs\": []}");
+        String upload = "PUT /v1/artifacts/" + ArtifactFile.of(model).digest();
+        String register = "POST /v1/models/digits/versions";
+        eu.answer("GET /v1/models?consistency=linearizable&pageSize=1", 503, "{}");
+        us.answer(upload, 201, "{}").answer(register, 503, "{}");
+        eu.answer(upload, taken, "{}").answer(register, 201, "{}");
+
+        assertThat(run("version", "register", "digits", "v2", model.toString(), "--untried", "--io-schema=" + schema))
+                .isZero();
+        assertThat(eu.asked).filteredOn(asked -> asked.line().equals(upload)).extracting(FakeRegion.Asked::body)
+                .containsExactly("weights");
+        assertThat(said.toString().contains("althing artifact put")).as(said.toString()).isEqualTo(warned);
+    }
+
+    @ParameterizedTest
     @CsvSource({"rollback digits v2, /v1/models/digits/rollback", "model stop digits, /v1/models/digits/stop",
             "rollout pause 01JAAAAAAAAAAAAAAAAAAAA001, /v1/rollouts/01JAAAAAAAAAAAAAAAAAAAA001/pause"})
     void what_stops_a_version_does_not_wait_for_a_region_that_says_nothing(String command, String path) {
