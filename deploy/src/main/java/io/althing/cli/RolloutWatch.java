@@ -93,6 +93,7 @@ final class RolloutWatch {
                     follow(events, !unconfirmed.isEmpty());
                 } finally {
                     guard.interrupt();
+                    lastSeen = lastSeen.or(events::lastId);
                 }
             } catch (IOException e) {
                 cluster.progress("the event stream broke (" + e.getMessage() + "); opening it again");

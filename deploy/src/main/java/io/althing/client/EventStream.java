@@ -50,6 +50,11 @@ public final class EventStream implements AutoCloseable {
         return event.isEmpty() ? Optional.empty() : Optional.of(parse(event.get().data()));
     }
 
+    /** Where to resume after what was read; empty until the region has said where the stream begins. */
+    public Optional<String> lastId() {
+        return source.lastId();
+    }
+
     private static Occurred parse(String data) throws IOException {
         JsonNode json = JsonNodes.mapper().readTree(data);
         String type = json.path("type").asText().replaceFirst("^io\\.althing\\.", "").replaceFirst("\\.v1$", "");

@@ -80,4 +80,23 @@ class RolloutWatchTest {
             assertThat(said.toString()).contains("was aborted");
         }
     }
+
+    @Test
+    void a_stream_that_ends_before_its_first_event_is_resumed_where_it_began(@TempDir Path dir) throws Exception {
+        try (var us = new FakeRegion("us-east")) {
+            String read = "GET /v1/rollouts/" + ID;
+            us.answer(EVENTS, 200, "retry: 1000\nid: 7.0\n\nid: 8.0\ndata: {")
+                    .answerOnce(read, 200, "{\"rollout\": {\"state\": \"running\"}}")
+                    .answer(read, 200, "{\"rollout\": {\"state\": \"aborted\"}}");
+            Path file = dir.resolve("endpoints.json");
+            new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty()).write(file);
+            var said = new PrintWriter(new StringWriter());
+
+            Althing.commandLine(List.of(), "rollout").setOut(said).setErr(said).execute("rollout", "watch", ID,
+                    "--target", file.toString());
+
+            assertThat(us.asked).filteredOn(asked -> asked.line().equals(EVENTS))
+                    .extracting(FakeRegion.Asked::lastEvent).containsExactly("", "7.0");
+        }
+    }
 }

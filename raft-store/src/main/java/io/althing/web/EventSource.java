@@ -22,6 +22,7 @@ public final class EventSource implements AutoCloseable {
 
     private final InputStream stream;
     private final BufferedReader lines;
+    private Optional<String> lastId = Optional.empty();
 
     /**
      * One event.
@@ -77,6 +78,9 @@ public final class EventSource implements AutoCloseable {
         Optional<String> id = Optional.empty();
         var data = new StringBuilder();
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            if (line.isEmpty() && id.isPresent()) {
+                lastId = id;
+            }
             if (line.isEmpty() && !data.isEmpty()) {
                 return Optional.of(new Event(id, data.toString()));
             }
@@ -87,6 +91,11 @@ public final class EventSource implements AutoCloseable {
             }
         }
         return Optional.empty();
+    }
+
+    /** Where to resume after what was read. A stream can name that place before its first event. */
+    public Optional<String> lastId() {
+        return lastId;
     }
 
     @Override
