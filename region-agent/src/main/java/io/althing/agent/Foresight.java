@@ -8,9 +8,13 @@ import io.althing.registry.evidence.LogWealth;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +40,11 @@ final class Foresight {
     private final Executor background;
     /** Whether a learning has yet to begin; it will read all that is kept by then. */
     private final AtomicBoolean due = new AtomicBoolean();
+    /** The learning writes them, since a rollback must not wait for the disk. */
+    private final Queue<Finished> unwritten = new ConcurrentLinkedQueue<>();
     private volatile EarlyWarning warning = EarlyWarning.train(SETTINGS, List.of());
+
+    private record Finished(RolloutId rollout, Trace trace) {}
 
     Foresight(RecordJson json, AgentFiles files, Executor background) {
         this.json = json;
@@ -51,17 +59,19 @@ final class Foresight {
 
     /** Keeps a finished rollout to learn from, unless nobody was served by it. */
     void finished(RolloutId rollout, Trace trace) {
-        if (!trace.servedAnybody()) {
-            return;
+        if (trace.servedAnybody()) {
+            unwritten.add(new Finished(rollout, trace.brief()));
+            learnSoon();
         }
+    }
+
+    private void keep(Finished finished) {
         try {
-            files.keepTrace(rollout, json.write(Trace.class, trace.brief()));
+            files.keepTrace(finished.rollout(), json.write(Trace.class, finished.trace()));
         } catch (IOException e) {
-            LOG.warn("the checks of rollout {} cannot be stored ({}); the early warning will not learn from "
-                    + "them", rollout,
-                    e.getMessage());
+            LOG.warn("the checks of rollout {} cannot be stored ({}); the early warning will not learn from them",
+                    finished.rollout(), e.getMessage());
         }
-        learnSoon();
     }
 
     private void learnSoon() {
@@ -72,6 +82,7 @@ final class Foresight {
 
     private synchronized void learn() {
         due.set(false);
+        Stream.generate(unwritten::poll).takeWhile(Objects::nonNull).forEach(this::keep);
         List<Trace> traces = new ArrayList<>();
         try {
             for (byte[] kept : files.traces()) {

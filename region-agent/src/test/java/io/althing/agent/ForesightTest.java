@@ -105,6 +105,17 @@ class ForesightTest {
     }
 
     @Test
+    void the_end_of_a_rollout_leaves_the_disk_to_the_background() {
+        var background = new ArrayDeque<Runnable>();
+        new Foresight(new RecordJson(), AgentFiles.onDisk(directory.resolve("policy.yaml"), directory),
+                background::add).finished(ROLLOUT, TRACE);
+        assertThat(directory).isEmptyDirectory();
+
+        background.remove().run();
+        assertThat(directory).isNotEmptyDirectory();
+    }
+
+    @Test
     void a_rollout_that_served_nobody_teaches_nothing() {
         foresight().finished(ROLLOUT, trace(0));
         assertThat(foresight().assess(TRACE).advice()).startsWith("not trained: 0 of");
