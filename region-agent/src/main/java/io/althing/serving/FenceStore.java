@@ -3,6 +3,7 @@ package io.althing.serving;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,4 +29,16 @@ public interface FenceStore {
      * @throws IOException if it could not be made durable; then the earlier memory holds
      */
     void remember(Fence fence) throws IOException;
+
+    /**
+     * The same unless it is remembered already. A store that can write beside its caller waits no longer than the patience.
+     *
+     * @return false if it is still being written
+     */
+    default boolean remember(Fence fence, Duration patience) throws IOException {
+        if (!find(fence.model()).equals(Optional.of(fence))) {
+            remember(fence);
+        }
+        return true;
+    }
 }

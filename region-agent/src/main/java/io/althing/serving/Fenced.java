@@ -3,6 +3,7 @@ package io.althing.serving;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -12,11 +13,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The fence every router stands behind: rules on a target, remembers its index durably before a forward move, and then lets the
- * adapter act. A disk that cannot be written only keeps a canary from growing, since a rollback changes the stable version, too. Calls for
+ * adapter act. A disk that cannot be written or hangs only keeps a canary from growing, since a rollback changes the stable version, too. Calls for
  * all models are taken one at a time.
  */
 public final class Fenced {
     private static final Logger LOG = LoggerFactory.getLogger(Fenced.class);
+    /** How long a move waits for the disk, if it happens either way. */
+    private static final Duration PATIENCE = Duration.ofMillis(500);
+    /** How long a canary that grows waits for it; rollbacks wait behind that. */
+    private static final Duration PATIENCE_TO_WIDEN = Duration.ofSeconds(2);
 
     private final FenceStore store;
     private final UnaryOperator<ActualWeights> act;
@@ -50,7 +55,11 @@ public final class Fenced {
         routes.put(model, new ActualWeights(model, believed.index(), found.stable(), found.canary(), Optional.empty()));
     }
 
-    /** Takes the target, or as much of it as the fence lets through, and says what is served now. */
+    /**
+     * Takes the target, or as much of it as the fence lets through, and says what is served now.
+     *
+     * @throws RouterUnavailableException if nothing changes because the disk has yet to take the index; that is no refusal, and may be tried again
+     */
     public synchronized ActualWeights apply(RouteTarget target) {
         ActualWeights current = actual(target.model());
         RouteRules.Ruling ruling = RouteRules.rule(current,
@@ -60,8 +69,7 @@ public final class Fenced {
         if (ruling.effective().isEmpty()) {
             result = current.kept(highest, ruling.refusal().orElseThrow());
         } else if (target.index() < current.index() || RouteRules.safer(current, target)) {
-            result = act.apply(current.with(ruling.effective().get(), highest, ruling.refusal()));
-            rememberAfter(result);
+            result = move(current.with(ruling.effective().get(), highest, ruling.refusal()));
         } else {
             result = forward(current, ruling.effective().get(), highest);
         }
@@ -74,20 +82,37 @@ public final class Fenced {
     }
 
     private ActualWeights forward(ActualWeights current, RouteTarget target, long highest) {
+        boolean widens = widens(current, target);
+        var fence = new FenceStore.Fence(current.model(), highest,
+                store.find(current.model()).flatMap(FenceStore.Fence::stable));
         try {
-            remember(current.model(), highest, store.find(current.model()).flatMap(FenceStore.Fence::stable));
+            if (!store.remember(fence, widens ? PATIENCE_TO_WIDEN : PATIENCE) && widens) {
+                return stableAlone(current, target, highest, Optional.empty())
+                        .orElseThrow(() -> new RouterUnavailableException("the disk has yet to take index " + highest
+                                + ", and the canary gets no more traffic until then; check the disk of this agent"));
+            }
         } catch (IOException e) {
-            if (widens(current, target)) {
+            if (widens) {
                 LOG.error("index {} of model {} could not be written to disk, so its canary gets no more traffic; "
                         + "check the disk",
                         highest, target.model(), e);
-                return current.kept(current.index(), "the index could not be made durable (" + e.getMessage()
-                        + "); check the disk of this agent");
+                String why = "the index could not be made durable (" + e.getMessage()
+                        + "); check the disk of this agent";
+                return stableAlone(current, target, highest, Optional.of(why))
+                        .orElseGet(() -> current.kept(current.index(), why));
             }
         }
-        ActualWeights result = act.apply(current.with(target, highest, Optional.empty()));
-        rememberAfter(result);
-        return result;
+        return move(current.with(target, highest, Optional.empty()));
+    }
+
+    /** Changes the stable version, if the target does, beside a canary that must not grow. */
+    private Optional<ActualWeights> stableAlone(ActualWeights current, RouteTarget target, long highest,
+            Optional<String> refusal) {
+        Optional<CanaryShare> running = target.canary()
+                .flatMap(share -> current.canary().filter(share::sameCandidateAs));
+        return target.stable().equals(current.stable())
+                ? Optional.empty()
+                : Optional.of(move(new ActualWeights(current.model(), highest, target.stable(), running, refusal)));
     }
 
     /** A stable version that leaves in steps becomes the canary, and loses users by that. */
@@ -98,20 +123,18 @@ public final class Fenced {
                 .isPresent();
     }
 
-    private void rememberAfter(ActualWeights result) {
+    private ActualWeights move(ActualWeights wanted) {
+        ActualWeights result = act.apply(wanted);
         try {
-            remember(result.model(), result.index(), result.stable());
+            if (!store.remember(new FenceStore.Fence(result.model(), result.index(), result.stable()), PATIENCE)) {
+                LOG.warn("the traffic of model {} was changed, but the disk has yet to take index {}; check the disk",
+                        result.model(), result.index());
+            }
         } catch (IOException e) {
             LOG.error("the traffic of model {} was changed, but index {} could not be written to disk; check "
                     + "the disk",
                     result.model(), result.index(), e);
         }
-    }
-
-    private void remember(ModelName model, long highest, Optional<VersionId> stable) throws IOException {
-        FenceStore.Fence fence = new FenceStore.Fence(model, highest, stable);
-        if (!store.find(model).equals(Optional.of(fence))) {
-            store.remember(fence);
-        }
+        return result;
     }
 }

@@ -15,10 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * A {@link FenceStore} in one small JSON file, {@code {"digits": {"highestIndex": 41, "stable": "v1"}}}, replaced whole. Safe for
- * use by several threads of one process; a directory belongs to one process.
+ * use by several threads of one process, and reads do not wait for a write; a directory belongs to one process.
  */
 public final class FileFenceStore implements FenceStore {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -30,7 +31,7 @@ public final class FileFenceStore implements FenceStore {
 
     private FileFenceStore(Path file, Map<ModelName, Fence> fences) {
         this.file = file;
-        this.fences = fences;
+        this.fences = new ConcurrentSkipListMap<>(fences);
     }
 
     /**
@@ -44,12 +45,12 @@ public final class FileFenceStore implements FenceStore {
     }
 
     @Override
-    public synchronized List<Fence> all() {
+    public List<Fence> all() {
         return List.copyOf(fences.values());
     }
 
     @Override
-    public synchronized Optional<Fence> find(ModelName model) {
+    public Optional<Fence> find(ModelName model) {
         return Optional.ofNullable(fences.get(model));
     }
 

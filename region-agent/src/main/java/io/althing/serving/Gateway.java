@@ -38,6 +38,7 @@ public final class Gateway implements TrafficRouter {
     private final GatewaySettings settings;
     private final GatewayParts parts;
     private final Hosting hosting;
+    private final FencesBeside fences;
     private final Fenced fenced;
     /** Held while traffic changes or a version is taken out of the table, never while one is loaded or waited for. */
     private final Object changes = new Object();
@@ -58,7 +59,8 @@ public final class Gateway implements TrafficRouter {
         this.settings = settings;
         this.parts = parts;
         this.hosting = new Hosting(parts.runtime(), settings, parts.chance());
-        this.fenced = new Fenced(parts.fences(), this::route);
+        this.fences = new FencesBeside(parts.fences());
+        this.fenced = new Fenced(fences, this::route);
         parts.fences().all().stream().filter(fence -> fence.stable().isPresent())
                 .forEach(fence -> known.add(fence.model().value()));
         this.users = Listener.ofUsers(settings.address());
@@ -265,6 +267,7 @@ public final class Gateway implements TrafficRouter {
         }
         deployments.clear();
         hosting.close();
+        fences.close();
     }
 
     /** Makes a state the traffic if its versions are loaded and fit each other; otherwise nothing but a lower weight. */

@@ -39,6 +39,7 @@ public final class HttpRouter implements TrafficRouter {
     private final URI url;
     private final Duration timeout;
     private final HttpClient http;
+    private final FencesBeside fences;
     private final Fenced fenced;
 
     /** @param timeout how long one call may take */
@@ -46,7 +47,8 @@ public final class HttpRouter implements TrafficRouter {
         this.url = Addresses.withoutPassword(url, "router");
         this.timeout = timeout;
         this.http = Http.client(timeout);
-        this.fenced = new Fenced(fences, this::post);
+        this.fences = new FencesBeside(fences);
+        this.fenced = new Fenced(this.fences, this::post);
     }
 
     @Override
@@ -81,6 +83,7 @@ public final class HttpRouter implements TrafficRouter {
     @Override
     public void close() {
         http.shutdownNow();
+        fences.close();
     }
 
     private ActualWeights post(ActualWeights wanted) {

@@ -5,16 +5,26 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 
-/** A fence store in memory whose disk can be full. */
+/** A fence store in memory whose disk can be full or hang. */
 final class MemoryFences implements FenceStore {
-    private final Map<ModelName, Fence> fences = new TreeMap<>();
-    private boolean full;
+    private final Map<ModelName, Fence> fences = new ConcurrentSkipListMap<>();
+    private volatile boolean full;
+    private volatile CompletableFuture<Boolean> answers = CompletableFuture.completedFuture(true);
     int writes;
 
     void full(boolean now) {
         full = now;
+    }
+
+    void hang() {
+        answers = new CompletableFuture<>();
+    }
+
+    void recover() {
+        answers.complete(true);
     }
 
     @Override
@@ -29,6 +39,7 @@ final class MemoryFences implements FenceStore {
 
     @Override
     public void remember(Fence fence) throws IOException {
+        answers.join();
         if (full) {
             throw new IOException("no space left on device");
         }

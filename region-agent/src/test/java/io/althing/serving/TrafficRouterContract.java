@@ -1,6 +1,7 @@
 package io.althing.serving;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** What every router promises. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -38,6 +40,7 @@ abstract class TrafficRouterContract {
 
     @AfterEach
     void stop() {
+        fences.recover();
         router().close();
         tearDown();
     }
@@ -191,6 +194,40 @@ abstract class TrafficRouterContract {
 
         assertThat(ahead.stable()).contains(V2);
         assertThat(ahead.refusal()).isEmpty();
+    }
+
+    @Test
+    void a_stable_version_is_rolled_back_beside_a_canary_that_a_full_disk_holds_up() {
+        router().apply(canary(3, FIRST, 500));
+        fences.full(true);
+
+        ActualWeights back = router()
+                .apply(new RouteTarget(DIGITS, 5, Optional.of(V3), canary(5, FIRST, 2_500).canary()));
+
+        assertThat(back.stable()).contains(V3);
+        assertThat(back.canaryWeight()).isEqualTo(500);
+        assertThat(back.refusal().orElseThrow()).contains("disk");
+    }
+
+    @Test
+    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void a_disk_that_hangs_holds_up_a_canary_and_no_rollback() throws Exception {
+        router().apply(canary(3, FIRST, 500));
+        fences.hang();
+
+        assertThatThrownBy(() -> router().apply(canary(4, FIRST, 2_500)))
+                .isInstanceOf(RouterUnavailableException.class).hasMessageContaining("disk");
+        ActualWeights back = router()
+                .apply(new RouteTarget(DIGITS, 5, Optional.of(V3), canary(5, FIRST, 2_500).canary()));
+        assertThat(back.stable()).contains(V3);
+        assertThat(back.canaryWeight()).isEqualTo(500);
+        assertThat(back.refusal()).isEmpty();
+        assertThat(router().apply(stable(6, V3)).canary()).isEmpty();
+        assertThat(router().apply(stable(7, V1)).stable()).contains(V1);
+
+        fences.recover();
+        restart();
+        assertThat(fences.find(DIGITS)).contains(new FenceStore.Fence(DIGITS, 7, Optional.of(V1)));
     }
 
     @Test

@@ -1,0 +1,114 @@
+package io.althing.serving;
+
+import io.althing.registry.ModelName;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes fences in their order beside the caller, whom a disk that hangs must not keep from a rollback. Patience counts from when the disk became
+ * busy, so one write that hangs is waited for once, however many models change meanwhile. One writing caller at a time.
+ */
+final class FencesBeside implements FenceStore, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(FencesBeside.class);
+    private static final Duration CLOSING = Duration.ofSeconds(5);
+    private static final Executor OWN_THREAD = Thread.ofPlatform().name("fences").daemon()::start;
+
+    private final FenceStore disk;
+    private final Map<ModelName, Write> latest = new ConcurrentHashMap<>();
+    private volatile CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
+    private long busySince;
+
+    private record Write(Fence fence, CompletableFuture<Void> end) {}
+
+    /** @param disk answers reads while it writes */
+    FencesBeside(FenceStore disk) {
+        this.disk = disk;
+    }
+
+    @Override
+    public List<Fence> all() {
+        return disk.all();
+    }
+
+    /** One that is being written counts already. */
+    @Override
+    public Optional<Fence> find(ModelName model) {
+        return underWay(model).map(Write::fence).or(() -> disk.find(model));
+    }
+
+    private Optional<Write> underWay(ModelName model) {
+        return Optional.ofNullable(latest.get(model)).filter(write -> !write.end().isDone());
+    }
+
+    @Override
+    public void remember(Fence fence) throws IOException {
+        if (!await(begin(fence), Long.MAX_VALUE)) {
+            throw new IOException("interrupted while waiting for the disk");
+        }
+    }
+
+    @Override
+    public boolean remember(Fence fence, Duration patience) throws IOException {
+        Optional<Write> before = underWay(fence.model());
+        if (before.isEmpty() && disk.find(fence.model()).equals(Optional.of(fence))) {
+            return true;
+        }
+        var end = before.filter(write -> write.fence().equals(fence)).map(Write::end).orElseGet(() -> begin(fence));
+        return await(end, patience.toNanos() - (System.nanoTime() - busySince));
+    }
+
+    private CompletableFuture<Void> begin(Fence fence) {
+        if (last.isDone()) {
+            busySince = System.nanoTime();
+        }
+        last = last.exceptionally(earlier -> null).thenRunAsync(() -> write(fence), OWN_THREAD);
+        latest.put(fence.model(), new Write(fence, last));
+        return last;
+    }
+
+    private void write(Fence fence) {
+        try {
+            disk.remember(fence);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean await(CompletableFuture<Void> end, long nanos) throws IOException {
+        try {
+            end.get(nanos, TimeUnit.NANOSECONDS);
+            return true;
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof UncheckedIOException failed ? failed.getCause() : new IOException(e);
+        } catch (TimeoutException e) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** Waits a few seconds for what is being written. */
+    @Override
+    public void close() {
+        try {
+            if (!last.isDone() && !await(last, CLOSING.toNanos())) {
+                LOG.error("the disk has not taken the latest index within {} s; check the disk", CLOSING.toSeconds());
+            }
+        } catch (IOException e) {
+            LOG.error("the latest index could not be written to disk; check the disk", e);
+        }
+    }
+}
