@@ -31,7 +31,18 @@ public interface FenceStore {
     void remember(Fence fence) throws IOException;
 
     /**
-     * The same unless it is remembered already. A store that can write beside its caller waits no longer than the patience.
+     * The same for several models, in one write if the store can.
+     *
+     * @throws IOException if not all could be made durable
+     */
+    default void rememberAll(List<Fence> fences) throws IOException {
+        for (Fence fence : fences) {
+            remember(fence);
+        }
+    }
+
+    /**
+     * Remembers a fence unless it is remembered already. A store that can write beside its caller waits no longer than the patience.
      *
      * @return false if it is still being written
      */

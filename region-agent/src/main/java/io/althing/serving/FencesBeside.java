@@ -13,28 +13,40 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes fences in their order beside the caller, whom a disk that hangs must not keep from a rollback. Patience counts from when the disk became
- * busy, so one write that hangs is waited for once, however many models change meanwhile. One writing caller at a time.
+ * Writes fences beside the caller, whom a slow or hanging disk must not keep from a rollback. Patience counts from when the disk became busy, and
+ * writes that follow each other closely keep it busy: it is waited for once, however many models change meanwhile. A write takes along all fences
+ * that wait. One writing caller at a time.
  */
 final class FencesBeside implements FenceStore, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FencesBeside.class);
     private static final Duration CLOSING = Duration.ofSeconds(5);
+    private static final Duration LONGEST_REST = Duration.ofSeconds(1);
     private static final Executor OWN_THREAD = Thread.ofPlatform().name("fences").daemon()::start;
 
     private final FenceStore disk;
+    private final LongSupplier nanos;
     private final Map<ModelName, Write> latest = new ConcurrentHashMap<>();
     private volatile CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
     private long busySince;
+    /** When the disk will have been idle for as long as its last write took, or for {@link #LONGEST_REST}. */
+    private volatile long restedAt;
 
     private record Write(Fence fence, CompletableFuture<Void> end) {}
 
     /** @param disk answers reads while it writes */
     FencesBeside(FenceStore disk) {
+        this(disk, System::nanoTime);
+    }
+
+    FencesBeside(FenceStore disk, LongSupplier nanos) {
         this.disk = disk;
+        this.nanos = nanos;
+        this.restedAt = nanos.getAsLong();
     }
 
     @Override
@@ -65,24 +77,46 @@ final class FencesBeside implements FenceStore, AutoCloseable {
         if (before.isEmpty() && disk.find(fence.model()).equals(Optional.of(fence))) {
             return true;
         }
-        var end = before.filter(write -> write.fence().equals(fence)).map(Write::end).orElseGet(() -> begin(fence));
-        return await(end, patience.toNanos() - (System.nanoTime() - busySince));
+        var begun = before.filter(write -> write.fence().equals(fence)).map(Write::end);
+        var end = begun.orElseGet(() -> begin(fence));
+        boolean written = await(end, patience.toNanos() - (nanos.getAsLong() - busySince));
+        if (!written && begun.isEmpty()) {
+            var unused = end.exceptionally(late -> {
+                LOG.error("index {} of model {} could not be written to disk; check the disk", fence.highestIndex(),
+                        fence.model(), late);
+                return null;
+            });
+        }
+        return written;
     }
 
-    private CompletableFuture<Void> begin(Fence fence) {
-        if (last.isDone()) {
-            busySince = System.nanoTime();
+    private synchronized CompletableFuture<Void> begin(Fence fence) {
+        if (last.isDone() && nanos.getAsLong() - restedAt >= 0) {
+            busySince = nanos.getAsLong();
         }
-        last = last.exceptionally(earlier -> null).thenRunAsync(() -> write(fence), OWN_THREAD);
+        last = last.exceptionally(earlier -> null).thenRunAsync(this::write, OWN_THREAD);
         latest.put(fence.model(), new Write(fence, last));
         return last;
     }
 
-    private void write(Fence fence) {
+    private synchronized List<Fence> waiting() {
+        return latest.values().stream().filter(write -> !write.end().isDone()).map(Write::fence)
+                .filter(fence -> !disk.find(fence.model()).equals(Optional.of(fence))).toList();
+    }
+
+    private void write() {
+        List<Fence> waiting = waiting();
+        if (waiting.isEmpty()) {
+            return;
+        }
+        long start = nanos.getAsLong();
         try {
-            disk.remember(fence);
+            disk.rememberAll(waiting);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } finally {
+            long end = nanos.getAsLong();
+            restedAt = end + Math.min(end - start, LONGEST_REST.toNanos());
         }
     }
 

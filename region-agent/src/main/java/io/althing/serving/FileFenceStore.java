@@ -55,11 +55,16 @@ public final class FileFenceStore implements FenceStore {
     }
 
     @Override
-    public synchronized void remember(Fence fence) throws IOException {
+    public void remember(Fence fence) throws IOException {
+        rememberAll(List.of(fence));
+    }
+
+    @Override
+    public synchronized void rememberAll(List<Fence> changed) throws IOException {
         Map<ModelName, Fence> next = new TreeMap<>(fences);
-        next.put(fence.model(), fence);
+        changed.forEach(fence -> next.put(fence.model(), fence));
         DurableFiles.replace(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(json(next)));
-        fences.put(fence.model(), fence);
+        fences.putAll(next);
     }
 
     private static ObjectNode json(Map<ModelName, Fence> fences) {

@@ -10,7 +10,7 @@ import java.util.Set;
  *
  * <p>The contract, the same for every adapter: a target that moves forward (raises the canary's weight, brings in another
  * candidate, changes the stable version) is taken only with an index at or above the highest ever seen for the model; that index is
- * on disk before the move. A target that only makes things safer (a lower weight for the same candidate, no canary, nothing served) is
+ * on disk before a canary grows. A target that only makes things safer (a lower weight for the same candidate, no canary, nothing served) is
  * taken at once whatever its index. Repeating a target changes nothing. A router that lost its memory of what it served serves
  * no canary until told.
  */

@@ -39,11 +39,16 @@ final class MemoryFences implements FenceStore {
 
     @Override
     public void remember(Fence fence) throws IOException {
+        rememberAll(List.of(fence));
+    }
+
+    @Override
+    public void rememberAll(List<Fence> changed) throws IOException {
         answers.join();
         if (full) {
             throw new IOException("no space left on device");
         }
         writes++;
-        fences.put(fence.model(), fence);
+        changed.forEach(fence -> fences.put(fence.model(), fence));
     }
 }
