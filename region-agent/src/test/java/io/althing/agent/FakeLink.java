@@ -59,6 +59,9 @@ public final class FakeLink implements RegistryLink {
     boolean holdsFenced;
     /** The answer to every proposal of a policy, in place of the registry's. */
     Optional<RegistryAnswer<Long>> toProposals = Optional.empty();
+    /** Whether views lack the counts of a vote, as those of an earlier build do. */
+    boolean withoutCounts;
+    int blobsRead;
     private Trouble trouble = Trouble.NONE;
     private Optional<RegionView> applied = Optional.empty();
 
@@ -113,9 +116,18 @@ public final class FakeLink implements RegistryLink {
         if (trouble == Trouble.QUORUM_FAR && freshness == Freshness.LINEARIZABLE) {
             return new CompletableFuture<>();
         }
-        RegionView view = read(state -> RegionView.of(state, region, store.status().appliedIndex()));
+        RegionView whole = read(state -> RegionView.of(state, region, store.status().appliedIndex()));
+        RegionView view = withoutCounts ? withoutCounts(whole) : whole;
         applied = Optional.of(view);
         return CompletableFuture.completedFuture(new RegistryAnswer.Accepted<>(view, view.index()));
+    }
+
+    private static RegionView withoutCounts(RegionView view) {
+        var votes = view.rollbackVotes().stream().map(vote -> new RegionView.RollbackVoteView(vote.rollbackVote(),
+                vote.votes(), vote.rules(), Optional.empty())).toList();
+        return new RegionView(view.region(), view.clusterId(), view.index(), view.agreedMillis(), view.policySet(),
+                view.targets(), view.rollouts(), votes, view.candidate(), view.proposed(), view.file(), view.global(),
+                view.back(), view.reports());
     }
 
     private <T> T read(Function<RegistryState, T> query) {
@@ -190,6 +202,7 @@ public final class FakeLink implements RegistryLink {
 
     @Override
     public CompletableFuture<RegistryAnswer<Blob>> blob(Sha256 digest) {
+        blobsRead++;
         return found(read(state -> state.get(Table.BLOBS, digest.value())));
     }
 

@@ -10,10 +10,10 @@ import static io.althing.agent.World.V2;
 import static io.althing.agent.World.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.RollbackVote;
 import io.althing.registry.PolicySet;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
+import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
@@ -26,6 +26,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Three agents, the real registry, a clock moved by hand. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -148,9 +150,12 @@ class StoryTest {
         assertThat(world.serves(AP, V1)).isTrue();
     }
 
-    @Test
-    void a_region_that_never_ran_the_version_votes_by_the_openers_counts_under_its_own_policy() {
+    @ParameterizedTest(name = "views without counts: {0}")
+    @CsvSource({"false, 0", "true, 1"})
+    void a_region_that_never_ran_the_version_votes_by_the_openers_counts_under_its_own_policy(boolean withoutCounts,
+            int fetches) {
         canaryOfV3();
+        world.station(EU).link.withoutCounts = withoutCounts;
         world.station(US).link.now(FakeLink.Trouble.CUT);
         world.until("a rollback vote", () -> !rollbackVotes().isEmpty());
         world.passes(3_000);
@@ -160,6 +165,7 @@ class StoryTest {
             assertThat(vote.basis()).startsWith("no checks here; the ").contains("under this region's policy");
             assertThat(vote.evidence().metrics()).isEmpty();
         });
+        assertThat(world.station(EU).link.blobsRead).isEqualTo(fetches);
     }
 
     @Test

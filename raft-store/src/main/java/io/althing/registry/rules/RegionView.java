@@ -1,5 +1,6 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.Blob;
 import io.althing.registry.Clock;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Finding;
@@ -96,9 +97,12 @@ public record RegionView(Region region, String clusterId, long index, long agree
      * A rollback vote and the papers so far.
      *
      * @param rules of the policy set by which the rollout goes; empty from a node of an earlier version
+     * @param checkCounts the blob that the vote names, if it is small and the region has not voted: that saves the rollback a request
      */
     public record RollbackVoteView(RollbackVote rollbackVote, List<Vote> votes,
-            Optional<GlobalPolicy.RollbackVoteRules> rules) {
+            Optional<GlobalPolicy.RollbackVoteRules> rules, Optional<Blob> checkCounts) {
+        private static final int MOST_COUNTS_BYTES = 16 * 1024;
+
         /** Copies the list. */
         public RollbackVoteView {
             votes = List.copyOf(votes);
@@ -107,7 +111,14 @@ public record RegionView(Region region, String clusterId, long index, long agree
         /** Reads it out of the state. */
         public static RollbackVoteView of(RegistryState state, RollbackVote rollbackVote) {
             return new RollbackVoteView(rollbackVote, state.all(Table.VOTES, rollbackVote.id() + "/"),
-                    Optional.of(RollbackVoteDecisions.rules(state, rollbackVote)));
+                    Optional.of(RollbackVoteDecisions.rules(state, rollbackVote)), Optional.empty());
+        }
+
+        private RollbackVoteView withCountsFor(Region region, RegistryState state) {
+            return new RollbackVoteView(rollbackVote, votes, rules,
+                    rollbackVote.checkCounts().filter(named -> votes.stream().noneMatch(v -> v.region().equals(region)))
+                            .flatMap(digest -> state.get(Table.BLOBS, digest.value()))
+                            .filter(counts -> counts.size() <= MOST_COUNTS_BYTES));
         }
     }
 
@@ -153,6 +164,6 @@ public record RegionView(Region region, String clusterId, long index, long agree
         return state.all(Table.OPEN_ROLLBACK_VOTES, "").stream()
                 .flatMap(ref -> state.get(Table.ROLLBACK_VOTES, ref.rollbackVote().value()).stream())
                 .filter(b -> b.voters().contains(region))
-                .map(b -> RollbackVoteView.of(state, b)).toList();
+                .map(b -> RollbackVoteView.of(state, b).withCountsFor(region, state)).toList();
     }
 }

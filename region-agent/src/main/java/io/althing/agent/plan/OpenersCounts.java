@@ -23,8 +23,9 @@ final class OpenersCounts {
     private OpenersCounts() {}
 
     /** The vote, unsigned, or nothing while the counts are still being fetched. */
-    static Optional<Command.CastVote> vote(AgentPlan.Situation now, RollbackVote rollbackVote,
+    static Optional<Command.CastVote> vote(AgentPlan.Situation now, RegionView.RollbackVoteView view,
             GlobalPolicy.RollbackVoteRules rules) {
+        RollbackVote rollbackVote = view.rollbackVote();
         if (rollbackVote.checkCounts().isEmpty() || rollbackVote.opener().isEmpty()) {
             return Optional.of(abstain(now, rollbackVote, "no checks here, and none came with the request to vote"));
         }
@@ -35,10 +36,8 @@ final class OpenersCounts {
         }
         Optional<RegionPolicy> own = now.view().rollouts().stream()
                 .filter(p -> p.rollout().id().equals(rollbackVote.rollout())).map(RegionView.Part::policy).findFirst();
-        Blob counts = now.local().blobs().get(rollbackVote.checkCounts().get());
-        return own.isEmpty() || counts == null
-                ? Optional.empty()
-                : Optional.of(replay(now, own.get(), rollbackVote, counts));
+        Optional<Blob> counts = view.checkCounts().or(() -> rollbackVote.checkCounts().map(now.local().blobs()::get));
+        return own.flatMap(policy -> counts.map(blob -> replay(now, policy, rollbackVote, blob)));
     }
 
     private static Command.CastVote replay(AgentPlan.Situation now, RegionPolicy own, RollbackVote rollbackVote,

@@ -44,12 +44,12 @@ final class RollbackVotePlan {
         GlobalPolicy.RollbackVoteRules rules = view.rules().orElseGet(() -> now.view().global().rollbackVote());
         Optional<Command.CastVote> own = ownChecks(now, rollbackVote, rules.alphaVote());
         var actions = new ArrayList<AgentAction>();
-        if (own.isEmpty() && former.isEmpty()) {
+        if (own.isEmpty() && former.isEmpty() && view.checkCounts().isEmpty()) {
             actions.addAll(missing(now, rollbackVote));
         }
         own.or(() -> former.isPresent() || leftToLeader(now, rollbackVote)
                 ? Optional.empty()
-                : OpenersCounts.vote(now, rollbackVote, rules))
+                : OpenersCounts.vote(now, view, rules))
                 .flatMap(vote -> forRegion(now, rollbackVote, vote, former)).filter(vote -> replaces(vote, former))
                 .ifPresent(vote -> actions.addAll(cast(now, vote)));
         return actions;

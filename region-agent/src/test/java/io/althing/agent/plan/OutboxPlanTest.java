@@ -66,7 +66,8 @@ class OutboxPlanTest {
         List<RegionView.RollbackVoteView> votes = Stream.of(votedOn)
                 .map(id -> new RegionView.RollbackVoteView(new RollbackVote(new RollbackVoteId(id.value()), id,
                         model(id), V2, Optional.of(EU), List.of(AP, EU), 30_000, Optional.empty(), false,
-                        RollbackVote.Result.OPEN, Optional.empty(), Instant.EPOCH, 20), List.of(), Optional.empty()))
+                        RollbackVote.Result.OPEN, Optional.empty(), Instant.EPOCH, 20), List.of(), Optional.empty(),
+                        Optional.empty()))
                 .toList();
         var view = new RegionView(AP, "town", 20, 0, 1, List.of(), List.of(canary(DIGITS), canary(FACES)), votes,
                 Optional.empty(), List.of(), Optional.empty(), Policies.builtInGlobal(List.of(AP, EU)),

@@ -68,7 +68,7 @@ class RollbackVotePlanTest {
                 Optional.empty(), Instant.EPOCH, 20);
         var view = new RegionView(US, "town", 20, 0, 2, List.of(), List.of(),
                 List.of(new RegionView.RollbackVoteView(vote, List.of(before),
-                        Optional.of(global(then).rollbackVote()))),
+                        Optional.of(global(then).rollbackVote()), Optional.empty())),
                 Optional.empty(), List.of(), Optional.empty(), global(active), new TreeMap<>());
         return AgentPlan.plan(view, local(), new AgentTime(0, Instant.EPOCH)).actions().stream()
                 .filter(AgentAction.Tell.class::isInstance).map(AgentAction.Tell.class::cast)
