@@ -224,7 +224,7 @@ final class RolloutAnalyses {
     }
 
     private static boolean runs(RolloutAnalysis analysis, ActualWeights actual) {
-        return analysis.entered()
+        return analysis.open()
                 && actual.canary().filter(share -> share.rollout().equals(analysis.matter().rollout())).isPresent();
     }
 

@@ -233,9 +233,9 @@ final class RolloutAnalysis {
         }
     }
 
-    /** Whether it has been told its step since the agent started. */
-    boolean entered() {
-        return step >= 0;
+    /** Whether it takes checks: it has been told its step since the agent started, and is not closed. */
+    boolean open() {
+        return step >= 0 && !closed;
     }
 
     /** How alike both versions answered the same requests, for people. */
@@ -262,7 +262,7 @@ final class RolloutAnalysis {
 
     /** Whether a check is due. */
     boolean due(AgentTime now) {
-        return !closed && step >= 0 && now.nanos() >= nextCheck;
+        return open() && now.nanos() >= nextCheck;
     }
 
     /** Takes a check at all there is. */
@@ -276,9 +276,6 @@ final class RolloutAnalysis {
      * @param lacking why the windows are not all there is; a part is judged for harm, and nothing goes forward by it
      */
     void check(ArmWindows windows, Visits visits, Optional<String> lacking, AgentTime now) {
-        if (closed) {
-            return;
-        }
         hindrances.check(windows, visits, counting != Observations.Counting.REQUESTS, lacking);
         hindrances.ceilings().forEach(analysis::ceiling);
         if (counting == Observations.Counting.REQUESTS) {
@@ -326,7 +323,7 @@ final class RolloutAnalysis {
                 ofStep.map(Check.Totals::stepStable).orElse(0L),
                 last.filter(check -> check.verdict() instanceof Verdict.Rollback back && !back.critical()).isPresent(),
                 MetricWords.figures(hindrances.lostFigures(), metrics(), mirrored),
-                !entered() || explored().isPresent() ? chosen : weight,
+                step < 0 || explored().isPresent() ? chosen : weight,
                 signals, signalsDue, finding(true),
                 lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.visitors(),
                 ofStep.filter(hindrances::bypassed).isPresent());

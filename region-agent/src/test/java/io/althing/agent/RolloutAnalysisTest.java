@@ -194,10 +194,10 @@ class RolloutAnalysisTest extends AnalysisSetUp {
     void a_closed_judge_takes_no_check() {
         var analysis = new RolloutAnalysis(MATTER, 0);
         analysis.enter(0, 1_000, at(0));
+        assertThat(analysis.due(at(5_000))).isTrue();
         analysis.close();
-        analysis.check(HARM, at(500));
         assertThat(analysis.due(at(5_000))).isFalse();
-        assertThat(checks(analysis)).isEmpty();
+        assertThat(analysis.open()).isFalse();
     }
 
     @Test
