@@ -10,6 +10,7 @@ import io.althing.chaos.arena.RelayNetwork;
 import io.althing.chaos.arena.ServedModel;
 import io.althing.chaos.cluster.LoopbackCluster;
 import io.althing.chaos.cluster.Scratch;
+import io.althing.chaos.cluster.Waiting;
 import io.althing.chaos.workload.Recorder;
 import io.althing.chaos.workload.Target;
 import io.althing.chaos.workload.Users;
@@ -107,6 +108,9 @@ public final class BenchRollback implements Callable<Integer> {
         try (Users users = Users.start(arena.agents().orElseThrow(), model, USERS, recorder);
                 Workload writes = Workload.start(new Workload.Plan(OPERATIONS, "rollback", () -> nodes, arena.token()),
                         recorder)) {
+            output.progress("  under load: waiting until the nodes keep up");
+            Waiting.until("the nodes keep up with " + OPERATIONS + " operations a second", LoopbackCluster.STARTING,
+                    writes::carried);
             return measure("under load", rollbacks);
         }
     }

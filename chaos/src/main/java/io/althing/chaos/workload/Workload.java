@@ -13,6 +13,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -31,6 +32,7 @@ public final class Workload implements AutoCloseable {
     private final AtomicBoolean ending = new AtomicBoolean();
     private final AtomicInteger duplicates = new AtomicInteger();
     private final AtomicInteger skipped = new AtomicInteger();
+    private final AtomicLong ended = new AtomicLong();
     private final Recorder recorder;
     private final Plan plan;
     private final SplittableRandom random;
@@ -81,6 +83,11 @@ public final class Workload implements AutoCloseable {
         return skipped.get();
     }
 
+    /** Whether the operations of five seconds have ended, and those of a tenth of a second at most are unanswered. */
+    public boolean carried() {
+        return ended.get() >= 5L * plan.rate() && MOST_IN_FLIGHT - room.availablePermits() <= plan.rate() / 10;
+    }
+
     private void run() {
         long every = Duration.ofSeconds(1).toNanos() / plan.rate();
         long due = System.nanoTime();
@@ -97,6 +104,7 @@ public final class Workload implements AutoCloseable {
                 try {
                     recorder.add(next.run());
                 } finally {
+                    ended.incrementAndGet();
                     room.release();
                 }
             });
