@@ -20,19 +20,23 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes fences beside the caller, whom a slow or hanging disk must not keep from a rollback. Patience counts from when the disk became busy, and
  * writes that follow each other closely keep it busy: it is waited for once, however many models change meanwhile. A write takes along all fences
- * that wait. One writing caller at a time.
+ * that wait, and one that fails is tried again until the disk takes it. One writing caller at a time.
  */
 final class FencesBeside implements FenceStore, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FencesBeside.class);
     private static final Duration CLOSING = Duration.ofSeconds(5);
     private static final Duration LONGEST_REST = Duration.ofSeconds(1);
     private static final Executor OWN_THREAD = Thread.ofPlatform().name("fences").daemon()::start;
+    private static final Executor AFTER_A_PAUSE = CompletableFuture.delayedExecutor(5, TimeUnit.SECONDS, OWN_THREAD);
 
     private final FenceStore disk;
     private final LongSupplier nanos;
+    private final Executor later;
     private final Map<ModelName, Write> latest = new ConcurrentHashMap<>();
     private volatile CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
-    private long busySince;
+    private volatile long busySince;
+    private boolean retryDue;
+    private boolean closed;
     /** When the disk will have been idle for as long as its last write took, or for {@link #LONGEST_REST}. */
     private volatile long restedAt;
 
@@ -40,12 +44,14 @@ final class FencesBeside implements FenceStore, AutoCloseable {
 
     /** @param disk answers reads while it writes */
     FencesBeside(FenceStore disk) {
-        this(disk, System::nanoTime);
+        this(disk, System::nanoTime, AFTER_A_PAUSE);
     }
 
-    FencesBeside(FenceStore disk, LongSupplier nanos) {
+    /** @param later begins the next attempt after a write has failed */
+    FencesBeside(FenceStore disk, LongSupplier nanos, Executor later) {
         this.disk = disk;
         this.nanos = nanos;
+        this.later = later;
         this.restedAt = nanos.getAsLong();
     }
 
@@ -54,10 +60,10 @@ final class FencesBeside implements FenceStore, AutoCloseable {
         return disk.all();
     }
 
-    /** One that is being written counts already. */
+    /** One that the disk has yet to take counts already. */
     @Override
     public Optional<Fence> find(ModelName model) {
-        return underWay(model).map(Write::fence).or(() -> disk.find(model));
+        return Optional.ofNullable(latest.get(model)).map(Write::fence).or(() -> disk.find(model));
     }
 
     private Optional<Write> underWay(ModelName model) {
@@ -74,7 +80,7 @@ final class FencesBeside implements FenceStore, AutoCloseable {
     @Override
     public boolean remember(Fence fence, Duration patience) throws IOException {
         Optional<Write> before = underWay(fence.model());
-        if (before.isEmpty() && disk.find(fence.model()).equals(Optional.of(fence))) {
+        if (before.isEmpty() && find(fence.model()).equals(Optional.of(fence)) && onDisk(fence)) {
             return true;
         }
         var begun = before.filter(write -> write.fence().equals(fence)).map(Write::end);
@@ -91,17 +97,44 @@ final class FencesBeside implements FenceStore, AutoCloseable {
     }
 
     private synchronized CompletableFuture<Void> begin(Fence fence) {
+        latest.put(fence.model(), new Write(fence, begin()));
+        return last;
+    }
+
+    private synchronized CompletableFuture<Void> begin() {
         if (last.isDone() && nanos.getAsLong() - restedAt >= 0) {
             busySince = nanos.getAsLong();
         }
         last = last.exceptionally(earlier -> null).thenRunAsync(this::write, OWN_THREAD);
-        latest.put(fence.model(), new Write(fence, last));
         return last;
     }
 
     private synchronized List<Fence> waiting() {
-        return latest.values().stream().filter(write -> !write.end().isDone()).map(Write::fence)
-                .filter(fence -> !disk.find(fence.model()).equals(Optional.of(fence))).toList();
+        return latest.values().stream().map(Write::fence).filter(fence -> !onDisk(fence)).toList();
+    }
+
+    private boolean onDisk(Fence fence) {
+        return disk.find(fence.model()).equals(Optional.of(fence));
+    }
+
+    private synchronized void retryLater() {
+        if (!retryDue) {
+            retryDue = true;
+            later.execute(this::retry);
+        }
+    }
+
+    private synchronized void retry() {
+        retryDue = false;
+        if (!closed) {
+            var unused = begin();
+        }
+    }
+
+    /** The end of the last write; none follows it. */
+    private synchronized CompletableFuture<Void> finish() {
+        closed = true;
+        return last.isDone() && waiting().isEmpty() ? CompletableFuture.completedFuture(null) : begin();
     }
 
     private void write() {
@@ -113,6 +146,7 @@ final class FencesBeside implements FenceStore, AutoCloseable {
         try {
             disk.rememberAll(waiting);
         } catch (IOException e) {
+            retryLater();
             throw new UncheckedIOException(e);
         } finally {
             long end = nanos.getAsLong();
@@ -134,11 +168,11 @@ final class FencesBeside implements FenceStore, AutoCloseable {
         }
     }
 
-    /** Waits a few seconds for what is being written. */
+    /** Waits a few seconds for what the disk has yet to take. */
     @Override
     public void close() {
         try {
-            if (!last.isDone() && !await(last, CLOSING.toNanos())) {
+            if (!await(finish(), CLOSING.toNanos())) {
                 LOG.error("the disk has not taken the latest index within {} s; check the disk", CLOSING.toSeconds());
             }
         } catch (IOException e) {

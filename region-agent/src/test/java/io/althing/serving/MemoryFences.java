@@ -7,12 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CountDownLatch;
 
 /** A fence store in memory whose disk can be full or hang. */
 final class MemoryFences implements FenceStore {
     private final Map<ModelName, Fence> fences = new ConcurrentSkipListMap<>();
     private volatile boolean full;
     private volatile CompletableFuture<Boolean> answers = CompletableFuture.completedFuture(true);
+    final CountDownLatch firstWrite = new CountDownLatch(1);
     int writes;
 
     void full(boolean now) {
@@ -50,5 +52,6 @@ final class MemoryFences implements FenceStore {
         }
         writes++;
         changed.forEach(fence -> fences.put(fence.model(), fence));
+        firstWrite.countDown();
     }
 }

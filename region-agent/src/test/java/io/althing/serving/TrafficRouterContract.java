@@ -185,6 +185,19 @@ abstract class TrafficRouterContract {
     }
 
     @Test
+    void a_rollback_that_met_a_full_disk_is_remembered_after_a_clean_stop() throws Exception {
+        router().apply(stable(3, V3));
+        fences.full(true);
+        router().apply(stable(4, V1));
+        router().apply(canary(5, FIRST, 500));
+        fences.full(false);
+
+        restart();
+
+        assertThat(fences.find(DIGITS).flatMap(FenceStore.Fence::stable)).contains(V1);
+    }
+
+    @Test
     void a_full_disk_keeps_no_holdback_from_leaving_its_version() {
         router().apply(canary(3, FIRST, 9_800));
         fences.full(true);
