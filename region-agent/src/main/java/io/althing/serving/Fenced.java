@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The fence every router stands behind: rules on a target, remembers its index durably before a forward move, and then lets the
- * adapter act. A disk that cannot be written or hangs only keeps a canary from growing, since a rollback changes the stable version, too. Calls for
+ * adapter act. A disk that cannot be written or hangs only keeps a canary from growing, since a rollback changes the stable version, too. Targets for
  * all models are taken one at a time.
  */
 public final class Fenced {
@@ -48,11 +48,17 @@ public final class Fenced {
         return store.find(model);
     }
 
-    /** Replaces what is believed to be active by what the adapter finds; the highest index stays. */
-    synchronized void learn(ModelName model, UnaryOperator<ActualWeights> find) {
+    /**
+     * Replaces what is believed to be active by what the adapter finds; the highest index stays. No move waits for the adapter, and a belief that
+     * changed meanwhile is kept.
+     */
+    void learn(ModelName model, UnaryOperator<ActualWeights> find) {
         ActualWeights believed = actual(model);
         ActualWeights found = find.apply(believed);
-        routes.put(model, new ActualWeights(model, believed.index(), found.stable(), found.canary(), Optional.empty()));
+        synchronized (this) {
+            routes.replace(model, believed,
+                    new ActualWeights(model, believed.index(), found.stable(), found.canary(), Optional.empty()));
+        }
     }
 
     /**
@@ -123,10 +129,14 @@ public final class Fenced {
                 .isPresent();
     }
 
+    /** What an adapter serves in place of the wanted version is not remembered: a restore would take it for a rollback or a stop. */
     private ActualWeights move(ActualWeights wanted) {
         ActualWeights result = act.apply(wanted);
+        Optional<VersionId> stable = result.stable().equals(wanted.stable())
+                ? result.stable()
+                : store.find(result.model()).flatMap(FenceStore.Fence::stable).or(result::stable);
         try {
-            if (!store.remember(new FenceStore.Fence(result.model(), result.index(), result.stable()), PATIENCE)) {
+            if (!store.remember(new FenceStore.Fence(result.model(), result.index(), stable), PATIENCE)) {
                 LOG.warn("the traffic of model {} was changed, but the disk has yet to take index {}; check the disk",
                         result.model(), result.index());
             }

@@ -3,6 +3,7 @@ package io.althing.serving;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.althing.registry.ModelName;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
@@ -11,6 +12,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +28,7 @@ class HttpRouterTest extends TrafficRouterContract {
     private volatile boolean copies = true;
     private volatile boolean keepsCanary;
     private volatile boolean salts = true;
+    private final CompletableFuture<HttpServerRequest> unanswered = new CompletableFuture<>();
     private Optional<HttpServer> service = Optional.empty();
 
     @Override
@@ -45,7 +48,9 @@ class HttpRouterTest extends TrafficRouterContract {
 
     private void serve(HttpServerRequest request) {
         request.body().onSuccess(body -> {
-            if (broken) {
+            if ("hanging".equals(request.getParam("model"))) {
+                unanswered.complete(request);
+            } else if (broken) {
                 request.response().setStatusCode(500).end("{\"error\":\"out of order\"}");
             } else if (statusByMethod.containsKey(request.method().name())) {
                 request.response().setStatusCode(statusByMethod.getOrDefault(request.method().name(), 0))
@@ -99,6 +104,30 @@ class HttpRouterTest extends TrafficRouterContract {
             broken = true;
             assertThatThrownBy(() -> other.actual(DIGITS)).hasMessageNotContaining("secret");
         }
+    }
+
+    @Test
+    void a_rollback_does_not_wait_for_the_reading_of_another_model() {
+        router().apply(stable(3, V2));
+        var reading = CompletableFuture.supplyAsync(() -> router().actual(new ModelName("hanging")));
+        HttpServerRequest question = unanswered.join();
+
+        assertThat(router().apply(stable(4, V1)).stable()).contains(V1);
+
+        question.response().end("{\"stable\":\"v3\"}");
+        assertThat(reading.join().stable()).contains(V3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "{\"stable\":\"v1\"}"})
+    void a_service_that_restarts_and_refuses_its_target_is_no_stop_or_rollback_to_remember(String served) {
+        router().apply(stable(3, V2));
+        actual.put(DIGITS.value(), new JsonObject(served));
+        statusByMethod.put("POST", 409);
+
+        assertThat(router().apply(stable(3, V2)).refusal()).isPresent();
+
+        assertThat(fences.find(DIGITS)).contains(new FenceStore.Fence(DIGITS, 3, Optional.of(V2)));
     }
 
     @Test
