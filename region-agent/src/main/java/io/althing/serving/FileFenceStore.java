@@ -8,6 +8,7 @@ import io.althing.files.DurableFiles;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,7 +91,7 @@ public final class FileFenceStore implements FenceStore {
                         .map(VersionId::new);
                 fences.put(model, new Fence(model, index.longValue(), stable));
             }
-        } catch (JsonProcessingException | IllegalArgumentException e) {
+        } catch (JsonProcessingException | CharacterCodingException | IllegalArgumentException e) {
             throw new IOException(file + " is damaged (" + e.getMessage()
                     + "). Without it this gateway cannot tell an old"
                     + " order from a new one: remove the file only when the region's registry replica is reachable", e);

@@ -43,6 +43,8 @@ class FileFenceStoreTest {
                 .hasMessageContaining("fences.json is damaged").hasMessageContaining("remove the file only when");
         Files.writeString(file, "{\"digits\": {\"stable\": \"v1\"}}");
         assertThatThrownBy(() -> FileFenceStore.open(file)).hasMessageContaining("highestIndex of 'digits'");
+        Files.write(file, new byte[]{'{', (byte) 0xff, '}'});
+        assertThatThrownBy(() -> FileFenceStore.open(file)).hasMessageContaining("fences.json is damaged");
     }
 
     @Test
