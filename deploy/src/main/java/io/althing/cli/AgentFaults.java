@@ -6,14 +6,11 @@ import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.UserError;
 import io.althing.registry.Region;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Why agents' policy files have not reached the registry, a line for each fault. Only the node that an agent talks to knows. */
 final class AgentFaults {
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
-
     private AgentFaults() {}
 
     /** Of all regions that answer. */
@@ -31,7 +28,7 @@ final class AgentFaults {
 
     private static List<String> at(ApiClient client, ApiClient.Place place) {
         try {
-            ApiResponse answer = client.asking(List.of(place)).send(ApiRequest.get("/v1/agents").within(PATIENCE));
+            ApiResponse answer = client.asking(List.of(place)).send(ApiRequest.get("/v1/agents").briefly());
             return answer.ok()
                     ? answer.json().path("items").valueStream().flatMap(agent -> lines(agent).stream()).toList()
                     : List.of();

@@ -126,8 +126,8 @@ final class PolicyCommands {
         if (now.active().policySet() == 0) {
             warner(cluster).accept(NONE_ACTIVE);
         }
-        RolloutPreview.Situation situation = new PolicyPreview(client, model, version, warner(cluster))
-                .situation(given.over(now.active()), orEmpty(regions), now, rps, clock.instant());
+        RolloutPreview.Situation situation = new PolicyPreview(client, cluster.asksOneRegion(), model, version,
+                warner(cluster)).situation(given.over(now.active()), orEmpty(regions), now, rps, clock.instant());
         return PreviewView.of(situation).print(cluster);
     }
 
@@ -146,7 +146,7 @@ final class PolicyCommands {
         try {
             ApiClient client = cluster.reader();
             PolicyDiff diff = PolicyDiff.of(ClusterPolicies.read(client, warner(cluster)), given);
-            RecordedRequests.missing(client, given.regions()).forEach(warner(cluster));
+            RecordedRequests.missing(client, cluster.asksOneRegion(), given.regions()).forEach(warner(cluster));
             return diff.print(cluster);
         } catch (ApiProblemException e) {
             // here the code of a refusal means that there are differences

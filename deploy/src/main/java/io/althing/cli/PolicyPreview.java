@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Finds out on what a rollout of a version depends now. */
-record PolicyPreview(ApiClient client, ModelName model, VersionId version, Consumer<String> warn) {
+record PolicyPreview(ApiClient client, boolean oneRegion, ModelName model, VersionId version, Consumer<String> warn) {
     /**
      * Warns of what would keep the rollout from starting; fails if there is no such version.
      *
@@ -51,7 +51,8 @@ record PolicyPreview(ApiClient client, ModelName model, VersionId version, Consu
                         && !cluster.absent().contains(policy.region())))
                 .toList());
         warnOfSkew(served, its, cluster.absent());
-        RecordedRequests.missing(client, its.stream().map(policy -> policy.with(List.of())).toList()).forEach(warn);
+        RecordedRequests.missing(client, oneRegion, its.stream().map(policy -> policy.with(List.of())).toList())
+                .forEach(warn);
         return situation;
     }
 
@@ -118,7 +119,8 @@ record PolicyPreview(ApiClient client, ModelName model, VersionId version, Consu
     /** Requests a second at the agent that passes the steps: the leader, which hands over if it has no users. Empty if nobody tells of any. */
     private Optional<Double> traffic(Region region) {
         try {
-            return client.only(region.value()).need(ApiRequest.get("/v1/agents")).json().path("items").valueStream()
+            return client.only(region.value()).need(ApiRequest.get("/v1/agents").briefly()).json().path("items")
+                    .valueStream()
                     .sorted(Comparator.comparing(agent -> !Views.text(agent, "role").equals("leader")))
                     .flatMap(agent -> agent.path("serving").valueStream())
                     .filter(served -> Views.text(served, "model").equals(model.value()))

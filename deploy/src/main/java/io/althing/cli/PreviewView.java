@@ -47,6 +47,10 @@ record PreviewView(String approval, List<Row> regions, List<Metric> metrics, Str
             String region = part.policy().region().value();
             notes(part, now).forEach(note -> notes.add(region + " " + note));
             if (part.compared()) {
+                if (!now.usersPerSecond().isEmpty() && !now.usersPerSecond().containsKey(part.policy().region())) {
+                    warnings.add(region + ": no traffic is known, so the times leave out its analysis;"
+                            + " --rps N assumes some");
+                }
                 part.analysis().warnings(part.policy()).forEach(warning -> warnings.add(region + ": " + warning));
                 part.analysis().metrics().forEach(metric -> metrics.add(new Metric(region, metric.rule().name(),
                         rate(now.usersPerSecond().getOrDefault(part.policy().region(), 0.0)),

@@ -18,8 +18,12 @@ final class RecordedRequests {
 
     private RecordedRequests() {}
 
-    /** A warning for each that every region says it lacks. Until a proposed policy names one, only the region that took it holds it. */
-    static List<String> missing(ApiClient client, List<RegionPolicy> files) {
+    /**
+     * A warning for each that every region says it lacks. Until a proposed policy names one, only the region that took it holds it.
+     *
+     * @param oneRegion whether the client leaves the other regions out
+     */
+    static List<String> missing(ApiClient client, boolean oneRegion, List<RegionPolicy> files) {
         Map<String, SortedSet<String>> named = new TreeMap<>();
         files.stream().flatMap(file -> Stream.concat(Stream.of(file), file.forModels().stream()))
                 .forEach(policy -> policy.validation().map(RegionPolicy.Validation::dataset).map(Sha256::value)
@@ -28,7 +32,9 @@ final class RecordedRequests {
         return named.entrySet().stream()
                 .filter(dataset -> client.places().stream()
                         .allMatch(place -> lacks(client.asking(List.of(place)), dataset.getKey())))
-                .map(dataset -> "no region holds the recorded requests sha256:" + dataset.getKey() + ", so "
+                .map(dataset -> (oneRegion ? client.places().getFirst().region() + " does not hold" : "no region holds")
+                        + " the recorded requests sha256:" + dataset.getKey()
+                        + (oneRegion ? "; unless another region does, " : ", so ")
                         + String.join(", ", dataset.getValue())
                         + " would refuse every version; store them: althing artifact put FILE")
                 .toList();
@@ -36,7 +42,7 @@ final class RecordedRequests {
 
     private static boolean lacks(ApiClient region, String digest) {
         try {
-            return region.send(ApiRequest.head("/v1/artifacts/" + digest)).status() == MISSING;
+            return region.send(ApiRequest.head("/v1/artifacts/" + digest).briefly()).status() == MISSING;
         } catch (UserError unreachable) {
             return false;
         }

@@ -142,8 +142,9 @@ final class RolloutCommands {
     /** What the region's agent says of its analysis; empty if it cannot be asked. */
     private static Optional<String> analysis(ApiClient client, String region, RolloutId rollout) {
         try {
-            return client.only(region).need(ApiRequest.get("/v1/agents")).json().path("items").findParents("rollout")
-                    .stream().filter(analysis -> Views.text(analysis, "rollout").equals(rollout.value()))
+            return client.only(region).need(ApiRequest.get("/v1/agents").briefly()).json().path("items")
+                    .findParents("rollout").stream()
+                    .filter(analysis -> Views.text(analysis, "rollout").equals(rollout.value()))
                     .map(analysis -> Views.text(analysis, "reason")).filter(reason -> !reason.isEmpty()).findFirst();
         } catch (UserError e) {
             return Optional.empty();

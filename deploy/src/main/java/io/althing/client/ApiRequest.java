@@ -21,6 +21,7 @@ import java.util.function.Supplier;
  */
 public record ApiRequest(String method, String path, Body body, Map<String, String> headers, Duration deadline) {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration GLANCE = Duration.ofSeconds(2);
     private static final String BYTES = "application/octet-stream";
     /** Bytes a second. */
     private static final long SLOWEST = 64 << 10;
@@ -122,6 +123,11 @@ public record ApiRequest(String method, String path, Body body, Map<String, Stri
     public ApiRequest within(Duration limit) {
         return new ApiRequest(method, path, body, headers, limit.plusMillis(500)).with("Althing-Deadline-Ms",
                 Long.toString(limit.toMillis()));
+    }
+
+    /** The same with a short deadline, for what only one region knows and a command can do without. */
+    public ApiRequest briefly() {
+        return within(GLANCE);
     }
 
     /** Whether it may be sent again, to another region too, without doing anything twice. */

@@ -109,6 +109,14 @@ class AlthingTest extends AlthingSetUp {
     }
 
     @Test
+    void a_region_gets_two_seconds_to_tell_what_its_analysis_lacks() {
+        us.answer("GET /v1/rollouts/" + ID, 200, """
+                {"rollout": {"id": "%s"}, "waits": {"eu-west": {"rule": "evidence"}}}""".formatted(ID));
+        assertThat(run("rollout", "show", ID)).as(err.toString()).isEqualTo(ExitCode.OK);
+        assertThat(eu.asked).extracting(FakeRegion.Asked::deadline).containsExactly("2000");
+    }
+
+    @Test
     void programs_read_errors_too() {
         us.answer("GET /v1/rollback-votes/" + ID, 404,
                 "{\"type\":\"https://althing.io/problems/not-found\",\"title\":\"Not found\",\"detail\":\"there is no such vote\"}");

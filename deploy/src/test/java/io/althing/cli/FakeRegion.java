@@ -36,7 +36,8 @@ final class FakeRegion implements AutoCloseable {
     volatile long retryAfterSeconds;
 
     /** One request as it came. */
-    record Asked(String line, String key, String ifMatch, String authorization, String lastEvent, String body) {}
+    record Asked(String line, String key, String ifMatch, String authorization, String lastEvent,
+            String deadline, String body) {}
 
     private record Reply(int status, String json) {}
 
@@ -74,7 +75,8 @@ final class FakeRegion implements AutoCloseable {
             String body = new String(exchange.getRequestBody().readNBytes(KEPT), StandardCharsets.UTF_8);
             exchange.getRequestBody().skip(Long.MAX_VALUE);
             asked.add(new Asked(line, header(exchange, "Idempotency-Key"), header(exchange, "If-Match"),
-                    header(exchange, "Authorization"), header(exchange, "Last-Event-ID"), body));
+                    header(exchange, "Authorization"), header(exchange, "Last-Event-ID"),
+                    header(exchange, "Althing-Deadline-Ms"), body));
             Reply reply = Optional.ofNullable(once.remove(line)).orElseGet(
                     () -> replies.getOrDefault(line, new Reply(404, "{\"title\":\"nothing at " + line + "\"}")));
             if (reply.status() == NO_ANSWER) {

@@ -16,6 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PolicyPreviewTest extends PolicyCommandsSetUp {
+    private static final String DATASET = "ab".repeat(32);
+
     PolicyPreviewTest() throws IOException {}
 
     @Test
@@ -36,6 +38,22 @@ class PolicyPreviewTest extends PolicyCommandsSetUp {
         us.answer("GET /v1/agents", 200, agents.formatted(0));
         assertThat(ask("policy", "preview", "digits", "v2", "--regions", "us-east")).isZero();
         assertThat(out.toString()).containsPattern("us-east +error_rate +3 ");
+    }
+
+    @Test
+    void a_preview_names_a_region_whose_analysis_it_leaves_out_for_lack_of_traffic() {
+        us.answer("GET /v1/agents", 200, """
+                {"items": [{"serving": [{"model": "digits", "requestsPerSecond": 70}]}]}""");
+        assertThat(ask("policy", "preview", "digits", "v2", "--via", "us-east")).isZero();
+        assertThat(out.toString().lines().filter(line -> line.contains("no traffic is known"))).singleElement()
+                .asString().startsWith("warning: eu-west: ");
+    }
+
+    @Test
+    void a_region_gets_two_seconds_to_tell_its_traffic_and_its_recorded_requests() throws IOException {
+        ask("policy", "preview", "digits", "v2", withRecordedRequests());
+        assertThat(us.asked).filteredOn(asked -> asked.line().matches("GET /v1/agents|HEAD .*"))
+                .extracting(FakeRegion.Asked::deadline).containsExactly("2000", "2000");
     }
 
     @Test
@@ -184,18 +202,31 @@ class PolicyPreviewTest extends PolicyCommandsSetUp {
     @ParameterizedTest
     @ValueSource(strings = {"preview digits v2", "diff"})
     void recorded_requests_that_no_region_holds_are_warned_of(String command) throws IOException {
-        String digest = "ab".repeat(32);
-        String file = file("us-east", "validation: {dataset: " + digest + ", require: {accuracy: '>= 0.9'}}");
-        String[] args = Stream.concat(Stream.of(("policy " + command).split(" ", -1)), Stream.of(file))
-                .toArray(String[]::new);
+        String[] args = policy(command, withRecordedRequests());
 
-        us.answerOnce("HEAD /v1/artifacts/" + digest, 200, FakeRegion.BLANK);
+        us.answerOnce("HEAD /v1/artifacts/" + DATASET, 200, FakeRegion.BLANK);
         ask(args);
         assertThat(err.toString()).doesNotContain("recorded requests");
 
         ask(args);
-        assertThat(err.toString()).contains("warning: no region holds the recorded requests sha256:" + digest
+        assertThat(err.toString()).contains("warning: no region holds the recorded requests sha256:" + DATASET
                 + ", so us-east would refuse every version");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"preview digits v2", "diff"})
+    void one_region_that_lacks_recorded_requests_does_not_speak_for_the_others(String command) throws IOException {
+        ask(policy(command + " --via us-east", withRecordedRequests()));
+        assertThat(err.toString()).contains("warning: us-east does not hold the recorded requests sha256:" + DATASET)
+                .doesNotContain("no region holds");
+    }
+
+    private static String[] policy(String command, String file) {
+        return Stream.concat(Stream.of(("policy " + command).split(" ", -1)), Stream.of(file)).toArray(String[]::new);
+    }
+
+    private String withRecordedRequests() throws IOException {
+        return file("us-east", "validation: {dataset: " + DATASET + ", require: {accuracy: '>= 0.9'}}");
     }
 
     private String file(String region, String spec) throws IOException {
