@@ -270,7 +270,7 @@ public final class Gateway implements TrafficRouter {
         fences.close();
     }
 
-    /** Makes a state the traffic if its versions are loaded and fit each other; otherwise nothing but a lower weight. */
+    /** Makes a state the traffic if its versions are loaded and fit each other; otherwise nothing but its stable version or a lower weight. */
     private ActualWeights route(ActualWeights wanted) {
         ActualWeights result = RouteBuilder.fault(wanted, hosting).map(why -> safest(wanted, why)).orElse(wanted);
         if (wanted.stable().isEmpty()) {
@@ -290,11 +290,16 @@ public final class Gateway implements TrafficRouter {
         return result;
     }
 
-    /** What is served, with no more of the candidate than both it and the unreachable state want. */
+    /** Another stable version alone, if it is loaded; else what is served, with no more of the candidate than both it and the unreachable state want. */
     private ActualWeights safest(ActualWeights wanted, String why) {
         ModelRoute now = routes.get(wanted.model().value());
         if (now == null) {
             return ActualWeights.nothing(wanted.model(), wanted.index()).kept(wanted.index(), why);
+        }
+        if (wanted.stable().filter(version -> !now.actual().stable().equals(Optional.of(version)))
+                .flatMap(version -> hosting.find(wanted.model().value(), version.value())).isPresent()) {
+            return new ActualWeights(wanted.model(), wanted.index(), wanted.stable(), Optional.empty(),
+                    Optional.of(why));
         }
         Optional<CanaryShare> canary = now.actual().canary().map(share -> wanted.canary()
                 .filter(other -> other.sameCandidateAs(share))

@@ -76,6 +76,22 @@ class GatewayRouterTest extends TrafficRouterContract {
     }
 
     @Test
+    void a_way_back_gets_all_users_if_the_version_that_leaves_in_steps_does_not_fit_it() throws Exception {
+        VersionId odd = new VersionId("odd");
+        models.schema(odd, new ModelSchema(List.of(new TensorSpec("input", "FP32", List.of(-1L, 32L))),
+                FakeModels.SCHEMA.outputs()));
+        gateway().install(DIGITS, odd, ModelRuntimeContract.fixture(directory));
+        router().apply(stable(3, odd));
+
+        ActualWeights answer = router().apply(new RouteTarget(DIGITS, 4, Optional.of(V1),
+                Optional.of(new CanaryShare(FIRST, odd, 5_000, "salt"))));
+
+        assertThat(answer.stable()).contains(V1);
+        assertThat(answer.canaryWeight()).isZero();
+        assertThat(answer.refusal()).isPresent();
+    }
+
+    @Test
     void a_version_in_use_is_not_uninstalled_and_one_out_of_use_is_freed() {
         router().apply(stable(3, V1));
         router().apply(canary(4, FIRST, 100));
