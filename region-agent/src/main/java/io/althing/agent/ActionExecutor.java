@@ -171,12 +171,14 @@ final class ActionExecutor {
                 .filter(back -> !known && back.cause() == JournalAct.Cause.FAILED_ANALYSIS);
     }
 
-    private void route(RouteTarget target, boolean rollsOut, AgentTime now) {
-        if (desk.lease().named() && overtaken(target, rollsOut, now)) {
+    private void route(RouteTarget planned, boolean rollsOut, AgentTime now) {
+        if (desk.lease().named() && overtaken(planned, rollsOut, now)) {
             return;
         }
-        ActualWeights before = placed(target);
-        ActualWeights result = parts.router().apply(target);
+        ActualWeights before = placed(planned);
+        RouteTarget target = desk.contacts().view()
+                .flatMap(view -> readings.wouldUndo(parts.router(), planned, before, view)).orElse(planned);
+        ActualWeights result = readings.send(parts.router(), target);
         place(result, parts.clock().now());
         refused(target, result, now);
         Level level = result.refusal().isPresent() && before.equals(placed(target)) ? Level.DEBUG : Level.INFO;
@@ -236,7 +238,9 @@ final class ActionExecutor {
     private void compare(LocalState.Placed before, RouterReadings.Reading reading, boolean quorum, AgentTime now) {
         placed.put(before.actual().model(), before.read(now));
         readings.note(before.actual(), reading);
-        if (!quorum) {
+        Optional<ActualWeights> late = readings.carriedOut(before.actual(), reading);
+        if (late.isPresent() || !quorum) {
+            late.ifPresent(served -> place(served, now));
             return;
         }
         readings.strayed(before.actual(), reading).ifPresent(other -> {

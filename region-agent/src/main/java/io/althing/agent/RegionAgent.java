@@ -179,7 +179,8 @@ public final class RegionAgent implements AutoCloseable {
         analyses.shareWith(lease.agents());
         learnTraffic(view.get(), now);
         troubles.attempt("reading stored analyses", now, () -> analyses.recall(view.get()));
-        AgentPlan plan = AgentPlan.plan(view.get(), localState(), now);
+        LocalState local = localState();
+        AgentPlan plan = AgentPlan.plan(view.get(), local, now);
         troubles.planned(plan.faults(), now);
         troubles.toTell(Stream.concat(plan.actions().stream().map(AgentAction::subject),
                 doing.asked().lanes().stream().map(AgentAction.TELLING::concat)).collect(Collectors.toSet()));
@@ -189,12 +190,18 @@ public final class RegionAgent implements AutoCloseable {
             boolean back = action instanceof AgentAction.LocalRollback;
             rolledBack |= back;
             // the rest was planned before the rollback and may move the same canary forward: it is planned anew
-            if ((back || !rolledBack) && done.add(action)) {
+            if ((back || !rolledBack) && !outdated(action, local) && done.add(action)) {
                 act(action, view.get(), now);
                 acted = true;
             }
         }
         return acted;
+    }
+
+    /** Whether a move was planned beside a stable version that has left since, and might bring it back. */
+    private boolean outdated(AgentAction action, LocalState planned) {
+        return action instanceof AgentAction.ApplyTarget move && !planned.actual(move.target().model()).stable()
+                .equals(LocalState.actual(doing.placed(), move.target().model()).stable());
     }
 
     /** A router that hangs for one model must not keep the traffic of the others from moving. */
@@ -233,7 +240,7 @@ public final class RegionAgent implements AutoCloseable {
         parts.observations().watchOnly(recovering.keySet());
     }
 
-    /** Nobody else steers the router of an agent without a name, and it takes no reading without a quorum that could end a wait. */
+    /** Nobody else steers the router of an agent without a name. */
     private ActualWeights actual(ModelName model) {
         ActualWeights placed = LocalState.actual(doing.placed(), model);
         return lease.named() ? doing.readings().counted(placed) : placed;

@@ -1,5 +1,6 @@
 package io.althing.agent;
 
+import io.althing.agent.plan.TargetPlan;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.rules.RegionView;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Holds what a router of the user's own says that it serves against what the agent placed. Only two readings in a row make it act. Not thread-safe. */
+/** Holds what a router of the user's own says that it serves against what the agent placed. Only two readings in a row make it act, or one of a target that got no answer. Not thread-safe. */
 final class RouterReadings {
     private static final Logger LOG = LoggerFactory.getLogger(RouterReadings.class);
 
@@ -26,6 +27,8 @@ final class RouterReadings {
     private final Map<ModelName, CanaryShare> gone = new HashMap<>();
     /** What was read of other versions than those placed, until the placed canary is read again. */
     private final Map<ModelName, ActualWeights> others = new HashMap<>();
+    /** The latest target, if it got no answer: the router may have carried it out. */
+    private final Map<ModelName, RouteTarget> unanswered = new HashMap<>();
 
     /** Why the latest reading of a model failed, by the model's name. */
     private final Map<String, Silence> silent = new TreeMap<>();
@@ -48,6 +51,35 @@ final class RouterReadings {
             LOG.debug("the router does not say what it serves of model {}", model, e);
             return new Reading(Optional.empty(), Objects.requireNonNullElse(e.getMessage(), e.toString()));
         }
+    }
+
+    /** Applies the target, and remembers it if the router gives no answer. */
+    ActualWeights send(TrafficRouter router, RouteTarget target) {
+        unanswered.put(target.model(), target);
+        ActualWeights result = router.apply(target);
+        unanswered.remove(target.model());
+        return result;
+    }
+
+    /**
+     * The rollback or stop to send again in place of a target that names the stable version taken back. Asks the router whether it has been
+     * carried out; if the router does not say, it counts as such.
+     */
+    Optional<RouteTarget> wouldUndo(TrafficRouter router, RouteTarget target, ActualWeights placed, RegionView view) {
+        return Optional.ofNullable(unanswered.get(target.model()))
+                .filter(sent -> target.stable().equals(placed.stable()) && !sent.stable().equals(placed.stable()))
+                .map(sent -> new RouteTarget(sent.model(), sent.index(), sent.stable(), Optional.empty()))
+                .filter(back -> !TargetPlan.rollsOut(view, back) && view.targets().stream()
+                        .anyMatch(meant -> meant.model().equals(back.model()) && meant.stable().equals(back.stable())))
+                .filter(back -> read(router, back.model()).found()
+                        .map(served -> served.stable().equals(back.stable())).orElse(true));
+    }
+
+    /** What the router serves, if that is not what was placed but the versions of a target that got no answer. */
+    Optional<ActualWeights> carriedOut(ActualWeights placed, Reading latest) {
+        return Optional.ofNullable(unanswered.get(placed.model())).flatMap(sent -> latest.found()
+                .filter(served -> differs(served, placed) && served.stable().equals(sent.stable())
+                        && served.canary().map(CanaryShare::rollout).equals(sent.canary().map(CanaryShare::rollout))));
     }
 
     private void noteSilence(String model, Reading reading) {
@@ -166,6 +198,7 @@ final class RouterReadings {
         last.remove(model);
         gone.remove(model);
         others.remove(model);
+        unanswered.remove(model);
     }
 
     /** What is wrong with the router, a sentence each. */

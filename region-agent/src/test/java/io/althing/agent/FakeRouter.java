@@ -27,6 +27,8 @@ final class FakeRouter implements TrafficRouter {
     List<ArmOverride> testers = List.of();
     private boolean broken;
     private boolean stuck;
+    private boolean late;
+    private boolean readable = true;
     private Set<ModelName> hanging = Set.of();
     private Runnable waiting = () -> {};
     private Consumer<ActualWeights> observer = actual -> {};
@@ -74,6 +76,12 @@ final class FakeRouter implements TrafficRouter {
         stuck = now;
     }
 
+    /** Carries out targets, and answers them too late; questions as well, unless it is readable. */
+    void answersLate(boolean now, boolean readable) {
+        late = now;
+        this.readable = readable;
+    }
+
     /** Gives no answer about these models, and lets that time pass at each call. */
     void hangs(Set<ModelName> models, Runnable timeout) {
         hanging = models;
@@ -90,7 +98,7 @@ final class FakeRouter implements TrafficRouter {
         if (broken) {
             throw new RouterUnavailableException("the router is broken by the test");
         }
-        ActualWeights now = actual(target.model());
+        ActualWeights now = served(target.model());
         long highest = Math.max(now.index(), target.index());
         if (stuck) {
             return new ActualWeights(target.model(), highest, now.stable(), now.canary(), Optional.of("it is stuck"));
@@ -107,11 +115,21 @@ final class FakeRouter implements TrafficRouter {
         routes.put(target.model(), result);
         history.add(result);
         observer.accept(result);
+        if (late) {
+            throw new RouterUnavailableException("the router gives no answer in time");
+        }
         return result;
     }
 
     @Override
     public ActualWeights actual(ModelName model) {
+        if (!readable) {
+            throw new RouterUnavailableException("the router gives no answer in time");
+        }
+        return served(model);
+    }
+
+    private ActualWeights served(ModelName model) {
         if (hanging.contains(model)) {
             waiting.run();
             throw new RouterUnavailableException("the router gives no answer in time");
@@ -121,7 +139,7 @@ final class FakeRouter implements TrafficRouter {
     }
 
     int weight(ModelName model) {
-        return actual(model).canary().map(CanaryShare::weightBasisPoints).orElse(0);
+        return served(model).canary().map(CanaryShare::weightBasisPoints).orElse(0);
     }
 
     @Override

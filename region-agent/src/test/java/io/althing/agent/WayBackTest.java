@@ -21,6 +21,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A region has served v1 and v2, and v3 leaves it while its model server or router is in trouble. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -312,6 +314,44 @@ class WayBackTest {
         world.abort(id);
         rollBack(V2);
         world.passes(300);
+        assertThat(world.serves(AP, V2)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true"})
+    void a_stable_version_that_a_router_took_off_without_answering_does_not_return_when_the_canary_leaves(
+            boolean aborted, boolean readable) {
+        RolloutId id = canary();
+        station.router.answersLate(true, readable);
+        if (aborted) {
+            world.abort(id);
+        } else {
+            station.traffic.failing.add(V3);
+            world.until("the analysis fails", () -> !station.journal.entries().isEmpty());
+        }
+        rollBack(V2);
+        world.until("the router has followed",
+                () -> station.router.history().getLast().stable().orElseThrow().equals(V1));
+        int before = station.router.history().size();
+        world.passes(300);
+        station.link.now(FakeLink.Trouble.CUT);
+        seconds(8);
+        station.router.answersLate(false, true);
+        seconds(30);
+        assertThat(world.serves(AP, V1)).isTrue();
+        assertThat(station.router.history().stream().skip(before).flatMap(sent -> sent.stable().stream()))
+                .containsOnly(V1);
+    }
+
+    @Test
+    void a_partition_takes_off_a_canary_that_the_router_began_without_answering() {
+        station.router.answersLate(true, true);
+        world.rollout(V3, AP);
+        world.until("the canary runs", () -> world.weight(AP) > 0);
+        station.link.now(FakeLink.Trouble.CUT);
+        seconds(8);
+        station.router.answersLate(false, true);
+        seconds(10);
         assertThat(world.serves(AP, V2)).isTrue();
     }
 

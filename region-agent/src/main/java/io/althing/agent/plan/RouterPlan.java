@@ -10,15 +10,14 @@ import java.util.Optional;
 
 /**
  * Watching a router of the user's own: it may restart with older settings, or carry out a request that timed out. Two readings are further apart than a
- * fresh view is old, so the agent knows of any target by which another agent steered the same router before the first. Others may steer it while
- * this agent has no quorum, so one that has a name reads it then, too.
+ * fresh view is old, so the agent knows of any target by which another agent steered the same router before the first. It is read without
+ * a quorum, too: others may steer it then, and a canary that it began without answering must not run unwatched.
  */
 final class RouterPlan {
     private RouterPlan() {}
 
     static List<AgentAction> actions(AgentPlan.Situation now) {
-        if ((now.team().alone() && !now.local().contact().allowsForward(now.now()))
-                || now.local().asked().lanes().contains(AgentAction.ReadRouter.LANE)) {
+        if (now.local().asked().lanes().contains(AgentAction.ReadRouter.LANE)) {
             return List.of();
         }
         return now.local().placed().values().stream()
