@@ -12,8 +12,11 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -37,6 +40,7 @@ final class ArtifactSources {
     private final HttpClient client;
     private final Peers sources;
     private final Duration timeout;
+    private final Duration beginning;
     private final Set<URI> away = ConcurrentHashMap.newKeySet();
 
     /** @param timeout in which a source must get on, however long the whole artifact takes */
@@ -44,14 +48,18 @@ final class ArtifactSources {
         this.client = client;
         this.sources = sources;
         this.timeout = timeout;
+        this.beginning = client.connectTimeout().filter(time -> time.compareTo(timeout) < 0).orElse(timeout);
     }
 
     /** Fetches the artifact from the first source that has the right bytes; false if none has, which was logged. */
     boolean fetch(ArtifactStore store, Artifact artifact) throws InterruptedException {
-        for (URI source : inTurn()) {
+        Queue<URI> waiting = new ArrayDeque<>(inTurn());
+        Set<URI> late = new HashSet<>();
+        for (URI source = waiting.poll(); source != null; source = waiting.poll()) {
+            var patience = new Patience(!waiting.isEmpty() && !late.contains(source));
             URI address = source.resolve("/v1/artifacts/" + artifact.digest());
             try {
-                boolean came = fetch(store, artifact, address);
+                boolean came = fetch(store, artifact, address, patience);
                 answered(source);
                 if (came) {
                     LOG.info("Fetched artifact {} ({} bytes) from {}", artifact.digest(), artifact.size(), source);
@@ -61,8 +69,13 @@ final class ArtifactSources {
                 failed(artifact, source, e);
             } catch (TimeoutException e) {
                 away.add(source);
+                boolean brief = patience.brief;
+                if (brief) {
+                    late.add(source);
+                    waiting.add(source);
+                }
                 LOG.warn("less than {} bytes of artifact {} came from {} in {} s; trying the next region", LEAST,
-                        artifact.digest(), source, timeout.toSeconds());
+                        artifact.digest(), source, (brief ? beginning : timeout).toSeconds());
             } catch (IOException | ArtifactFailure e) {
                 LOG.warn("artifact {} cannot be fetched from {}: {}; trying the next region", artifact.digest(), source,
                         e.getMessage());
@@ -94,22 +107,22 @@ final class ArtifactSources {
         }
     }
 
-    private boolean fetch(ArtifactStore store, Artifact artifact, URI address)
+    private boolean fetch(ArtifactStore store, Artifact artifact, URI address, Patience patience)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
         Sha256 digest = artifact.digest();
         try (Upload upload = store.begin(digest, 0)) {
             var request = sources.request(address).GET().build();
-            var came = new AtomicLong();
             var answer = client.sendAsync(request, head -> {
+                patience.begun();
                 if (head.statusCode() != 200) {
                     return HttpResponse.BodySubscribers.replacing(false);
                 }
                 // not the size in the registry, which somebody may have mistyped
                 store.requireRoom(head.headers().firstValueAsLong("Content-Length").orElse(0));
-                return new Intake(upload, came);
+                return new Intake(upload, patience);
             });
             try {
-                if (!whole(answer, came).body()) {
+                if (!patience.await(answer).body()) {
                     return false;
                 }
             } finally {
@@ -120,18 +133,40 @@ final class ArtifactSources {
         }
     }
 
-    private <T> T whole(Future<T> answer, AtomicLong came)
-            throws InterruptedException, ExecutionException, TimeoutException {
-        long before = 0;
-        while (true) {
-            try {
-                return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-            } catch (TimeoutException e) {
-                long now = came.get();
-                if (now - before < LEAST) {
-                    throw e;
+    /** Until when a source may keep silent. */
+    private final class Patience {
+        private final long began = System.nanoTime();
+        private final AtomicLong came = new AtomicLong();
+        private volatile long until;
+        private volatile boolean brief;
+
+        /** @param brief whether the answer must begin in the time for connecting: an open connection does not tell that its other end is gone */
+        Patience(boolean brief) {
+            this.brief = brief;
+            this.until = began + (brief ? beginning : timeout).toNanos();
+        }
+
+        void begun() {
+            until = began + timeout.toNanos();
+            brief = false;
+        }
+
+        void came(int bytes) {
+            if (came.addAndGet(bytes) >= LEAST) {
+                came.set(0);
+                until = System.nanoTime() + timeout.toNanos();
+            }
+        }
+
+        <T> T await(Future<T> answer) throws InterruptedException, ExecutionException, TimeoutException {
+            while (true) {
+                try {
+                    return answer.get(until - System.nanoTime(), TimeUnit.NANOSECONDS);
+                } catch (TimeoutException e) {
+                    if (until - System.nanoTime() <= 0) {
+                        throw e;
+                    }
                 }
-                before = now;
             }
         }
     }
@@ -139,13 +174,13 @@ final class ArtifactSources {
     /** Writes what comes into an upload, one buffer at a time. */
     private static final class Intake implements HttpResponse.BodySubscriber<Boolean> {
         private final Upload upload;
-        private final AtomicLong came;
+        private final Patience patience;
         private final CompletableFuture<Boolean> done = new CompletableFuture<>();
         private final CompletableFuture<Flow.Subscription> subscribed = new CompletableFuture<>();
 
-        Intake(Upload upload, AtomicLong came) {
+        Intake(Upload upload, Patience patience) {
             this.upload = upload;
-            this.came = came;
+            this.patience = patience;
         }
 
         @Override
@@ -164,7 +199,7 @@ final class ArtifactSources {
             Flow.Subscription subscription = subscribed.join();
             try {
                 for (ByteBuffer buffer : buffers) {
-                    came.addAndGet(buffer.remaining());
+                    patience.came(buffer.remaining());
                     upload.write(buffer);
                 }
                 subscription.request(1);

@@ -2,6 +2,8 @@ package io.althing.artifacts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.althing.registry.Artifact;
 import io.althing.registry.Blob;
@@ -14,15 +16,19 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ArtifactSourcesTest {
     private static final Duration TIMEOUT = Duration.ofMillis(400);
+    private static final byte[] FILE = new byte[200_000];
 
     @Test
     void an_artifact_arrives_over_a_slow_line_though_it_takes_longer_than_any_pause_may(@TempDir Path data)
@@ -95,6 +102,67 @@ class ArtifactSourcesTest {
             assertThat(newConnections(silent)).isOne();
         } finally {
             other.stop(0);
+        }
+    }
+
+    @Test
+    @Timeout(20)
+    void a_source_that_hangs_on_an_open_connection_is_left_for_one_that_answers(@TempDir Path data) throws Exception {
+        assertThat(fetches(data, Duration.ofDays(1), exchange -> {}, ArtifactSourcesTest::give)).isTrue();
+    }
+
+    @Test
+    void a_source_that_was_late_is_asked_again_if_no_other_has_the_file(@TempDir Path data) throws Exception {
+        var busy = new AtomicBoolean(true);
+        assertThat(fetches(data, Duration.ofMinutes(1), exchange -> {
+            if (!busy.get()) {
+                give(exchange);
+            }
+        }, exchange -> {
+            busy.set(false);
+            exchange.sendResponseHeaders(404, -1);
+        })).isTrue();
+    }
+
+    @Test
+    void a_source_that_stops_in_the_middle_of_a_file_is_waited_for_once(@TempDir Path data) throws Exception {
+        var stopped = new AtomicLong();
+        var left = new AtomicLong();
+        assertThat(fetches(data, Duration.ofSeconds(1), exchange -> {
+            exchange.sendResponseHeaders(200, FILE.length);
+            exchange.getResponseBody().write(FILE, 0, FILE.length / 2);
+            exchange.getResponseBody().flush();
+            stopped.set(System.nanoTime());
+        }, exchange -> {
+            left.set(System.nanoTime());
+            give(exchange);
+        })).isTrue();
+        assertThat(Duration.ofNanos(left.get() - stopped.get())).isLessThan(Duration.ofMillis(1700));
+    }
+
+    private static void give(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            exchange.sendResponseHeaders(200, FILE.length);
+            exchange.getResponseBody().write(FILE);
+        }
+    }
+
+    private static boolean fetches(Path data, Duration timeout, HttpHandler... inOrder) throws Exception {
+        List<HttpServer> servers = new ArrayList<>();
+        try {
+            for (HttpHandler handler : inOrder) {
+                servers.add(
+                        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", handler));
+                servers.getLast().start();
+            }
+            var peers = new Peers(servers.stream()
+                    .map(server -> URI.create("http://127.0.0.1:" + server.getAddress().getPort())).toList(),
+                    Optional.empty(), Optional.empty());
+            return new ArtifactSources(peers.client(TIMEOUT), peers, timeout).fetch(
+                    new ArtifactStore(data, ArtifactStore.Limits.leaving(0)),
+                    new Artifact("m", "onnx", Blob.of(FILE).digest(), FILE.length));
+        } finally {
+            servers.forEach(server -> server.stop(0));
         }
     }
 
