@@ -45,6 +45,10 @@ record PolicyPreview(ApiClient client, boolean oneRegion, ModelName model, Versi
                 Collectors.mapping(Map.Entry::getKey, Collectors.toSet())));
         var situation = new RolloutPreview.Situation(policies.global(), its, hasIt.getOrDefault(false, Set.of()),
                 hasIt.getOrDefault(true, Set.of()), users, now);
+        List<Region> scope = its.stream().map(RegionPolicy::region).sorted().toList();
+        if (situation.having().containsAll(scope)) {
+            warn.accept(version + " is the stable version in " + names(scope) + " already, so this rollout is refused");
+        }
         RolloutPreview.unmet(situation, cluster.absent()).forEach(warn);
         warnOfMonitoring(served, all.stream().filter(policy -> !situation.having().contains(policy.region()))
                 .filter(policy -> its.contains(policy) || (situation.serving().contains(policy.region())
@@ -67,6 +71,9 @@ record PolicyPreview(ApiClient client, boolean oneRegion, ModelName model, Versi
                     version + " is not ready, so this rollout is refused until most regions hold its files. If their"
                             + " retention keeps only newer versions: althing alias set " + model + " NAME " + version
                             + ", then althing artifact put FILE");
+        } else if (found.has("verifiedIn") && found.path("verifiedIn").isEmpty()) {
+            warn.accept("no region holds the files of " + version
+                    + " any more, so this rollout is refused; upload them again: althing artifact put FILE");
         }
     }
 

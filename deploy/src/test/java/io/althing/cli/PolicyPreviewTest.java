@@ -192,6 +192,28 @@ class PolicyPreviewTest extends PolicyCommandsSetUp {
     }
 
     @Test
+    void a_preview_warns_of_a_ready_version_whose_files_every_region_has_lost() {
+        us.answer("GET /v1/models/digits/versions/v2", 200, "{\"ready\": true, \"verifiedIn\": [\"eu-west\"]}");
+        assertThat(ask("policy", "preview", "digits", "v2")).isZero();
+        assertThat(err.toString()).doesNotContain("refused");
+
+        us.answer("GET /v1/models/digits/versions/v2", 200, "{\"ready\": true, \"verifiedIn\": []}");
+        assertThat(ask("policy", "preview", "digits", "v2")).isZero();
+        assertThat(err.toString()).contains("warning: no region holds the files of v2", "althing artifact put FILE");
+    }
+
+    @Test
+    void a_preview_warns_if_all_its_regions_serve_the_version_already() {
+        us.answer("GET /v1/models/digits/versions/v1", 200, "{}");
+        assertThat(ask("policy", "preview", "digits", "v1")).isZero();
+        assertThat(err.toString()).doesNotContain("refused");
+
+        assertThat(ask("policy", "preview", "digits", "v1", "--regions", "us-east,eu-west")).isZero();
+        assertThat(err.toString())
+                .contains("warning: v1 is the stable version in eu-west, us-east already, so this rollout is refused");
+    }
+
+    @Test
     void a_preview_warns_that_no_file_counts_before_the_first_agreement() {
         isActive(new ActivePolicies(0, global(), List.of(Policies.builtIn(new Region("us-east")))));
 
