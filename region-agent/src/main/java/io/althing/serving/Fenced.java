@@ -28,6 +28,8 @@ public final class Fenced {
     private final Map<ModelName, ActualWeights> routes = new HashMap<>();
     /** A refused target is sent again at each pass, and logged once. */
     private final Map<ModelName, Optional<String>> refusals = new HashMap<>();
+    /** The latest change that the adapter did not answer: it may have been made. */
+    private final Map<ModelName, ActualWeights> unanswered = new HashMap<>();
 
     /**
      * @param act makes what it is given the traffic and answers with what became active of it; must take a safer state always
@@ -49,16 +51,29 @@ public final class Fenced {
     }
 
     /**
-     * Replaces what is believed to be active by what the adapter finds; the highest index stays. No move waits for the adapter, and a belief that
-     * changed meanwhile is kept.
+     * Replaces what is believed to be active by what the adapter finds; the highest index stays, unless it finds a change that got no answer. No
+     * move waits for the adapter, and a belief that changed meanwhile is kept.
      */
     void learn(ModelName model, UnaryOperator<ActualWeights> find) {
         ActualWeights believed = actual(model);
         ActualWeights found = find.apply(believed);
         synchronized (this) {
-            routes.replace(model, believed,
-                    new ActualWeights(model, believed.index(), found.stable(), found.canary(), Optional.empty()));
+            Optional<ActualWeights> made = Optional.ofNullable(unanswered.get(model))
+                    .filter(sent -> sameTraffic(sent, found));
+            ActualWeights served = made.orElse(found);
+            long highest = Math.max(believed.index(), made.map(ActualWeights::index).orElse(-1L));
+            if (routes.replace(model, believed,
+                    new ActualWeights(model, highest, served.stable(), served.canary(), Optional.empty()))) {
+                made.ifPresent(sent -> moved(sent, sent));
+            }
         }
+    }
+
+    /** A router need not name the salt. */
+    private static boolean sameTraffic(ActualWeights one, ActualWeights other) {
+        UnaryOperator<CanaryShare> unsalted = share -> new CanaryShare(share.rollout(), share.version(),
+                share.weightBasisPoints(), "", share.mirrored());
+        return one.stable().equals(other.stable()) && one.canary().map(unsalted).equals(other.canary().map(unsalted));
     }
 
     /**
@@ -89,7 +104,7 @@ public final class Fenced {
 
     private ActualWeights forward(ActualWeights current, RouteTarget target, long highest) {
         boolean widens = widens(current, target);
-        var fence = new FenceStore.Fence(current.model(), highest,
+        var fence = fence(current.model(), highest,
                 store.find(current.model()).flatMap(FenceStore.Fence::stable));
         try {
             if (!store.remember(fence, widens ? PATIENCE_TO_WIDEN : PATIENCE) && widens) {
@@ -129,14 +144,29 @@ public final class Fenced {
                 .isPresent();
     }
 
-    /** What an adapter serves in place of the wanted version is not remembered: a restore would take it for a rollback or a stop. */
     private ActualWeights move(ActualWeights wanted) {
+        if (!sameTraffic(wanted, actual(wanted.model()))) {
+            unanswered.put(wanted.model(), wanted);
+        }
         ActualWeights result = act.apply(wanted);
+        moved(wanted, result);
+        return result;
+    }
+
+    /** The disk may have the higher index of a target that got no answer. */
+    private FenceStore.Fence fence(ModelName model, long index, Optional<VersionId> stable) {
+        return new FenceStore.Fence(model,
+                Math.max(index, store.find(model).map(FenceStore.Fence::highestIndex).orElse(index)), stable);
+    }
+
+    /** What an adapter serves in place of the wanted version is not remembered: a restore would take it for a rollback or a stop. */
+    private void moved(ActualWeights wanted, ActualWeights result) {
+        unanswered.remove(wanted.model());
         Optional<VersionId> stable = result.stable().equals(wanted.stable())
                 ? result.stable()
                 : store.find(result.model()).flatMap(FenceStore.Fence::stable).or(result::stable);
         try {
-            if (!store.remember(new FenceStore.Fence(result.model(), result.index(), stable), PATIENCE)) {
+            if (!store.remember(fence(result.model(), result.index(), stable), PATIENCE)) {
                 LOG.warn("the traffic of model {} was changed, but the disk has yet to take index {}; check the disk",
                         result.model(), result.index());
             }
@@ -145,6 +175,5 @@ public final class Fenced {
                     + "the disk",
                     result.model(), result.index(), e);
         }
-        return result;
     }
 }

@@ -198,6 +198,35 @@ class HttpRouterTest extends TrafficRouterContract {
         assertThat(answer.refusal().orElseThrow()).contains("applied something else");
     }
 
+    private void unanswered(RouteTarget target) {
+        statusByMethod.put("POST", 504);
+        assertThatThrownBy(() -> router().apply(target)).isInstanceOf(RouterUnavailableException.class);
+        statusByMethod.clear();
+    }
+
+    @Test
+    void a_rollback_without_an_answer_is_applied_and_remembered_once_the_service_shows_it() {
+        router().apply(stable(3, V2));
+        unanswered(stable(4, V1));
+        assertThat(router().actual(DIGITS).index()).isEqualTo(3);
+
+        actual.put(DIGITS.value(), new JsonObject().put("stable", "v1"));
+
+        assertThat(router().actual(DIGITS).index()).isEqualTo(4);
+        assertThat(fences.find(DIGITS)).contains(new FenceStore.Fence(DIGITS, 4, Optional.of(V1)));
+        assertThat(router().apply(stable(3, V2)).stable()).contains(V1);
+    }
+
+    @Test
+    void a_canary_that_leaves_after_a_target_without_an_answer_does_not_lower_the_fence() {
+        router().apply(canary(3, FIRST, 500));
+        unanswered(canary(4, FIRST, 2_500));
+
+        router().apply(stable(3, V1));
+
+        assertThat(fences.find(DIGITS)).contains(new FenceStore.Fence(DIGITS, 4, Optional.of(V1)));
+    }
+
     @Test
     void a_service_that_is_out_of_order_is_named_with_what_it_says() {
         broken = true;
