@@ -62,8 +62,8 @@ final class RouterReadings {
     }
 
     /**
-     * The rollback or stop to send again in place of a target that names the stable version taken back. Asks the router whether it has been
-     * carried out; if the router does not say, it counts as such.
+     * The rollback or stop to send again in place of a target that names the stable version taken back. It may still be on its way, so only a
+     * router that says that it serves a canary beside another stable version gets the target itself.
      */
     Optional<RouteTarget> wouldUndo(TrafficRouter router, RouteTarget target, ActualWeights placed, RegionView view) {
         return Optional.ofNullable(unanswered.get(target.model()))
@@ -72,7 +72,8 @@ final class RouterReadings {
                 .filter(back -> !TargetPlan.rollsOut(view, back) && view.targets().stream()
                         .anyMatch(meant -> meant.model().equals(back.model()) && meant.stable().equals(back.stable())))
                 .filter(back -> read(router, back.model()).found()
-                        .map(served -> served.stable().equals(back.stable())).orElse(true));
+                        .map(served -> served.stable().equals(back.stable()) || served.canary().isEmpty())
+                        .orElse(true));
     }
 
     /** What the router serves, if that is not what was placed but the versions of a target that got no answer. */

@@ -29,6 +29,8 @@ final class FakeRouter implements TrafficRouter {
     private boolean stuck;
     private boolean late;
     private boolean readable = true;
+    private boolean lagging;
+    private Optional<RouteTarget> underWay = Optional.empty();
     private Set<ModelName> hanging = Set.of();
     private Runnable waiting = () -> {};
     private Consumer<ActualWeights> observer = actual -> {};
@@ -82,6 +84,11 @@ final class FakeRouter implements TrafficRouter {
         this.readable = readable;
     }
 
+    /** Answers no target, and carries each out only when the next arrives. */
+    void lags() {
+        lagging = true;
+    }
+
     /** Gives no answer about these models, and lets that time pass at each call. */
     void hangs(Set<ModelName> models, Runnable timeout) {
         hanging = models;
@@ -98,6 +105,15 @@ final class FakeRouter implements TrafficRouter {
         if (broken) {
             throw new RouterUnavailableException("the router is broken by the test");
         }
+        if (lagging) {
+            underWay.ifPresent(this::carryOut);
+            underWay = Optional.of(target);
+            throw new RouterUnavailableException("the router gives no answer in time");
+        }
+        return carryOut(target);
+    }
+
+    private ActualWeights carryOut(RouteTarget target) {
         ActualWeights now = served(target.model());
         long highest = Math.max(now.index(), target.index());
         if (stuck) {

@@ -344,6 +344,17 @@ class WayBackTest {
     }
 
     @Test
+    void a_router_that_carries_targets_out_late_does_not_return_to_a_stable_version_that_was_rolled_back() {
+        RolloutId id = canary();
+        station.router.lags();
+        world.abort(id);
+        rollBack(V2);
+        seconds(12);
+        assertThat(station.router.history().stream().flatMap(sent -> sent.stable().stream())
+                .dropWhile(V1::equals).dropWhile(V2::equals)).containsOnly(V1);
+    }
+
+    @Test
     void a_partition_takes_off_a_canary_that_the_router_began_without_answering() {
         station.router.answersLate(true, true);
         world.rollout(V3, AP);
