@@ -167,13 +167,22 @@ public final class ArtifactReplicator implements AutoCloseable {
         return ended + Math.max(plan.shortest().toNanos(), REST * (ended - began));
     }
 
-    /** An empty node lacks everything: a few at a time arrive sooner than all at once, which might take too long for each. */
+    /**
+     * An empty node lacks everything: a few at a time arrive sooner than all at once, which might take too long for each.
+     * A version that only waits for a silent node gives its turn away.
+     */
     private boolean inTurn(Key key) throws IOException, InterruptedException {
         turns.acquire();
+        var held = new AtomicBoolean(true);
+        Runnable giveAway = () -> {
+            if (held.getAndSet(false)) {
+                turns.release();
+            }
+        };
         try {
-            return confirmation.attempt(key, plan.timeout());
+            return confirmation.attempt(key, plan.timeout(), giveAway);
         } finally {
-            turns.release();
+            giveAway.run();
         }
     }
 
@@ -215,7 +224,7 @@ public final class ArtifactReplicator implements AutoCloseable {
     }
 
     private void see(Key key) {
-        see(key, () -> confirmation.attempt(key, plan.timeout()));
+        see(key, () -> confirmation.attempt(key, plan.timeout(), () -> {}));
     }
 
     private void see(Key key, Attempt attempt) {

@@ -53,10 +53,15 @@ final class ArtifactSources {
 
     /** Fetches the artifact from the first source that has the right bytes; false if none has, which was logged. */
     boolean fetch(ArtifactStore store, Artifact artifact) throws InterruptedException {
+        return fetch(store, artifact, () -> {});
+    }
+
+    /** @param idle run on this thread whenever the fetch goes on waiting for a source that has not begun to answer in time */
+    boolean fetch(ArtifactStore store, Artifact artifact, Runnable idle) throws InterruptedException {
         Queue<URI> waiting = new ArrayDeque<>(inTurn());
         Set<URI> late = new HashSet<>();
         for (URI source = waiting.poll(); source != null; source = waiting.poll()) {
-            var patience = new Patience(!waiting.isEmpty() && !late.contains(source));
+            var patience = new Patience(!waiting.isEmpty() && !late.contains(source), idle);
             URI address = source.resolve("/v1/artifacts/" + artifact.digest());
             try {
                 boolean came = fetch(store, artifact, address, patience);
@@ -137,11 +142,14 @@ final class ArtifactSources {
     private final class Patience {
         private final long began = System.nanoTime();
         private final AtomicLong came = new AtomicLong();
+        private final Runnable idle;
+        private volatile boolean silent = true;
         private volatile long until;
         private volatile boolean brief;
 
         /** @param brief whether the answer must begin in the time for connecting: an open connection does not tell that its other end is gone */
-        Patience(boolean brief) {
+        Patience(boolean brief, Runnable idle) {
+            this.idle = idle;
             this.brief = brief;
             this.until = began + (brief ? beginning : timeout).toNanos();
         }
@@ -149,6 +157,7 @@ final class ArtifactSources {
         void begun() {
             until = began + timeout.toNanos();
             brief = false;
+            silent = false;
         }
 
         void came(int bytes) {
@@ -161,10 +170,13 @@ final class ArtifactSources {
         <T> T await(Future<T> answer) throws InterruptedException, ExecutionException, TimeoutException {
             while (true) {
                 try {
-                    return answer.get(until - System.nanoTime(), TimeUnit.NANOSECONDS);
+                    return answer.get(Math.min(until - System.nanoTime(), beginning.toNanos()), TimeUnit.NANOSECONDS);
                 } catch (TimeoutException e) {
                     if (until - System.nanoTime() <= 0) {
                         throw e;
+                    }
+                    if (silent) {
+                        idle.run();
                     }
                 }
             }

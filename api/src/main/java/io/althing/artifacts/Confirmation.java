@@ -78,7 +78,8 @@ public final class Confirmation {
     }
 
     /** One try; true if there is nothing left to do. Blocks. */
-    boolean attempt(ArtifactReplicator.Key key, Duration timeout) throws IOException, InterruptedException {
+    boolean attempt(ArtifactReplicator.Key key, Duration timeout, Runnable idle)
+            throws IOException, InterruptedException {
         try {
             Optional<ModelVersion> version = registry
                     .read(new Consistency.Local(),
@@ -87,7 +88,7 @@ public final class Confirmation {
             if (version.isEmpty() || isForgotten(version.get())) {
                 return true;
             }
-            if (!fetchAll(version.get())) {
+            if (!fetchAll(version.get(), idle)) {
                 reportLoss(key, version.get(), timeout);
                 return false;
             }
@@ -101,10 +102,10 @@ public final class Confirmation {
     }
 
     /** Goes on past a lost file. Dates change only once all are here, since {@link Scrub} reads a file again for each new date. */
-    private boolean fetchAll(ModelVersion version) throws IOException, InterruptedException {
+    private boolean fetchAll(ModelVersion version, Runnable idle) throws IOException, InterruptedException {
         boolean whole = true;
         for (Artifact artifact : version.artifacts()) {
-            whole &= store.find(artifact.digest()).isPresent() || sources.fetch(store, artifact);
+            whole &= store.find(artifact.digest()).isPresent() || sources.fetch(store, artifact, idle);
         }
         for (Artifact artifact : version.artifacts()) {
             whole = whole && store.findToName(artifact.digest()).isPresent();

@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -140,6 +142,17 @@ class ArtifactSourcesTest {
         assertThat(Duration.ofNanos(left.get() - stopped.get())).isLessThan(Duration.ofMillis(1700));
     }
 
+    @Test
+    @Timeout(20)
+    void a_file_that_waits_for_a_hanging_source_lets_other_files_go_first(@TempDir Path data) throws Exception {
+        var idle = new CompletableFuture<Boolean>();
+        assertThat(fetches(data, Duration.ofDays(1), () -> idle.complete(true), exchange -> {
+            if (idle.completeOnTimeout(false, 10, TimeUnit.SECONDS).join()) {
+                give(exchange);
+            }
+        })).isTrue();
+    }
+
     private static void give(HttpExchange exchange) throws IOException {
         try (exchange) {
             exchange.sendResponseHeaders(200, FILE.length);
@@ -148,6 +161,11 @@ class ArtifactSourcesTest {
     }
 
     private static boolean fetches(Path data, Duration timeout, HttpHandler... inOrder) throws Exception {
+        return fetches(data, timeout, () -> {}, inOrder);
+    }
+
+    private static boolean fetches(Path data, Duration timeout, Runnable idle, HttpHandler... inOrder)
+            throws Exception {
         List<HttpServer> servers = new ArrayList<>();
         try {
             for (HttpHandler handler : inOrder) {
@@ -160,7 +178,7 @@ class ArtifactSourcesTest {
                     Optional.empty(), Optional.empty());
             return new ArtifactSources(peers.client(TIMEOUT), peers, timeout).fetch(
                     new ArtifactStore(data, ArtifactStore.Limits.leaving(0)),
-                    new Artifact("m", "onnx", Blob.of(FILE).digest(), FILE.length));
+                    new Artifact("m", "onnx", Blob.of(FILE).digest(), FILE.length), idle);
         } finally {
             servers.forEach(server -> server.stop(0));
         }
