@@ -145,9 +145,11 @@ public final class Confirmation {
         return true;
     }
 
-    /** One try to get recorded requests that a policy names; true if this node has them. Blocks. */
+    /** One try to get recorded requests that a policy names; true if this node has them or no policy names them any more. Blocks. */
     boolean fetch(Sha256 dataset) throws IOException, InterruptedException {
         return store.find(dataset).isPresent()
+                || registry.read(new Consistency.Local(), state -> Datasets.named(state).noneMatch(dataset::equals))
+                        .join().value()
                 || sources.fetch(store, new Artifact("dataset", "jsonl", dataset, 0));
     }
 }
