@@ -27,6 +27,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,10 +42,16 @@ final class ArtifactSources {
     private final Peers sources;
     private final Duration timeout;
     private final Duration beginning;
+    private final LongSupplier nanos;
     private final Set<URI> away = ConcurrentHashMap.newKeySet();
 
     /** @param timeout in which a source must get on, however long the whole artifact takes */
     ArtifactSources(HttpClient client, Peers sources, Duration timeout) {
+        this(client, sources, timeout, System::nanoTime);
+    }
+
+    ArtifactSources(HttpClient client, Peers sources, Duration timeout, LongSupplier nanos) {
+        this.nanos = nanos;
         this.client = client;
         this.sources = sources;
         this.timeout = timeout;
@@ -140,7 +147,7 @@ final class ArtifactSources {
 
     /** Until when a source may keep silent. */
     private final class Patience {
-        private final long began = System.nanoTime();
+        private final long began = nanos.getAsLong();
         private final AtomicLong came = new AtomicLong();
         private final Runnable idle;
         private volatile boolean silent = true;
@@ -163,16 +170,16 @@ final class ArtifactSources {
         void came(int bytes) {
             if (came.addAndGet(bytes) >= LEAST) {
                 came.set(0);
-                until = System.nanoTime() + timeout.toNanos();
+                until = nanos.getAsLong() + timeout.toNanos();
             }
         }
 
         <T> T await(Future<T> answer) throws InterruptedException, ExecutionException, TimeoutException {
             while (true) {
                 try {
-                    return answer.get(Math.min(until - System.nanoTime(), beginning.toNanos()), TimeUnit.NANOSECONDS);
+                    return answer.get(Math.min(until - nanos.getAsLong(), beginning.toNanos()), TimeUnit.NANOSECONDS);
                 } catch (TimeoutException e) {
-                    if (until - System.nanoTime() <= 0) {
+                    if (until - nanos.getAsLong() <= 0) {
                         throw e;
                     }
                     if (silent) {

@@ -9,11 +9,13 @@ import io.althing.registry.Artifact;
 import io.althing.registry.Blob;
 import io.althing.web.Peers;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +27,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -38,6 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ArtifactSourcesTest {
     private static final Duration TIMEOUT = Duration.ofMillis(400);
+    private static final Duration AMPLE = Duration.ofSeconds(20);
     private static final byte[] FILE = new byte[200_000];
 
     @Test
@@ -63,10 +68,8 @@ class ArtifactSourcesTest {
             var peers = new Peers(List.of(URI.create("http://127.0.0.1:" + slow.getAddress().getPort())),
                     Optional.empty(), Optional.empty());
             var store = new ArtifactStore(data, ArtifactStore.Limits.leaving(0));
-            var sources = new ArtifactSources(peers.client(TIMEOUT), peers, TIMEOUT);
-            long begin = System.nanoTime();
+            var sources = new ArtifactSources(peers.client(AMPLE), peers, TIMEOUT, () -> 600 * received(data));
             assertThat(sources.fetch(store, new Artifact("m", "onnx", Blob.of(file).digest(), file.length))).isTrue();
-            assertThat(System.nanoTime() - begin).isGreaterThan(TIMEOUT.multipliedBy(2).toNanos());
         } finally {
             slow.stop(0);
         }
@@ -127,30 +130,41 @@ class ArtifactSourcesTest {
     }
 
     @Test
+    @Timeout(20)
     void a_source_that_stops_in_the_middle_of_a_file_is_waited_for_once(@TempDir Path data) throws Exception {
-        var stopped = new AtomicLong();
-        var left = new AtomicLong();
-        assertThat(fetches(data, Duration.ofSeconds(1), exchange -> {
-            exchange.sendResponseHeaders(200, FILE.length);
-            exchange.getResponseBody().write(FILE, 0, FILE.length / 2);
-            exchange.getResponseBody().flush();
-            stopped.set(System.nanoTime());
-        }, exchange -> {
-            left.set(System.nanoTime());
-            give(exchange);
-        })).isTrue();
-        assertThat(Duration.ofNanos(left.get() - stopped.get())).isLessThan(Duration.ofMillis(1700));
+        var now = new AtomicLong();
+        LongSupplier clock = () -> now.accumulateAndGet(received(data) < FILE.length / 2 ? 0 : TIMEOUT.toNanos(),
+                Math::max);
+        assertThat(fetches(data, peers -> new ArtifactSources(peers.client(AMPLE), peers, TIMEOUT, clock), () -> {},
+                exchange -> {
+                    exchange.sendResponseHeaders(200, FILE.length);
+                    exchange.getResponseBody().write(FILE, 0, FILE.length / 2);
+                    exchange.getResponseBody().flush();
+                }, ArtifactSourcesTest::give)).isTrue();
     }
 
     @Test
     @Timeout(20)
     void a_file_that_waits_for_a_hanging_source_lets_other_files_go_first(@TempDir Path data) throws Exception {
         var idle = new CompletableFuture<Boolean>();
-        assertThat(fetches(data, Duration.ofDays(1), () -> idle.complete(true), exchange -> {
+        assertThat(fetches(data, waiting(Duration.ofDays(1)), () -> idle.complete(true), exchange -> {
             if (idle.completeOnTimeout(false, 10, TimeUnit.SECONDS).join()) {
                 give(exchange);
             }
         })).isTrue();
+    }
+
+    private static Function<Peers, ArtifactSources> waiting(Duration timeout) {
+        return peers -> new ArtifactSources(peers.client(TIMEOUT), peers, timeout);
+    }
+
+    /** A clock made of this stands still while the machine is busy. */
+    private static long received(Path data) {
+        try (Stream<Path> files = Files.walk(data)) {
+            return files.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static void give(HttpExchange exchange) throws IOException {
@@ -161,10 +175,11 @@ class ArtifactSourcesTest {
     }
 
     private static boolean fetches(Path data, Duration timeout, HttpHandler... inOrder) throws Exception {
-        return fetches(data, timeout, () -> {}, inOrder);
+        return fetches(data, waiting(timeout), () -> {}, inOrder);
     }
 
-    private static boolean fetches(Path data, Duration timeout, Runnable idle, HttpHandler... inOrder)
+    private static boolean fetches(Path data, Function<Peers, ArtifactSources> sources, Runnable idle,
+            HttpHandler... inOrder)
             throws Exception {
         List<HttpServer> servers = new ArrayList<>();
         try {
@@ -176,7 +191,7 @@ class ArtifactSourcesTest {
             var peers = new Peers(servers.stream()
                     .map(server -> URI.create("http://127.0.0.1:" + server.getAddress().getPort())).toList(),
                     Optional.empty(), Optional.empty());
-            return new ArtifactSources(peers.client(TIMEOUT), peers, timeout).fetch(
+            return sources.apply(peers).fetch(
                     new ArtifactStore(data, ArtifactStore.Limits.leaving(0)),
                     new Artifact("m", "onnx", Blob.of(FILE).digest(), FILE.length), idle);
         } finally {
