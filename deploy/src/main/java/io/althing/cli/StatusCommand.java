@@ -11,9 +11,14 @@ import io.althing.client.JsonNodes;
 import io.althing.client.TextTable;
 import io.althing.client.UserError;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -23,6 +28,7 @@ final class StatusCommand implements Callable<Integer> {
     private static final Pattern CLOCK_AHEAD = Pattern.compile("^althing_clock_ahead_seconds\\S* (-?[0-9.E]+)$",
             Pattern.MULTILINE);
     private static final int SERVER_ERRORS = 500;
+    private static final Duration LATE = Duration.ofSeconds(2);
 
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
@@ -33,13 +39,13 @@ final class StatusCommand implements Callable<Integer> {
         ArrayNode nodes = JsonNodes.mapper().createArrayNode();
         boolean well = true;
         boolean answered = false;
-        for (ApiClient.Place place : client.places()) {
-            JsonNode status = ask(client, place);
-            ObjectNode node = nodes.addObject().put("region", place.region()).put("api", place.api().toString())
-                    .set("status", status);
-            if (!status.has("error")) {
-                clockAhead(client.only(place.region())).ifPresent(millis -> node.put("clockAheadMillis", millis));
-            }
+        var asked = client.places().stream()
+                .map(place -> CompletableFuture.supplyAsync(() -> node(client, place), Thread::startVirtualThread))
+                .toList();
+        tellOfLate(client.places(), asked);
+        for (CompletableFuture<JsonNode> node : asked) {
+            nodes.add(node.join());
+            JsonNode status = node.join().path("status");
             well &= status.hasNonNull("leader");
             answered |= !status.has("error") || status.has("refused");
         }
@@ -52,6 +58,23 @@ final class StatusCommand implements Callable<Integer> {
         }
         cluster.out().flush();
         return !answered ? ExitCode.UNREACHABLE : well ? ExitCode.OK : ExitCode.REFUSED;
+    }
+
+    private void tellOfLate(List<ApiClient.Place> places, List<CompletableFuture<JsonNode>> asked) {
+        CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
+                .completeOnTimeout(null, LATE.toMillis(), TimeUnit.MILLISECONDS).join();
+        IntStream.range(0, places.size()).filter(turn -> !asked.get(turn).isDone())
+                .forEach(turn -> cluster.progress("waiting for " + places.get(turn).region()));
+    }
+
+    private static JsonNode node(ApiClient client, ApiClient.Place place) {
+        JsonNode status = ask(client, place);
+        ObjectNode node = JsonNodes.object().put("region", place.region()).put("api", place.api().toString())
+                .set("status", status);
+        if (!status.has("error")) {
+            clockAhead(client.only(place.region())).ifPresent(millis -> node.put("clockAheadMillis", millis));
+        }
+        return node;
     }
 
     private static JsonNode ask(ApiClient client, ApiClient.Place place) {

@@ -34,10 +34,15 @@ final class FakeRegion implements AutoCloseable {
     /** How old it says its answers are. */
     volatile long stalenessMillis;
     volatile long retryAfterSeconds;
+    volatile Delay beforeAnswer = () -> {};
 
     /** One request as it came. */
     record Asked(String line, String key, String ifMatch, String authorization, String lastEvent,
             String deadline, String body) {}
+
+    interface Delay {
+        void pass() throws InterruptedException;
+    }
 
     private record Reply(int status, String json) {}
 
@@ -77,6 +82,7 @@ final class FakeRegion implements AutoCloseable {
             asked.add(new Asked(line, header(exchange, "Idempotency-Key"), header(exchange, "If-Match"),
                     header(exchange, "Authorization"), header(exchange, "Last-Event-ID"),
                     header(exchange, "Althing-Deadline-Ms"), body));
+            beforeAnswer.pass();
             Reply reply = Optional.ofNullable(once.remove(line)).orElseGet(
                     () -> replies.getOrDefault(line, new Reply(404, "{\"title\":\"nothing at " + line + "\"}")));
             if (reply.status() == NO_ANSWER) {
@@ -91,6 +97,8 @@ final class FakeRegion implements AutoCloseable {
             exchange.getResponseHeaders().set("Retry-After", Long.toString(retryAfterSeconds));
             exchange.sendResponseHeaders(reply.status(), bytes.length);
             exchange.getResponseBody().write(bytes);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -7,11 +7,13 @@ import io.althing.client.ApiRequest;
 import io.althing.client.ArtifactFile;
 import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
+import io.althing.local.Await;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -85,6 +87,17 @@ class ReadsInTroubleTest {
         assertThat(run("status")).isEqualTo(ExitCode.REFUSED);
         assertThat(us.asked).extracting(FakeRegion.Asked::line).doesNotContain(REGIONS);
         assertThat(said.toString()).contains("good");
+    }
+
+    @Test
+    void status_asks_the_next_region_while_it_waits_for_one_and_names_that_one() {
+        us.answer("GET /v1/cluster?consistency=local", 200, "{\"leader\": \"eu-1\"}");
+        us.beforeAnswer = () -> Await.fixed().until("the next region's turn", Duration.ofMinutes(1),
+                () -> !eu.asked.isEmpty() && said.toString().contains("waiting for us-east"));
+        eu.answer("GET /v1/cluster?consistency=local", 200, "{\"leader\": \"eu-1\"}");
+
+        assertThat(run("status")).as(said.toString()).isZero();
+        assertThat(said.toString()).containsSubsequence("REGION", "us-east", "eu-west");
     }
 
     @Test
