@@ -95,19 +95,32 @@ public final class ArtifactReplicator implements AutoCloseable {
         this.told = registry.audit().size();
         this.registration = registry.onApplied(this::applied);
         start("artifact-watch", this::watch);
-        start("artifact-scrub", () -> patrol(new Scrub(store, InstantSource.system())));
+        start("artifact-patrol", this::patrol);
+        // reading files never parks a virtual thread, and on one processor no other would run: no webhook, no cosigning
+        start(Thread.ofPlatform().daemon().name("artifact-scrub"),
+                () -> scrub(new Scrub(store, InstantSource.system(), this::lookAgain)));
     }
 
-    /** Nobody tells of a file that is deleted or damaged. */
-    private void patrol(Scrub scrub) throws InterruptedException {
+    /** Nobody tells of a file that is deleted. */
+    private void patrol() throws InterruptedException {
+        while (true) {
+            Thread.sleep(plan.longest());
+            lookAgain();
+        }
+    }
+
+    private void lookAgain() {
+        all.set(true);
+        wake.signal();
+    }
+
+    private void scrub(Scrub scrub) throws InterruptedException {
         while (true) {
             try {
                 scrub.run();
             } catch (IOException | RuntimeException | Error e) {
                 LOG.warn("the artifacts cannot be checked, trying again in {}: {}", plan.longest(), e.toString());
             }
-            all.set(true);
-            wake.signal();
             Thread.sleep(plan.longest());
         }
     }
@@ -278,11 +291,15 @@ public final class ArtifactReplicator implements AutoCloseable {
     }
 
     private void start(String name, Work work) {
-        Thread thread = Thread.ofVirtual().name(name).unstarted(() -> {
+        start(Thread.ofVirtual().name(name), work);
+    }
+
+    private void start(Thread.Builder builder, Work work) {
+        Thread thread = builder.unstarted(() -> {
             try {
                 work.run();
             } catch (InterruptedException stopped) {
-                LOG.debug("{} was told to stop", name);
+                LOG.debug("{} was told to stop", Thread.currentThread().getName());
             } finally {
                 threads.remove(Thread.currentThread());
             }

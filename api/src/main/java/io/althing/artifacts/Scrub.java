@@ -22,6 +22,7 @@ final class Scrub {
 
     private final ArtifactStore store;
     private final InstantSource clock;
+    private final Runnable lacking;
     private final Map<Sha256, Checked> checked = new HashMap<>();
 
     private record Checked(long size, FileTime modified, Instant at) {
@@ -30,7 +31,9 @@ final class Scrub {
         }
     }
 
-    Scrub(ArtifactStore store, InstantSource clock) {
+    /** @param lacking run for each file that is set aside */
+    Scrub(ArtifactStore store, InstantSource clock, Runnable lacking) {
+        this.lacking = lacking;
         this.store = store;
         this.clock = clock;
     }
@@ -63,6 +66,7 @@ final class Scrub {
             checked.put(digest, now);
         } else if (store.setAside(digest, now.modified())) {
             LOG.error("{} is damaged and is fetched again from another node; check the disk", file);
+            lacking.run();
         }
     }
 }

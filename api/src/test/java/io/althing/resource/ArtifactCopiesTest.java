@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.althing.artifacts.ArtifactReplicator;
 import io.althing.artifacts.ArtifactSweep;
+import io.althing.artifacts.Upload;
 import io.althing.registry.Artifact;
 import io.althing.registry.Command;
 import io.althing.registry.FeatureLevel;
@@ -14,6 +15,7 @@ import io.althing.registry.Papers;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
+import io.althing.registry.Sha256;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
 import io.althing.registry.VersionId;
@@ -22,12 +24,14 @@ import io.althing.store.Consistency;
 import io.althing.store.ForwardingStore;
 import io.althing.store.RegistryStore;
 import io.althing.web.Peers;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -173,6 +177,40 @@ class ArtifactCopiesTest extends ArtifactSetUp {
             Files.delete(other.artifacts().find(DIGEST).orElseThrow());
             awaitFile(other);
         }
+    }
+
+    @Test
+    void a_deleted_file_is_fetched_again_while_a_long_check_of_the_others_goes_on() throws Exception {
+        put(PATH, BYTES);
+        register("v");
+        try (TestRegion other = TestRegion.start(data.resolve("other"));
+                var endless = EndlessFile.at(kept(other).resolveSibling(Sha256.of("large").value()))) {
+            replicate(other, Town.US, List.of(region.base()));
+            await("v", v -> v.verifiedIn().contains(Town.US));
+            Files.delete(other.artifacts().find(DIGEST).orElseThrow());
+            awaitFile(other);
+        }
+    }
+
+    @Test
+    void a_long_check_of_the_files_on_every_processor_holds_up_no_other_work() throws Exception {
+        try (var endless = EndlessFile.at(kept(region).resolveSibling(Sha256.of("large").value()))) {
+            for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
+                replicate(region, Town.US, List.of());
+            }
+            put(PATH, BYTES);
+            register("v");
+            await("v", v -> v.verifiedIn().contains(Town.US));
+        }
+    }
+
+    /** A file among the place's artifacts. */
+    private static Path kept(TestRegion place) throws IOException {
+        Sha256 empty = Sha256.of("");
+        try (Upload upload = place.artifacts().begin(empty, 0)) {
+            upload.commit();
+        }
+        return place.artifacts().find(empty).orElseThrow();
     }
 
     @Test
