@@ -36,6 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class ArtifactCache {
     private static final Logger LOG = LoggerFactory.getLogger(ArtifactCache.class);
     private static final String UNFINISHED = ".part";
+    private static final int CHUNK = 1 << 18;
 
     private final Path directory;
     private final ArtifactSource source;
@@ -203,7 +204,7 @@ public final class ArtifactCache {
                     FileChannel channel = FileChannel.open(part, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
                             StandardOpenOption.TRUNCATE_EXISTING);
                     OutputStream out = new DigestOutputStream(Channels.newOutputStream(channel), sha256)) {
-                in.transferTo(out);
+                copy(in, out);
                 channel.force(true);
             }
             Sha256 received = Sha256.of(sha256);
@@ -225,9 +226,21 @@ public final class ArtifactCache {
         MessageDigest sha256 = Sha256.begin();
         try (InputStream in = Files.newInputStream(file);
                 OutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), sha256)) {
-            in.transferTo(out);
+            copy(in, out);
         }
         return Sha256.of(sha256);
+    }
+
+    /** A virtual thread that never waits keeps its processor, and with it the agent's questions to Prometheus and the router from running. */
+    @SuppressWarnings("ThreadPriorityCheck")
+    private static void copy(InputStream in, OutputStream out) throws IOException {
+        byte[] buffer = new byte[CHUNK];
+        for (int read = in.readNBytes(buffer, 0, CHUNK); read > 0; read = in.readNBytes(buffer, 0, CHUNK)) {
+            out.write(buffer, 0, read);
+            if (Thread.currentThread().isVirtual()) {
+                Thread.yield();
+            }
+        }
     }
 
     /** A promise not to delete an artifact, until closed. Closing twice does nothing. */

@@ -7,10 +7,12 @@ import io.althing.registry.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -60,6 +63,34 @@ class ArtifactCacheTest {
         assertThat(ArtifactCache.open(directory, this::open).get(digest)).hasContent("a model");
         assertThat(downloads).isEqualTo(1);
         assertThat(cache.all()).containsExactly(digest);
+    }
+
+    @Test
+    void checking_a_large_file_on_every_processor_holds_up_no_other_work() throws Exception {
+        ArtifactCache cache = ArtifactCache.open(directory, this::open);
+        int processors = Runtime.getRuntime().availableProcessors();
+        var begun = new CountDownLatch(processors);
+        List<RandomAccessFile> sparse = new ArrayList<>();
+        try (var background = Executors.newVirtualThreadPerTaskExecutor()) {
+            try {
+                for (int i = 0; i < processors; i++) {
+                    Sha256 digest = Sha256.of("large " + i);
+                    sparse.add(new RandomAccessFile(directory.resolve(digest.value()).toFile(), "rw"));
+                    sparse.getLast().setLength(256L << 30);
+                    var unused = background.submit(() -> {
+                        begun.countDown();
+                        return cache.get(digest);
+                    });
+                }
+                begun.await();
+                assertThat(background.submit(() -> true)).succeedsWithin(20, TimeUnit.SECONDS);
+            } finally {
+                for (RandomAccessFile file : sparse) {
+                    file.setLength(0);
+                    file.close();
+                }
+            }
+        }
     }
 
     @Test
