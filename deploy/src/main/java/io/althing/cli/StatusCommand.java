@@ -17,8 +17,10 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -38,26 +40,35 @@ final class StatusCommand implements Callable<Integer> {
         ApiClient client = cluster.reader();
         ArrayNode nodes = JsonNodes.mapper().createArrayNode();
         boolean well = true;
-        boolean answered = false;
         var asked = client.places().stream()
                 .map(place -> CompletableFuture.supplyAsync(() -> node(client, place), Thread::startVirtualThread))
                 .toList();
         tellOfLate(client.places(), asked);
         for (CompletableFuture<JsonNode> node : asked) {
             nodes.add(node.join());
-            JsonNode status = node.join().path("status");
-            well &= status.hasNonNull("leader");
-            answered |= !status.has("error") || status.has("refused");
+            well &= node.join().path("status").hasNonNull("leader");
         }
+        List<ApiClient.Place> answered = answered(client.places(), nodes);
         if (cluster.json()) {
             cluster.write(nodes);
         } else {
             print(nodes);
-            serving(nodes.valueStream().filter(node -> !node.path("status").has("error")).findFirst()
-                    .map(node -> client.first(Views.text(node, "region"))).orElse(client));
+            if (answered.isEmpty()) {
+                cluster.out().flush();
+                throw new UserError(ExitCode.UNREACHABLE, "no region can be reached; is the cluster running?");
+            }
+            serving(client.asking(answered));
         }
         cluster.out().flush();
-        return !answered ? ExitCode.UNREACHABLE : well ? ExitCode.OK : ExitCode.REFUSED;
+        return answered.isEmpty() ? ExitCode.UNREACHABLE : well ? ExitCode.OK : ExitCode.REFUSED;
+    }
+
+    /** Those that refused come last. */
+    private static List<ApiClient.Place> answered(List<ApiClient.Place> places, ArrayNode nodes) {
+        IntPredicate told = turn -> !nodes.get(turn).path("status").has("error");
+        IntPredicate refused = turn -> nodes.get(turn).path("status").has("refused");
+        return Stream.of(told, refused).flatMapToInt(kind -> IntStream.range(0, places.size()).filter(kind))
+                .mapToObj(places::get).toList();
     }
 
     private void tellOfLate(List<ApiClient.Place> places, List<CompletableFuture<JsonNode>> asked) {

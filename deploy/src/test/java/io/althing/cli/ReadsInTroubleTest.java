@@ -90,6 +90,25 @@ class ReadsInTroubleTest {
     }
 
     @Test
+    void status_does_not_ask_a_silent_region_for_a_newer_answer_than_that_of_one_without_a_leader() {
+        us.answer("GET /v1/cluster?consistency=local", 200, "{}").stalenessMillis = 60_000;
+        eu.answer("GET /v1/cluster?consistency=local", FakeRegion.NO_ANSWER, "");
+
+        assertThat(run("status")).isEqualTo(ExitCode.REFUSED);
+        assertThat(eu.asked).extracting(FakeRegion.Asked::line).doesNotContain(REGIONS);
+        assertThat(said.toString()).contains("bad", "out of date");
+    }
+
+    @Test
+    void status_does_not_go_round_again_if_all_regions_were_silent() {
+        List.of(us, eu).forEach(region -> region.answer("GET /v1/cluster?consistency=local", FakeRegion.NO_ANSWER, ""));
+
+        assertThat(run("status")).isEqualTo(ExitCode.UNREACHABLE);
+        assertThat(us.asked).extracting(FakeRegion.Asked::line).doesNotContain(REGIONS);
+        assertThat(said.toString()).contains("is the cluster running?");
+    }
+
+    @Test
     void status_asks_the_next_region_while_it_waits_for_one_and_names_that_one() {
         us.answer("GET /v1/cluster?consistency=local", 200, "{\"leader\": \"eu-1\"}");
         us.beforeAnswer = () -> Await.fixed().until("the next region's turn", Duration.ofMinutes(1),
