@@ -3,6 +3,7 @@ package io.althing.artifacts;
 import io.althing.registry.Artifact;
 import io.althing.registry.Sha256;
 import io.althing.web.Peers;
+import io.althing.web.Rarely;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -44,6 +45,7 @@ final class ArtifactSources {
     private final Duration beginning;
     private final LongSupplier nanos;
     private final Set<URI> away = ConcurrentHashMap.newKeySet();
+    private final Rarely refusals;
 
     /** @param timeout in which a source must get on, however long the whole artifact takes */
     ArtifactSources(HttpClient client, Peers sources, Duration timeout) {
@@ -52,13 +54,14 @@ final class ArtifactSources {
 
     ArtifactSources(HttpClient client, Peers sources, Duration timeout, LongSupplier nanos) {
         this.nanos = nanos;
+        this.refusals = new Rarely(nanos);
         this.client = client;
         this.sources = sources;
         this.timeout = timeout;
         this.beginning = client.connectTimeout().filter(time -> time.compareTo(timeout) < 0).orElse(timeout);
     }
 
-    /** Fetches the artifact from the first source that has the right bytes; false if none has, which was logged. */
+    /** Fetches the artifact from the first source that has the right bytes; false if none has. A source that fails is logged, one that lacks it is not. */
     boolean fetch(ArtifactStore store, Artifact artifact) throws InterruptedException {
         return fetch(store, artifact, () -> {});
     }
@@ -69,9 +72,8 @@ final class ArtifactSources {
         Set<URI> late = new HashSet<>();
         for (URI source = waiting.poll(); source != null; source = waiting.poll()) {
             var patience = new Patience(!waiting.isEmpty() && !late.contains(source), idle);
-            URI address = source.resolve("/v1/artifacts/" + artifact.digest());
             try {
-                boolean came = fetch(store, artifact, address, patience);
+                boolean came = fetch(store, artifact, source, patience);
                 answered(source);
                 if (came) {
                     LOG.info("Fetched artifact {} ({} bytes) from {}", artifact.digest(), artifact.size(), source);
@@ -119,14 +121,23 @@ final class ArtifactSources {
         }
     }
 
-    private boolean fetch(ArtifactStore store, Artifact artifact, URI address, Patience patience)
+    private void notGiven(Artifact artifact, URI source, int status) {
+        if (status != 404 && refusals.says(source + " " + status)) {
+            LOG.warn(
+                    "{} answers {} when asked for artifact {}; check its log, any proxy before it, and `api.token` here",
+                    source, status, artifact.digest());
+        }
+    }
+
+    private boolean fetch(ArtifactStore store, Artifact artifact, URI source, Patience patience)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
         Sha256 digest = artifact.digest();
         try (Upload upload = store.begin(digest, 0)) {
-            var request = sources.request(address).GET().build();
+            var request = sources.request(source.resolve("/v1/artifacts/" + digest)).GET().build();
             var answer = client.sendAsync(request, head -> {
                 patience.begun();
                 if (head.statusCode() != 200) {
+                    notGiven(artifact, source, head.statusCode());
                     return HttpResponse.BodySubscribers.replacing(false);
                 }
                 // not the size in the registry, which somebody may have mistyped

@@ -2,6 +2,9 @@ package io.althing.artifacts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
@@ -38,6 +41,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ArtifactSourcesTest {
@@ -152,6 +156,33 @@ class ArtifactSourcesTest {
                 give(exchange);
             }
         })).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"401, 1", "403, 1", "429, 1", "502, 1", "404, 0"})
+    void a_source_that_refuses_files_is_named_once_and_one_that_lacks_them_is_not(int status, int named,
+            @TempDir Path data) throws Exception {
+        HttpServer source = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/",
+                exchange -> exchange.sendResponseHeaders(status, -1));
+        source.start();
+        var lines = new ListAppender<ILoggingEvent>();
+        var log = (Logger) LoggerFactory.getLogger(ArtifactSources.class);
+        lines.start();
+        log.addAppender(lines);
+        try {
+            var address = URI.create("http://127.0.0.1:" + source.getAddress().getPort());
+            var peers = new Peers(List.of(address), Optional.empty(), Optional.empty());
+            var sources = new ArtifactSources(peers.client(AMPLE), peers, AMPLE, () -> 0);
+            var store = new ArtifactStore(data, ArtifactStore.Limits.leaving(0));
+            for (byte[] file : List.of(FILE, new byte[1])) {
+                assertThat(sources.fetch(store, new Artifact("m", "onnx", Blob.of(file).digest(), 1))).isFalse();
+            }
+            assertThat(lines.list).extracting(ILoggingEvent::getFormattedMessage)
+                    .filteredOn(line -> line.contains(address + " answers " + status)).hasSize(named);
+        } finally {
+            log.detachAppender(lines);
+            source.stop(0);
+        }
     }
 
     private static Function<Peers, ArtifactSources> waiting(Duration timeout) {
