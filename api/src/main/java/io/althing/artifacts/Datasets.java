@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 public final class Datasets {
     private Datasets() {}
 
-    static Stream<Sha256> named(RegistryState state) {
+    /** Each digest once. */
+    public static Stream<Sha256> named(RegistryState state) {
         return policies(state).flatMap(policy -> policy.validation().stream()).map(RegionPolicy.Validation::dataset)
                 .distinct();
     }

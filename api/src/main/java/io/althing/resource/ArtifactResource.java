@@ -1,6 +1,7 @@
 package io.althing.resource;
 
 import io.althing.artifacts.ArtifactStore;
+import io.althing.artifacts.Datasets;
 import io.althing.artifacts.KeptVersions;
 import io.althing.audit.json.Json;
 import io.althing.http.Answer;
@@ -11,7 +12,9 @@ import io.althing.http.Problems;
 import io.althing.http.Rereading;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
+import io.althing.http.Wire;
 import io.althing.registry.Actor;
+import io.althing.registry.ModelVersion;
 import io.althing.registry.Sha256;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
@@ -19,6 +22,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -44,10 +48,20 @@ final class ArtifactResource implements Resource {
         routes.stream(HttpMethod.GET, PATH, context -> guarded(routes, context, () -> get(routes, context)));
     }
 
+    private record Lacking(List<ModelVersion> versions, List<Sha256> recordedRequests) {
+        Json json(Wire wire) {
+            return Json.object(Map.of("items", Json.array(versions.stream().map(wire::json).toList()),
+                    "recordedRequests",
+                    Json.array(recordedRequests.stream().map(digest -> Json.string(digest.value())).toList())));
+        }
+    }
+
     private Future<Answer> lacking(Call call) {
-        return call.aside(store::held).compose(
-                held -> call.read(state -> KeptVersions.lacking(state, api.region(), api.clock().instant(), held)))
-                .map(read -> call.answer(read, Pages.whole(read.value().stream().map(call.wire()::json).toList())));
+        return call.aside(store::held)
+                .compose(held -> call.read(state -> new Lacking(
+                        KeptVersions.lacking(state, api.region(), api.clock().instant(), held),
+                        Datasets.named(state).filter(digest -> !held.contains(digest)).toList())))
+                .map(read -> call.answer(read, read.value().json(call.wire())));
     }
 
     private static void guarded(Routes routes, RoutingContext context, Runnable work) {

@@ -276,6 +276,18 @@ class ArtifactCopiesTest extends ArtifactSetUp {
         }
     }
 
+    @Test
+    void a_node_tells_of_the_recorded_requests_that_it_lacks() {
+        var validation = new RegionPolicy.Validation(DIGEST,
+                List.of(new RegionPolicy.Requirement("accuracy", true, new BigDecimal("0.9"))));
+        region.propose(Town.agent(Town.US), Papers.policy(Papers.regionPolicy(Town.US).with(validation)));
+        assertThat(region.anyone().get("/v1/cluster/lacking").json().getJsonArray("recordedRequests"))
+                .containsExactly(DIGEST.value());
+
+        put(PATH, BYTES);
+        assertThat(region.anyone().get("/v1/cluster/lacking").json().getJsonArray("recordedRequests")).isEmpty();
+    }
+
     private static void awaitFile(TestRegion place) throws InterruptedException {
         long end = System.nanoTime() + Duration.ofSeconds(10).toNanos();
         while (place.artifacts().find(DIGEST).isEmpty() && System.nanoTime() < end) {

@@ -69,7 +69,7 @@ final class ClusterCommands {
 
     @Command(description = "Remove a member. Its name can never be used again.")
     int remove(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "NODE") NodeId node,
-            @Option(names = "--accept-loss", description = "also if it is the last node with the files of a version") boolean acceptLoss) {
+            @Option(names = "--accept-loss", description = "also if it is the last node with the files of a version, or with recorded requests") boolean acceptLoss) {
         var members = new Members(cluster, "admin");
         List<Genesis.Member> before = members.all();
         Optional<Genesis.Member> gone = before.stream().filter(member -> member.node().equals(node)).findFirst()

@@ -158,7 +158,7 @@ abstract class JoiningCommand extends GuidedCommand {
     }
 
     Optional<String> lacking(Members members, Genesis.Member member) {
-        Optional<ApiResponse> answer = members.ask(member, "/v1/cluster/lacking");
+        Optional<ApiResponse> answer = members.ask(member, Members.LACKING);
         if (answer.filter(ApiResponse::ok).isEmpty()) {
             return Optional.of(member.node() + " to catch up with the log ("
                     + answer.map(said -> said.problem().title()).orElse("it does not answer") + ")");
@@ -168,6 +168,11 @@ abstract class JoiningCommand extends GuidedCommand {
                 .map(version -> Views.text(version, "model") + " " + Views.text(version, "version")).toList();
         if (versions.size() > lost.size()) {
             return Optional.of(member.node() + " to fetch files; versions left: " + versions.size());
+        }
+        List<String> recorded = RecordedRequests.lacking(answer.orElseThrow());
+        if (!recorded.isEmpty() && !acceptLoss) {
+            return Optional.of(member.node() + " to fetch the recorded requests " + String.join(", ", recorded)
+                    + "; if no node holds them, upload them with `althing artifact put FILE`, or give them up with --accept-loss");
         }
         return lost.isEmpty() || acceptLoss
                 ? Optional.empty()

@@ -15,6 +15,7 @@ import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +26,8 @@ import java.util.stream.Stream;
 
 /** The cluster's nodes, each asked at its own API: only the leader changes members, and {@code endpoints.json} names one node of a region. */
 final class Members {
+    static final String LACKING = "/v1/cluster/lacking";
+
     private static final int SERVER_ERRORS = 500;
     private static final String SILENT = "it does not answer";
 
@@ -251,6 +254,9 @@ final class Members {
 
     /** Empty if the member is out already, as when the request was repeated because its answer was lost. */
     Optional<ApiResponse> remove(Genesis.Member member, boolean acceptLoss) {
+        if (!acceptLoss && portsInARow()) {
+            requireOtherHolders(member);
+        }
         try {
             return Optional.of(remove(member.node(), acceptLoss));
         } catch (ApiProblemException e) {
@@ -259,6 +265,36 @@ final class Members {
             }
             return Optional.empty();
         }
+    }
+
+    /** The registry guards the files of versions, but does not know who holds recorded requests. */
+    private void requireOtherHolders(Genesis.Member leaving) {
+        List<Genesis.Member> all = all();
+        List<String> last = new ArrayList<>(all.contains(leaving) ? lackedByAllBut(leaving, all) : List.of());
+        if (!last.isEmpty()) {
+            lackedBy(leaving).ifPresent(last::removeAll);
+        }
+        if (!last.isEmpty()) {
+            throw new UserError(ExitCode.REFUSED, leaving.node() + " may be the last node with the recorded requests "
+                    + String.join(", ", last)
+                    + ". Let another node fetch them, upload them to one with `althing artifact put FILE --via REGION`, or give them up with --accept-loss");
+        }
+    }
+
+    /** Of the nodes that tell. Asks no more of them than it needs, since one may be silent. */
+    private List<String> lackedByAllBut(Genesis.Member leaving, List<Genesis.Member> all) {
+        Optional<List<String>> common = Optional.empty();
+        for (Genesis.Member other : all) {
+            if (!other.equals(leaving) && common.filter(List::isEmpty).isEmpty()) {
+                common = Stream.concat(common.stream(), lackedBy(other).stream())
+                        .reduce((before, its) -> before.stream().filter(its::contains).toList());
+            }
+        }
+        return common.orElse(List.of());
+    }
+
+    private Optional<List<String>> lackedBy(Genesis.Member member) {
+        return ask(member, LACKING).filter(ApiResponse::ok).map(RecordedRequests::lacking);
     }
 
     ApiResponse remove(NodeId node, boolean acceptLoss) {

@@ -1,7 +1,9 @@
 package io.althing.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
+import io.althing.client.ApiResponse;
 import io.althing.client.UserError;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.Sha256;
@@ -37,6 +39,12 @@ final class RecordedRequests {
                         + (oneRegion ? "; unless another region does, " : ", so ")
                         + String.join(", ", dataset.getValue())
                         + " would refuse every version; store them: althing artifact put FILE")
+                .toList();
+    }
+
+    /** Those that a node's answer at {@code /v1/cluster/lacking} lists, as policies name them. Earlier builds list none. */
+    static List<String> lacking(ApiResponse answer) {
+        return answer.json().path("recordedRequests").valueStream().map(JsonNode::asText).map("sha256:"::concat)
                 .toList();
     }
 

@@ -34,7 +34,7 @@ final class RegionRemoveCommand extends GuidedCommand {
     @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "why; kept in the audit log")
     private String reason = "";
 
-    @Option(names = "--accept-loss", description = "also if no other region holds the files of a version")
+    @Option(names = "--accept-loss", description = "also if no other region holds the files of a version, or recorded requests")
     private boolean acceptLoss;
 
     @Override
