@@ -38,7 +38,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class ArtifactReplicator implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ArtifactReplicator.class);
-    private static final String MARK = "\"version-registered\"";
+    private static final String REGISTERED = "version-registered";
+    private static final String FORGOTTEN = "artifacts-forgotten";
     private static final int AT_ONCE = 256;
     /** Changes after which a region may need a version that it had forgotten. */
     private static final Set<Table<?>> NEEDS = Set.of(Table.ROLLOUTS, Table.TARGETS, Table.ALIASES,
@@ -49,6 +50,7 @@ public final class ArtifactReplicator implements AutoCloseable {
     private static final Duration FOREVER = Duration.ofDays(36_500);
 
     private final RegistryStore registry;
+    private final Json region;
     private final Confirmation confirmation;
     private final Wake wake = new Wake();
     private final Wake arrivals = new Wake();
@@ -87,6 +89,7 @@ public final class ArtifactReplicator implements AutoCloseable {
     /** Begins at once. */
     public ArtifactReplicator(RegistryStore registry, ArtifactStore store, Confirmation.Voice voice, Plan plan) {
         this.registry = registry;
+        this.region = Json.string(voice.region().value());
         this.plan = plan;
         HttpClient client = plan.sources().client(CONNECTING);
         this.confirmation = new Confirmation(registry, store, voice,
@@ -210,26 +213,32 @@ public final class ArtifactReplicator implements AutoCloseable {
             if (entries.isEmpty()) {
                 return;
             }
-            entries.stream().filter(ArtifactReplicator::mentionsVersion).forEach(this::registered);
+            entries.stream().filter(ArtifactReplicator::mentionsVersion).forEach(this::seeVersionsOf);
             next += entries.size();
         }
     }
 
     private static boolean mentionsVersion(byte[] entry) {
-        return new String(entry, StandardCharsets.ISO_8859_1)
-                .contains(MARK);
+        String text = new String(entry, StandardCharsets.ISO_8859_1);
+        return text.contains(REGISTERED) || text.contains(FORGOTTEN);
     }
 
-    private void registered(byte[] entry) {
+    private void seeVersionsOf(byte[] entry) {
         if (CanonicalJson.parse(entry) instanceof Json.JObject object
                 && object.fields().get("events") instanceof Json.JArray events) {
             events.items().forEach(event -> key(event).ifPresent(this::see));
         }
     }
 
-    private static Optional<Key> key(Json event) {
-        return event instanceof Json.JObject object
-                && object.fields().get("type") instanceof Json.JString type && type.value().equals("version-registered")
+    /** A node reports a loss for its whole region. Until another one that has the files corrects that, nothing guards its copy. */
+    private boolean concerns(Json.JObject event) {
+        Json type = event.fields().get("type");
+        return Json.string(REGISTERED).equals(type)
+                || (Json.string(FORGOTTEN).equals(type) && region.equals(event.fields().get("region")));
+    }
+
+    private Optional<Key> key(Json event) {
+        return event instanceof Json.JObject object && concerns(object)
                 && object.fields().get("model") instanceof Json.JString model
                 && object.fields().get("version") instanceof Json.JString version
                         ? Optional.of(new Key(new ModelName(model.value()), new VersionId(version.value())))

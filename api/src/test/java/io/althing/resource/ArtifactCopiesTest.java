@@ -242,6 +242,23 @@ class ArtifactCopiesTest extends ArtifactSetUp {
         assertThat(version("v").verifiedIn()).isEmpty();
     }
 
+    @Test
+    void a_loss_that_a_new_node_reports_is_corrected_at_once_by_the_node_of_its_region_that_has_the_files()
+            throws Exception {
+        newestLevel();
+        put(PATH, BYTES);
+        register("v");
+        region.propose(Town.node(Town.EU), new Command.ConfirmArtifacts(Town.DIGITS, new VersionId("v"), Town.EU));
+        register("found-by-the-first-look");
+        Duration never = Duration.ofDays(1);
+        replicators.add(new ArtifactReplicator(region.store(), region.artifacts(), voice(Town.EU),
+                new ArtifactReplicator.Plan(Peers.none(), Duration.ofMillis(10), never, Duration.ofSeconds(5))));
+        await("found-by-the-first-look", v -> v.verifiedIn().contains(Town.EU));
+
+        region.propose(Town.node(Town.EU), new Command.ReportArtifactsLost(Town.DIGITS, new VersionId("v"), Town.EU));
+        await("v", v -> v.verifiedIn().contains(Town.EU));
+    }
+
     private void newestLevel() {
         for (int level = region.store().status().levels().agreed() + 1; level <= FeatureLevel.REGIONS; level++) {
             region.propose(Town.node(Town.AP), new Command.RaiseFeatureLevel(level));
