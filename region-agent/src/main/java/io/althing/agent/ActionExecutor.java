@@ -238,6 +238,8 @@ final class ActionExecutor {
     private void compare(LocalState.Placed before, RouterReadings.Reading reading, boolean quorum, AgentTime now) {
         placed.put(before.actual().model(), before.read(now));
         readings.note(before.actual(), reading);
+        reading.found().filter(readings::completes)
+                .ifPresent(served -> desk.troubles().over(AgentAction.moving(served.model())));
         Optional<ActualWeights> late = readings.carriedOut(before.actual(), reading);
         if (late.isPresent() || !quorum) {
             late.ifPresent(served -> place(served, now));

@@ -76,11 +76,19 @@ final class RouterReadings {
                         .orElse(true));
     }
 
-    /** What the router serves, if that is not what was placed but the versions of a target that got no answer. */
+    /** What the router serves, if that is not what was placed but a target that got no answer, or that target's versions in place of others. */
     Optional<ActualWeights> carriedOut(ActualWeights placed, Reading latest) {
         return Optional.ofNullable(unanswered.get(placed.model())).flatMap(sent -> latest.found()
-                .filter(served -> differs(served, placed) && served.stable().equals(sent.stable())
-                        && served.canary().map(CanaryShare::rollout).equals(sent.canary().map(CanaryShare::rollout))));
+                .filter(served -> differs(served, placed)
+                        ? served.stable().equals(sent.stable()) && served.canary().map(CanaryShare::rollout)
+                                .equals(sent.canary().map(CanaryShare::rollout))
+                        : TargetPlan.same(sent, served) && !served.equals(placed)));
+    }
+
+    /** Whether nothing is left to do for the target that got no answer. */
+    boolean completes(ActualWeights served) {
+        RouteTarget sent = unanswered.get(served.model());
+        return sent != null && TargetPlan.same(sent, served) && served.index() >= sent.index();
     }
 
     private void noteSilence(String model, Reading reading) {
@@ -164,6 +172,9 @@ final class RouterReadings {
         if (share == null) {
             return Optional.of(target);
         }
+        if (target.canary().isEmpty() && nextUnderWay(target, share, view)) {
+            return Optional.empty();
+        }
         boolean again = target.stable().equals(placed.stable())
                 && target.canary().filter(next -> next.rollout().equals(share.rollout())).isPresent();
         boolean promoted = target.stable().equals(Optional.of(share.version()))
@@ -174,6 +185,16 @@ final class RouterReadings {
         }
         return Optional.of(
                 again ? new RouteTarget(target.model(), target.index(), target.stable(), Optional.empty()) : target);
+    }
+
+    /** Whether the next rollout's canary was sent without an answer: to take off the one that is gone would take that off, too. */
+    private boolean nextUnderWay(RouteTarget target, CanaryShare left, RegionView view) {
+        return Optional.ofNullable(unanswered.get(target.model()))
+                .filter(sent -> sent.stable().equals(target.stable())).flatMap(RouteTarget::canary)
+                .map(CanaryShare::rollout).filter(next -> !next.equals(left.rollout()))
+                .filter(next -> view.targets().stream().flatMap(meant -> meant.canary().stream())
+                        .anyMatch(share -> share.rollout().equals(next)))
+                .isPresent();
     }
 
     /** Says so if the router serves a version beyond the target that the region has confirmed: the registry believes that nobody gets it. */

@@ -18,11 +18,11 @@ public sealed interface AgentAction {
             case Install install -> "loading version " + install.version() + " of model " + install.model();
             case Prepare prepare -> "loading the way back of model " + prepare.model();
             case Release release -> "letting go of version " + release.version() + " of model " + release.model();
-            case ApplyTarget apply -> "moving the traffic of model " + apply.target().model();
+            case ApplyTarget apply -> moving(apply.target().model());
             case ReadRouter read -> "reading the traffic of model " + read.model();
             case StartAnalysis start -> "judging rollout " + start.rollout() + " of model " + start.model();
             case StopAnalysis stop -> "forgetting rollout " + stop.rollout() + " of model " + stop.model();
-            case LocalRollback back -> "rolling back rollout " + back.rollout() + " of model " + back.model();
+            case LocalRollback back -> moving(back.model());
             case Acknowledge known -> "closing entry " + known.sequence() + " of the journal";
             case Fetch fetch -> "fetching " + fetch.digest();
             case WatchRecovery watch -> "watching users after rollout " + watch.rollout() + " of model "
@@ -31,6 +31,11 @@ public sealed interface AgentAction {
             case PlaceTesters place -> "placing testers of model " + place.model();
             case Tell tell -> TELLING + tell.lane();
         };
+    }
+
+    /** The subject of every change of a model's traffic: a later one finishes what an earlier one failed to do. */
+    static String moving(ModelName model) {
+        return "moving the traffic of model " + model;
     }
 
     /** Begins what people read of something to be told. */

@@ -266,7 +266,8 @@ public final class TargetPlan {
                 .filter(v -> now.local().unproven().contains(new LocalState.Hosted(wanted.model(), v))).isEmpty();
     }
 
-    static boolean same(RouteTarget wanted, ActualWeights actual) {
+    /** Whether the traffic is the target's, at whatever index. */
+    public static boolean same(RouteTarget wanted, ActualWeights actual) {
         return wanted.stable().equals(actual.stable()) && wanted.canary().equals(actual.canary());
     }
 
