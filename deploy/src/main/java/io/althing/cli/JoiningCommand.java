@@ -19,6 +19,7 @@ import io.althing.registry.Region;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -169,10 +170,13 @@ abstract class JoiningCommand extends GuidedCommand {
         if (versions.size() > lost.size()) {
             return Optional.of(member.node() + " to fetch files; versions left: " + versions.size());
         }
-        List<String> recorded = RecordedRequests.lacking(answer.orElseThrow());
+        List<String> recorded = new ArrayList<>(RecordedRequests.lacking(answer.orElseThrow()));
+        if (!recorded.isEmpty()) {
+            recorded.removeAll(members.lackedByAllBut(member, members.all()));
+        }
         if (!recorded.isEmpty() && !acceptLoss) {
             return Optional.of(member.node() + " to fetch the recorded requests " + String.join(", ", recorded)
-                    + "; if no node holds them, upload them with `althing artifact put FILE`, or give them up with --accept-loss");
+                    + "; if it cannot, its log says why. To go on without them, give --accept-loss");
         }
         return lost.isEmpty() || acceptLoss
                 ? Optional.empty()

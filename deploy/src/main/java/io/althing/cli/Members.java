@@ -281,8 +281,8 @@ final class Members {
         }
     }
 
-    /** Of the nodes that tell. Asks no more of them than it needs, since one may be silent. */
-    private List<String> lackedByAllBut(Genesis.Member leaving, List<Genesis.Member> all) {
+    /** The recorded requests that all other nodes lack, of those that tell. Asks no more of them than it needs, since one may be silent. */
+    List<String> lackedByAllBut(Genesis.Member leaving, List<Genesis.Member> all) {
         Optional<List<String>> common = Optional.empty();
         for (Genesis.Member other : all) {
             if (!other.equals(leaving) && common.filter(List::isEmpty).isEmpty()) {

@@ -86,15 +86,25 @@ class LastRecordedRequestsTest {
 
     @Test
     void a_new_machine_is_not_finished_without_them() throws Exception {
-        new NewMachine(home, new Genesis.Member(new NodeId("us-3"), new Region("us"), peer(third)),
-                home.machine(new NodeId("us-1")), home.genesis().seeds()).write();
-        String add = "cluster add us-3.us@" + peer(third) + " --timeout 0";
+        String add = addThird();
 
         assertThat(run(add)).isEqualTo(ExitCode.REFUSED);
         assertThat(said.toString()).contains("us-3 to fetch the recorded requests sha256:abc", "--accept-loss");
         assertThat(run(add + " --accept-loss")).as(said.toString()).isZero();
         third.answer(LACKING, 200, HOLDS);
         assertThat(run(add)).as(said.toString()).isZero();
+    }
+
+    @Test
+    void a_mistyped_digest_keeps_no_machine_from_being_finished() throws Exception {
+        first.answer(LACKING, 200, LACKS);
+        assertThat(run(addThird())).as(said.toString()).isZero();
+    }
+
+    private String addThird() throws Exception {
+        new NewMachine(home, new Genesis.Member(new NodeId("us-3"), new Region("us"), peer(third)),
+                home.machine(new NodeId("us-1")), home.genesis().seeds()).write();
+        return "cluster add us-3.us@" + peer(third) + " --timeout 0";
     }
 
     private static String peer(FakeRegion node) {
