@@ -278,6 +278,17 @@ class BackupTest {
     }
 
     @Test
+    void recorded_requests_that_nobody_uploaded_are_named_as_the_policy_names_them() throws IOException {
+        town.proposes(Papers.regionPolicy(Town.AP).with(new RegionPolicy.Validation(Sha256.of("mistyped"),
+                List.of(new RegionPolicy.Requirement("accuracy", true, new BigDecimal("0.9"))))));
+        old.follow(town);
+        Manifest backup = take().backup();
+        assertThat(backup.complete()).isFalse();
+        assertThat(backup.summary())
+                .contains("recorded requests sha256:" + Sha256.of("mistyped") + " in the policy of " + Town.AP);
+    }
+
+    @Test
     void a_later_backup_is_the_newest_also_after_one_whose_clock_was_ahead() throws IOException {
         now = Town.NOON.plus(Duration.ofDays(365));
         take();

@@ -32,8 +32,10 @@ public record NamedFile(Sha256 digest, String use, Optional<Long> size, boolean 
         }
         Datasets.policies(state)
                 .forEach(policy -> policy.validation().ifPresent(validation -> files.putIfAbsent(validation.dataset(),
-                        new NamedFile(validation.dataset(), "recorded requests of " + policy.region(), Optional.empty(),
-                                true))));
+                        new NamedFile(validation.dataset(),
+                                "recorded requests sha256:" + validation.dataset() + " in the policy of "
+                                        + policy.region(),
+                                Optional.empty(), true))));
         return List.copyOf(files.values());
     }
 
