@@ -55,10 +55,11 @@ final class FailedStaysAway implements Promise {
                         .equals(Optional.of(version));
     }
 
-    /** A rollback of another version leads to one in doubt where there is no other, and that may end its rollout and so quarantine it. */
+    /** A rollback of another version, or late harm in it, leads to one in doubt where there is no other, and that may end its rollout and so quarantine it. */
     private static boolean lastChoice(Moment moment, ServingTarget target, VersionId version) {
-        return moment.events().stream().anyMatch(e -> e instanceof Event.ModelRolledBack back
-                && !back.version().equals(version))
+        return moment.events().stream()
+                .anyMatch(e -> (e instanceof Event.ModelRolledBack back && !back.version().equals(version))
+                        || (e instanceof Event.VersionQuarantined late && !late.version().equals(version)))
                 && moment.events().stream().anyMatch(e -> e instanceof Event.VersionQuarantined failed
                         && failed.version().equals(version))
                 && moment.state().all(Table.SERVED, Table.key(target.model(), target.region()) + "/").stream()
