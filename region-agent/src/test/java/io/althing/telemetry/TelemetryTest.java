@@ -212,7 +212,9 @@ class TelemetryTest {
         telemetry.label(new Feedback(DIGITS, new ByRequest("a"), "3"));
         telemetry.label(new Feedback(DIGITS, new ByRequest("b"), "7"));
         telemetry.newStep(DIGITS, ROLLOUT);
+        telemetry.drain(DIGITS, ROLLOUT);
         telemetry.arm(CANARY).answered(answeredFor("ada", "c", false));
+        assertThat(telemetry.label(new Feedback(DIGITS, new ByRequest("c"), "7"))).isEqualTo(Fate.JOINED);
         now.set(1_000_000_001);
 
         assertThat(telemetry.drain(DIGITS, ROLLOUT).stable().labels()).isEqualTo(new LabelCounts(2, 2, 1));
