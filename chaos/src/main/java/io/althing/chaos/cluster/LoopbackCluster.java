@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public final class LoopbackCluster implements AutoCloseable {
     /** How the launcher runs {@code althing node}. */
     public static final List<String> NODE_FLAGS = List.of("-Xms640m", "-Xmx768m", "-Xmn448m", "-XX:+UseParallelGC",
-            "-XX:+ExitOnOutOfMemoryError");
+            "-XX:+ExitOnOutOfMemoryError", "-XX:InlineSmallCode=500", "-XX:FreqInlineSize=50", "-XX:MaxInlineLevel=9");
     /** The same for a node that lives for seconds only: it starts quickly and is never fast. Compiling later saves it a quarter of its processor time. */
     public static final List<String> QUICK_TO_START = Stream
             .concat(LocalCluster.FLAGS.stream(), Stream.of("-XX:CompileThresholdScaling=0.5")).toList();
