@@ -31,6 +31,7 @@ import io.althing.registry.Papers;
 import io.althing.registry.Proposal;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
+import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
@@ -286,6 +287,30 @@ class BackupTest {
         assertThat(backup.complete()).isFalse();
         assertThat(backup.summary())
                 .contains("recorded requests sha256:" + Sha256.of("mistyped") + " in the policy of " + Town.AP);
+    }
+
+    @Test
+    void a_corrected_digest_is_not_missed_for_a_rollout_that_does_not_wait_for_it() throws IOException {
+        RolloutId rollout = begunBeforeTheCorrection(Town.EU);
+        assertThat(take().backup().complete()).isTrue();
+        assertThat(town.rollout(rollout).state().active()).isTrue();
+    }
+
+    @Test
+    void a_rollout_that_still_waits_for_a_corrected_digest_is_named() throws IOException {
+        RolloutId rollout = begunBeforeTheCorrection(Town.AP);
+        Manifest backup = take().backup();
+        assertThat(backup.complete()).isFalse();
+        assertThat(backup.summary()).contains(Sha256.of("mistyped") + " for rollout " + rollout + " in " + Town.AP);
+    }
+
+    private RolloutId begunBeforeTheCorrection(Region only) throws IOException {
+        town.agrees(Papers.regionPolicy(Town.AP).with(new RegionPolicy.Validation(Sha256.of("mistyped"),
+                List.of(new RegionPolicy.Requirement("accuracy", true, new BigDecimal("0.9"))))));
+        RolloutId rollout = town.rollout(Town.V3, only);
+        town.agrees(Papers.regionPolicy(Town.AP));
+        old.follow(town);
+        return rollout;
     }
 
     @Test

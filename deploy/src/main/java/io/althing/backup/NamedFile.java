@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param use what it is, for people
  * @param size in bytes, where the registry knows it
- * @param kept false if no region holds it or is to serve it
+ * @param kept false if no region holds it or is to serve it; of recorded requests, if no version will be tried with them
  */
 public record NamedFile(Sha256 digest, String use, Optional<Long> size, boolean kept) {
     private static final int AT_ONCE = 256;
@@ -30,13 +30,22 @@ public record NamedFile(Sha256 digest, String use, Optional<Long> size, boolean 
                     .forEach(file -> files.merge(file.digest, file, (one, other) -> one.kept ? one : other));
             rows = state.range(Table.VERSIONS, "", Optional.of(rows.getLast().key()), AT_ONCE);
         }
-        Datasets.policies(state)
-                .forEach(policy -> policy.validation().ifPresent(validation -> files.putIfAbsent(validation.dataset(),
-                        new NamedFile(validation.dataset(),
-                                "recorded requests sha256:" + validation.dataset() + " in the policy of "
-                                        + policy.region(),
-                                Optional.empty(), true))));
+        recordedRequests(state).forEach(file -> files.putIfAbsent(file.digest, file));
         return List.copyOf(files.values());
+    }
+
+    /** Those that are needed come first. A rollout holds its whole policy set, also policies that were corrected since. */
+    private static Stream<NamedFile> recordedRequests(RegistryState state) {
+        Stream<NamedFile> awaited = Datasets.awaited(state).map(
+                wait -> recorded(wait.dataset(), "for rollout " + wait.rollout() + " in " + wait.region(), true));
+        Stream<NamedFile> inForce = Datasets.inForce(state).flatMap(policy -> policy.validation().stream()
+                .map(validation -> recorded(validation.dataset(), "in the policy of " + policy.region(), true)));
+        Stream<NamedFile> held = Datasets.named(state).map(digest -> recorded(digest, "of an earlier policy", false));
+        return Stream.of(inForce, awaited, held).flatMap(each -> each);
+    }
+
+    private static NamedFile recorded(Sha256 digest, String where, boolean needed) {
+        return new NamedFile(digest, "recorded requests sha256:" + digest + " " + where, Optional.empty(), needed);
     }
 
     private static Stream<NamedFile> of(ModelVersion version, RegistryState state) {
