@@ -27,6 +27,8 @@ public final class JsonNodes {
     /** What YAML 1.1 or 1.2 may read as a truth value, nothing, a number or a time (yaml.org/type). */
     private static final Pattern NO_TEXT = Pattern.compile("(?i)y|n|yes|no|on|off|true|false|null|~|=|<<"
             + "|[-+]?([.\\d][\\d_.:]*(e[-+]?\\d+)?|0[box][\\da-f_]+|\\.inf|\\.nan)|\\d{4}-\\d\\d?-\\d.*");
+    /** Line breaks to readers of YAML 1.1, such as PyYAML, and letters to the writer. */
+    private static final Pattern OLD_BREAK = Pattern.compile("[\\u0085\\u2028\\u2029]");
 
     private JsonNodes() {}
 
@@ -60,11 +62,16 @@ public final class JsonNodes {
         var quoting = new StandardRepresenter(settings) {
             @Override
             protected Node representScalar(Tag tag, String text, ScalarStyle style) {
+                if (OLD_BREAK.matcher(text).find()) {
+                    return super.representScalar(tag, text, ScalarStyle.DOUBLE_QUOTED);
+                }
                 boolean mistakable = tag.equals(Tag.STR) && NO_TEXT.matcher(text).matches();
                 return super.representScalar(tag, text, mistakable ? ScalarStyle.SINGLE_QUOTED : style);
             }
         };
-        return new Dump(settings, quoting).dumpToString(MAPPER.convertValue(value, Object.class)).stripTrailing();
+        String yaml = new Dump(settings, quoting).dumpToString(MAPPER.convertValue(value, Object.class));
+        return OLD_BREAK.matcher(yaml).replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)))
+                .stripTrailing();
     }
 
     /** Replaces a file whole; {@code secret} files can be read by their owner only. */

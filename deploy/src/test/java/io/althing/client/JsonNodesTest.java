@@ -20,4 +20,11 @@ class JsonNodesTest {
         assertThat(JsonNodes.yaml(List.of("v1", "01JAB", "5s", 10, true)))
                 .isEqualTo("- v1\n- 01JAB\n- 5s\n- 10\n- true");
     }
+
+    @Test
+    void what_only_older_readers_of_yaml_take_for_a_line_break_is_escaped() {
+        for (String text : List.of("a\u0085b", "a\u2028b", "a \u2029 b")) {
+            assertThat(JsonNodes.yaml(Map.of("description", text))).matches("description: \"[ -~]+\"");
+        }
+    }
 }
