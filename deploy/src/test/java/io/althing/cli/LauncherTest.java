@@ -36,7 +36,7 @@ class LauncherTest {
         program("mvn", "read line");
         program("javac", "");
         program("jar", "");
-        program("java", "case \"$*\" in *'Althing node' | *'Althing agent') echo running; read line ;; esac");
+        program("java", "case \"$*\" in *'Althing node' | *'Althing agent') echo running $*; read line ;; esac");
     }
 
     private Path write(String name, String text) throws IOException {
@@ -85,5 +85,20 @@ class LauncherTest {
         assertOthersCanBuild();
         await(agent, "running");
         assertOthersCanBuild();
+    }
+
+    @Test
+    void a_small_heap_takes_the_place_of_the_usual_first_heap_however_it_is_written() throws Exception {
+        assertThat(optionsOfNode("-Xmx1g")).contains("-Xms640m");
+        for (String small : List.of("-Xmx512m", "-Xmx524288k", "-Xmx536870912", "-XX:MaxHeapSize=512m")) {
+            assertThat(optionsOfNode(small)).contains(small).doesNotContain("-Xms640m");
+        }
+    }
+
+    private String optionsOfNode(String own) throws IOException {
+        Process node = start("env", "ALTHING_JVM_OPTS=" + own, "bash", "althing", "node");
+        node.getOutputStream().write('\n');
+        node.getOutputStream().close();
+        return new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 }
