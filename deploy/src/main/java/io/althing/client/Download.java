@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -30,8 +31,20 @@ public final class Download {
         this.into = into;
     }
 
-    /** @throws Unwritable if the file cannot be written */
+    /**
+     * Connects a second time if the first takes too long, as a first TLS handshake can on a busy machine.
+     *
+     * @throws Unwritable if the file cannot be written
+     */
     HttpResponse<Void> send(HttpClient http, HttpRequest request) throws IOException, InterruptedException {
+        try {
+            return once(http, request);
+        } catch (HttpConnectTimeoutException slow) {
+            return once(http, request);
+        }
+    }
+
+    private HttpResponse<Void> once(HttpClient http, HttpRequest request) throws IOException, InterruptedException {
         try (OutputStream file = open()) {
             try {
                 return Http.send(http, request,

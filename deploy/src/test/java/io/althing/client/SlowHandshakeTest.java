@@ -10,6 +10,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class SlowHandshakeTest {
@@ -32,6 +34,13 @@ class SlowHandshakeTest {
         assertConnectsTwice(Duration.ofMillis(700),
                 client -> assertThatThrownBy(client.log(client.places().getFirst())::checkpoint)
                         .isInstanceOf(HttpConnectTimeoutException.class));
+    }
+
+    @Test
+    void a_slow_first_handshake_for_a_file_is_tried_once_more(@TempDir Path directory) throws Exception {
+        assertConnectsTwice(Duration.ofMillis(300),
+                client -> assertThatThrownBy(() -> client.fetch("/v1/artifacts/a", directory.resolve("a"), 1))
+                        .hasMessageStartingWith("no region gives this file"));
     }
 
     private static void assertConnectsTwice(Duration connecting, Consumer<ApiClient> ask) throws Exception {
