@@ -20,6 +20,7 @@
 @for(var change : file.changes())<tr><td>${change.field()}</td><td><del>${change.before()}</del></td><td><ins>${change.after()}</ins></td></tr>@endfor
 </tbody></table></div>
 @endif
-<pre tabindex="0">${file.text()}</pre></section>
+<pre tabindex="0">${file.text()}</pre>
+<details><summary>The values that count; the text above is as its author sent it</summary><pre tabindex="0">${file.fields()}</pre></details></section>
 @endfor
 `)

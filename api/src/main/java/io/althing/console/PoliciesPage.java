@@ -30,8 +30,9 @@ public record PoliciesPage(Frame frame, long active, Optional<PolicySet> candida
      *
      * @param state "active", "proposed", or why it is left out
      * @param changes what it changes in the active one
+     * @param fields the policy that came with the text; a node cannot check that the text says the same
      */
-    public record File(String of, String state, List<FieldChange> changes, String text) {
+    public record File(String of, String state, List<FieldChange> changes, String text, String fields) {
         /** Copies the list. */
         public File {
             changes = List.copyOf(changes);
@@ -48,7 +49,7 @@ public record PoliciesPage(Frame frame, long active, Optional<PolicySet> candida
                         ? List.of()
                         : PolicyChanges.between(GlobalPolicy.class, Policies.global(state, now.active()),
                                 file.policy()),
-                text(state, file.file()))));
+                text(state, file.file()), PolicyChanges.fields(GlobalPolicy.class, file.policy()))));
         state.all(Table.REGION_POLICIES, "").forEach(file -> files.add(new File(file.policy().region().value(),
                 word(active.map(set -> file.digest().equals(set.files().get(file.policy().region()))), file.leftOut()),
                 active.isEmpty()
@@ -56,7 +57,7 @@ public record PoliciesPage(Frame frame, long active, Optional<PolicySet> candida
                         : PolicyChanges.between(RegionPolicy.class,
                                 Policies.region(state, now.active(), file.policy().region()),
                                 file.policy()),
-                text(state, file.file()))));
+                text(state, file.file()), PolicyChanges.fields(RegionPolicy.class, file.policy()))));
         return new PoliciesPage(frame, now.active(), candidate(state), files);
     }
 

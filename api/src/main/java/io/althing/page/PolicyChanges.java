@@ -1,5 +1,6 @@
 package io.althing.page;
 
+import io.althing.audit.json.Json;
 import io.althing.codec.RecordJson;
 import io.althing.registry.RegionPolicy;
 import java.lang.reflect.RecordComponent;
@@ -8,6 +9,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** In what two policies differ, however their files spell numbers and order the keys of {@code require}. */
 public final class PolicyChanges {
@@ -17,9 +19,18 @@ public final class PolicyChanges {
 
     /** The fields that differ, without a time zone's offsets, which follow from its name. */
     public static <T extends Record> List<FieldChange> between(Class<T> type, T before, T after) {
-        return FieldChange
-                .between(JSON.toJson(type, type.cast(plain(before))), JSON.toJson(type, type.cast(plain(after))))
-                .stream().filter(change -> !change.field().contains(".offsets.")).toList();
+        return between(JSON.toJson(type, type.cast(plain(before))), JSON.toJson(type, type.cast(plain(after))));
+    }
+
+    /** All fields of a policy, a line each. */
+    public static <T extends Record> String fields(Class<T> type, T policy) {
+        return between(new Json.JArray(List.of()), JSON.toJson(type, policy)).stream()
+                .map(field -> field.field() + ": " + field.after()).collect(Collectors.joining("\n"));
+    }
+
+    private static List<FieldChange> between(Json before, Json after) {
+        return FieldChange.between(before, after).stream().filter(change -> !change.field().contains(".offsets."))
+                .toList();
     }
 
     /** It goes by types, since in JSON a decimal is a text like a header's value, where 1.10 is not 1.1. */

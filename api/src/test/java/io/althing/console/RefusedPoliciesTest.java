@@ -60,6 +60,17 @@ class RefusedPoliciesTest {
     }
 
     @Test
+    void the_values_that_count_are_shown_whatever_text_came_with_them() {
+        town.proposes(Papers.regionPolicy(Town.AP, RegionPolicy.Strategy.ALL_AT_ONCE));
+
+        PoliciesPage page = PoliciesPage.of(town.state(), frame);
+        PoliciesPage.File file = page.files().stream().filter(each -> each.of().equals("ap-south")).findFirst()
+                .orElseThrow();
+        assertThat(file.fields().lines()).contains("region: ap-south", "strategy: all-at-once");
+        assertThat(Page.of("console/policies.jte", page)).contains("strategy: all-at-once");
+    }
+
+    @Test
     void a_file_that_does_not_fit_the_others_is_named_with_its_fault() {
         town.proposes(Papers.regionPolicy(Town.AP).with(new RegionPolicy.Gates(0, 70_000, List.of(),
                 Actor.Role.APPROVER, List.of(Town.EU), Optional.empty(), List.of())));
