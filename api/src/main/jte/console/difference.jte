@@ -2,6 +2,6 @@
 @param Difference difference
 @param String version
 @if(difference.changes().isEmpty())<p class="empty">Nothing that was registered with it.</p>@else
-<div class="wide"><table class="facts"><thead><tr><th scope="col">Field</th><th scope="col">${difference.before().value()}</th><th scope="col">${version}</th></tr></thead><tbody>
-@for(var change : difference.changes())<tr><td>${change.field()}</td><td>${change.before()}</td><td>${change.after()}</td></tr>@endfor
+<div class="wide"><table class="facts stacked"><thead><tr><th scope="col">Field</th><th scope="col">${difference.before().value()}</th><th scope="col">${version}</th></tr></thead><tbody>
+@for(var change : difference.changes())<tr><td>${change.field()}</td><td data-label="${difference.before().value()}">${change.before()}</td><td data-label="${version}">${change.after()}</td></tr>@endfor
 </tbody></table></div>@endif

@@ -16,9 +16,9 @@
 @for(var approval : rollout.approvals())<li>Approved by ${approval.by()}@if(!approval.comment().isEmpty()): ${approval.comment()}@endif</li>@endfor
 @if(known.decidedBy().isPresent())<li>Decided by ${known.decidedBy().get()}</li>@endif</ul></section>
 <section aria-labelledby="regions"><h2 id="regions">Regions</h2>
-<div class="wide"><table class="facts"><thead><tr><th scope="col">Region</th><th scope="col">Outcome</th><th scope="col">Users had it for</th><th scope="col">Highest share</th><th scope="col">Vote</th><th scope="col">Why</th></tr></thead><tbody>
+<div class="wide"><table class="facts stacked"><thead><tr><th scope="col">Region</th><th scope="col">Outcome</th><th scope="col">Users had it for</th><th scope="col">Highest share</th><th scope="col">Vote</th><th scope="col">Why</th></tr></thead><tbody>
 @for(var part : known.regions())
-<tr><td class="number">${part.region().value()}</td><td>${part.outcome()}</td><td class="number">${part.exposure().map(e -> Words.duration(Duration.ofSeconds(e.seconds()))).orElse("–")}</td><td class="number">${part.exposure().map(e -> Words.share(e.highestWeightBasisPoints())).orElse("–")}</td><td>${part.voted()}</td><td>${part.why()}</td></tr>
+<tr><td class="number">${part.region().value()}</td><td data-label="Outcome">${part.outcome()}</td><td class="number" data-label="Users had it for">${part.exposure().map(e -> Words.duration(Duration.ofSeconds(e.seconds()))).orElse("–")}</td><td class="number" data-label="Highest share">${part.exposure().map(e -> Words.share(e.highestWeightBasisPoints())).orElse("–")}</td><td data-label="Vote">${part.voted()}</td><td data-label="Why">${part.why()}</td></tr>
 @endfor
 </tbody></table></div></section>
 @if(known.regions().stream().anyMatch(part -> !part.rates().isEmpty()))

@@ -170,7 +170,12 @@ class ConsoleTest {
         browser.await("location.pathname.endsWith('/postmortem') && document.readyState === 'complete'");
         assertThat(browser.text()).contains("The rollout has not ended", "Decided by olga", "What is different in v2");
         requireAccessible("postmortem");
+        browser.window(390, 800, false);
+        assertThat(browser.value("[...document.querySelectorAll('.wide')].map(t => t.scrollWidth - t.clientWidth)"))
+                .as("on a phone, no column is out of sight").isNotEmpty().allMatch(hidden -> hidden.asInt() == 0);
 
+        open("/console/audit?model=digi");
+        assertThat(browser.text()).contains("No entry matches. Each field takes a whole name");
         open("/console/audit?model=digits");
         requireAccessible("audit");
         open("/console/audit/1");
