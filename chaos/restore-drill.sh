@@ -4,7 +4,7 @@
 #
 #   chaos/restore-drill.sh [both|restore|recover [MIB_OF_MODELS [FIRST_PORT]]]
 #
-# With rclone on the PATH, the backup also goes to an S3 server on 127.0.0.1.
+# With an rclone on the PATH that has `serve s3`, the backup also goes to an S3 server on 127.0.0.1.
 set -euo pipefail
 part=${1:-both} mib=${2:-20} base=${3:-25000}
 case $part in
@@ -115,7 +115,7 @@ cp written-a acknowledged
 page 'backup backups'
 stop writer
 page 'backup list'
-if command -v rclone >/dev/null; then
+if [[ $(rclone serve s3 --help 2>&1) == *--auth-key* ]]; then
   mkdir -p s3/backups
   rclone serve s3 s3 --config '' --addr "${s3#http://}" --auth-key drill,drill-secret >s3.log 2>&1 & pids[s3]=$!
   await curl -s "$s3"
@@ -123,6 +123,8 @@ if command -v rclone >/dev/null; then
   page 'backup s3:' | grep ': 0$'
   ./althing backup verify s3://backups/town --s3-endpoint "$s3" --policy town/trust
   stop s3
+else
+  say "S3 is left out: no rclone on the PATH that can serve it"
 fi
 
 restore() {
