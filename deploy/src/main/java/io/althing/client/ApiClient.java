@@ -296,7 +296,7 @@ public final class ApiClient {
     }
 
     /** Waits before the next try; whether there is time for one. */
-    private static boolean pause(long end) {
+    static boolean pause(long end) {
         try {
             Thread.sleep(BETWEEN_TRIES);
             return System.nanoTime() < end;

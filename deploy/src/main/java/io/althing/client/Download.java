@@ -15,6 +15,8 @@ import java.util.Optional;
 
 /** An answer's body on its way into a file. The HTTP client by itself reports a full disk as it reports a broken line. */
 public final class Download {
+    private static final int UNAVAILABLE = 503;
+
     private final Path into;
     private volatile Optional<IOException> unwritten = Optional.empty();
 
@@ -32,11 +34,28 @@ public final class Download {
     }
 
     /**
-     * Connects a second time if the first takes too long, as a first TLS handshake can on a busy machine.
+     * Asks again while the node is about to read the identity provider's key.
      *
      * @throws Unwritable if the file cannot be written
      */
     HttpResponse<Void> send(HttpClient http, HttpRequest request) throws IOException, InterruptedException {
+        long end = System.nanoTime() + ApiProblem.KEY_READ_WITHIN.toNanos();
+        HttpResponse<Void> answer = connected(http, request);
+        while (awaitsKey(answer) && ApiClient.pause(end)) {
+            answer = connected(http, request);
+        }
+        return answer;
+    }
+
+    private boolean awaitsKey(HttpResponse<Void> answer) throws IOException {
+        return answer.statusCode() == UNAVAILABLE
+                && new ApiResponse("", UNAVAILABLE, answer.headers(), Files.readAllBytes(into), false).problem()
+                        .keyAwaited();
+    }
+
+    /** Connects a second time if the first takes too long, as a first TLS handshake can on a busy machine. */
+    private HttpResponse<Void> connected(HttpClient http, HttpRequest request)
+            throws IOException, InterruptedException {
         try {
             return once(http, request);
         } catch (HttpConnectTimeoutException slow) {

@@ -1,6 +1,7 @@
 package io.althing.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.sun.net.httpserver.HttpHandler;
@@ -10,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -57,6 +60,17 @@ class NewSigningKeyTest {
         ApiClient.Place place = node("key-awaited");
 
         assertThat(new ApiClient(List.of(place), Optional.empty()).log(place).checkpoint()).isPresent();
+    }
+
+    @Test
+    void a_download_waits_for_the_key_and_for_no_other_503(@TempDir Path directory) throws IOException {
+        Path state = directory.resolve("state");
+
+        new ApiClient(List.of(node("key-awaited")), Optional.empty()).fetch("/v1/cluster/state", state, 1);
+
+        assertThat(state).hasContent("{\"version\": \"v2\"}");
+        var unavailable = new ApiClient(List.of(node("")), Optional.empty());
+        assertThatThrownBy(() -> unavailable.fetch("/v1/cluster/state", state, 1)).hasMessageContaining("answers 503");
     }
 
     /** Refuses the first request by this rule. */
