@@ -71,7 +71,7 @@ public final class JsonNodes {
         };
         String yaml = new Dump(settings, quoting).dumpToString(MAPPER.convertValue(value, Object.class));
         return OLD_BREAK.matcher(yaml).replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)))
-                .stripTrailing();
+                .replaceFirst("\n\\z", "");
     }
 
     /** Replaces a file whole; {@code secret} files can be read by their owner only. */

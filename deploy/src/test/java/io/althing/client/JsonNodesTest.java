@@ -7,6 +7,8 @@ import java.util.Map;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class JsonNodesTest {
@@ -19,6 +21,16 @@ class JsonNodesTest {
         }
         assertThat(JsonNodes.yaml(List.of("v1", "01JAB", "5s", 10, true)))
                 .isEqualTo("- v1\n- 01JAB\n- 5s\n- 10\n- true");
+    }
+
+    @Test
+    void the_last_text_keeps_the_blank_lines_and_wide_spaces_at_its_end() {
+        for (String text : List.of("a\n", "a\n\n", "a\nb", "a\u3000")) {
+            Map<String, String> tags = Map.of("note", text);
+
+            assertThat(new Load(LoadSettings.builder().build()).loadFromString(JsonNodes.yaml(tags) + "\n"))
+                    .isEqualTo(tags);
+        }
     }
 
     @Test
