@@ -1,5 +1,6 @@
 package io.althing.console;
 
+import io.althing.files.EditedText;
 import io.althing.page.FieldChange;
 import io.althing.page.PolicyChanges;
 import io.althing.registry.Blob;
@@ -12,7 +13,6 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
 import io.althing.registry.rules.Policies;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -101,7 +101,6 @@ public record PoliciesPage(Frame frame, long active, Optional<PolicySet> candida
     }
 
     private static String text(RegistryState state, Sha256 digest) {
-        return state.get(Table.BLOBS, digest.value()).map(Blob::bytes).map(bytes -> new String(bytes,
-                StandardCharsets.UTF_8)).orElse("");
+        return state.get(Table.BLOBS, digest.value()).map(Blob::bytes).map(EditedText::lenient).orElse("");
     }
 }

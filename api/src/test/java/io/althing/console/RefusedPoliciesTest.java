@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.page.Page;
 import io.althing.registry.Actor;
+import io.althing.registry.Blob;
 import io.althing.registry.Command;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.Papers;
@@ -12,6 +13,7 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -68,6 +70,15 @@ class RefusedPoliciesTest {
                 .orElseThrow();
         assertThat(file.fields().lines()).contains("region: ap-south", "strategy: all-at-once");
         assertThat(Page.of("console/policies.jte", page)).contains("strategy: all-at-once");
+    }
+
+    @Test
+    void a_file_that_powershell_saved_is_shown_as_its_text() {
+        town.doesAt(Town.ADMIN, town.state().all(Table.GLOBAL_POLICIES, "").getFirst().revision(),
+                new Command.ProposeGlobalPolicy(Papers.global().policy(),
+                        Blob.of("\uFEFF# für alle".getBytes(StandardCharsets.UTF_16LE))));
+
+        assertThat(PoliciesPage.of(town.state(), frame).files().getFirst().text()).isEqualTo("# für alle");
     }
 
     @Test
