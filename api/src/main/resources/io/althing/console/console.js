@@ -35,9 +35,10 @@ function patch(old, fresh) {
 }
 
 function replace(fresh) {
-  const row = details => details.closest('tr')?.querySelector('b')?.textContent;
-  const opened = [...content.querySelectorAll('details[open]')].map(row);
-  for (const details of fresh.querySelectorAll('details')) details.open = opened.includes(row(details));
+  // a version's name or a policy's region, without the state beside it
+  const subject = details => details.closest('tr, section').querySelector('b, h2').firstChild.textContent;
+  const opened = [...content.querySelectorAll('details[open]')].map(subject);
+  for (const details of fresh.querySelectorAll('details')) details.open = opened.includes(subject(details));
   const typed = new Map([...content.querySelectorAll('input')].map(input => [input.name, input.value]));
   const focused = document.activeElement;
   patch(content, fresh);
@@ -362,5 +363,7 @@ async function signIn(token) {
 if (form) {
   form.addEventListener('submit', event => { event.preventDefault(); signIn(document.querySelector('#token').value.trim()); });
   // `althing up` prints an address with a token behind the #, which browsers keep to themselves
-  if (location.hash.length > 1) signIn(location.hash.slice(1));
+  const byAddress = () => location.hash.length > 1 && signIn(location.hash.slice(1));
+  window.addEventListener('hashchange', byAddress);
+  byAddress();
 }

@@ -1,0 +1,68 @@
+package io.althing.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.althing.http.Settings;
+import io.althing.registry.Town;
+import io.althing.resource.TestRegion;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A tab that stays open. In a real browser, where one is installed. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class OpenTabTest {
+    private static TestRegion region;
+    private static Chromium browser;
+
+    @BeforeAll
+    static void start(@TempDir Path data, @TempDir Path profile) throws Exception {
+        Optional<Path> program = Chromium.installed();
+        assumeTrue(program.isPresent(), "no Chromium on the PATH; apt-get install chromium to try the pages");
+        region = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0));
+        browser = new Chromium(program.orElseThrow(), profile);
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        if (browser != null) {
+            browser.close();
+            region.close();
+        }
+    }
+
+    @BeforeEach
+    void leaveThePage() throws Exception {
+        browser.open("about:blank");
+    }
+
+    @Test
+    void only_the_values_of_the_policy_that_was_unfolded_stay_unfolded() throws Exception {
+        Moves.agreeOnPoliciesThatAskForApproval(region);
+        browser.open(region.base().resolve("/console/signin?next=/console/policies#" + Town.OPERATOR.id()).toString());
+        browser.await("location.pathname === '/console/policies' && document.readyState === 'complete'");
+
+        browser.value("document.querySelector('summary').click(); document.querySelector('h1').textContent = 'old'");
+        browser.await("document.querySelector('h1').textContent === 'Policies'");
+
+        assertThat(browser.value("[...document.querySelectorAll('details')].map(each => each.open).join()").asText())
+                .matches("true(,false)+");
+    }
+
+    @Test
+    void an_address_with_a_token_signs_in_where_the_tab_already_asks_for_one() throws Exception {
+        browser.open(region.base().resolve("/console/signin").toString());
+        browser.await("document.querySelector('#sign-in') && document.readyState === 'complete'");
+
+        browser.value("location.hash = '" + Town.OPERATOR.id() + "'");
+
+        browser.await("location.pathname === '/'");
+    }
+}
