@@ -32,10 +32,11 @@ final class MetricWords {
         }
         boolean rate = rule.kind() == MetricRule.Kind.RATE;
         double scale = rate ? 100 : 1;
+        double most = rate ? 1 : Double.POSITIVE_INFINITY;
         String number = "%+." + (rate ? 2 : decimals(effect)) + "f";
         return String.format(Locale.ROOT, "%s " + number + "%s (" + number + " to " + number + ")", rule.name(),
-                scale * effect.estimateValue(), rate ? " points" : "", scale * effect.lowValue(),
-                scale * effect.highValue());
+                scale * effect.estimateValue(), rate ? " points" : "", scale * Math.max(-most, effect.lowValue()),
+                scale * Math.min(most, effect.highValue()));
     }
 
     /** Two, or as many as give a small mean's interval two digits. */
