@@ -24,7 +24,7 @@ enum Holdup {
             "open-rollback-vote");
     private static final int BAD_TOKEN = 401;
 
-    /** A rollout waits for another file of the directory. */
+    /** A rollout waits for another file of the directory, or for the end of a rollback. */
     static final class NotYet extends UserError {
         private static final long serialVersionUID = 1L;
 

@@ -344,6 +344,10 @@ final class PolicyWatch {
                     Optional.ofNullable(ahead.get(file.asked().model())).ifPresent(earlier -> {
                         throw new Holdup.NotYet("waits for " + earlier + ", which came first");
                     });
+                    file.recovering(client).ifPresent(former -> {
+                        throw new Holdup.NotYet("waits until users have recovered from rollout " + former
+                                + ", which would else need a person (to start at once: " + file.command() + ")");
+                    });
                     return "started rollout " + Views.text(next.start(client), "id");
                 });
     }

@@ -133,6 +133,29 @@ class WaitingFilesTest {
         assertThat(said).last().asString().contains(outcome);
     }
 
+    private void rolloutOfV1Is(String state, String recovery) {
+        euWestServes("v0", "v1 " + state + " 09");
+        us.answer("GET /v1/rollouts/R09", 200, """
+                {"rollout": {"state": "%s"}, "parts": [{"region": "eu-west", "recovery": "%s"}]}
+                """.formatted(state, recovery));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rolling-back, none, rolled-back, none", "rolled-back, watching, recovered, recovered",
+            "rolled-back, watching, escalated, watching"})
+    void it_waits_until_the_rollback_before_it_has_ended_so_that_nobody_is_paged(String state, String recovery,
+            String laterState, String laterRecovery) {
+        us.answer(START, 201, "{\"id\":\"NEW\"}");
+        rolloutOfV1Is(state, recovery);
+        look();
+        assertThat(said).last().asString().contains("waits until users have recovered from rollout R09",
+                "to start at once: althing rollout start digits v2");
+
+        rolloutOfV1Is(laterState, laterRecovery);
+        look();
+        assertThat(said).last().asString().contains("started rollout NEW");
+    }
+
     /** The log has the rollback on its second page. */
     private void somebodyRollsBackInEuWest(String version) {
         us.answer(ROLLBACKS, 200, "{\"items\":[],\"nextPageToken\":\"7\"}").answer(ROLLBACKS + "&pageToken=7", 200,
