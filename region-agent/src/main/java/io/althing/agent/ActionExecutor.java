@@ -47,7 +47,6 @@ final class ActionExecutor {
     /** Rules by which the registry refuses what came a moment too late, as happens whenever regions speak at once. */
     private static final Set<String> OVERTAKEN = Set.of("settled", "outdated", "replayed", "reported-before",
             "not-watching");
-    private static final int MOST_SETTLED = 1024;
 
     /** What lies on the agent's desk besides. */
     record Desk(Inbox inbox, RegistrySession contacts, RolloutAnalyses analyses, Map<RolloutId, Recovery> recovering,
@@ -57,9 +56,9 @@ final class ActionExecutor {
     private final AgentParts parts;
     private final Desk desk;
     private final Map<ModelName, LocalState.Placed> placed = new HashMap<>();
-    private final Remembered<String, Boolean> settled = new Remembered<>(MOST_SETTLED);
+    private final SettledRequests settled = new SettledRequests();
     /** Under which ids things are said that were refused before. */
-    private final Remembered<String, String> anew = new Remembered<>(MOST_SETTLED);
+    private final Remembered<String, String> anew = new Remembered<>(SettledRequests.MOST);
     private final Map<ModelName, List<RegionPolicy.Tester>> testers = new HashMap<>();
     private final RouterReadings readings = new RouterReadings();
     private final Set<String> lanes = new HashSet<>();
@@ -83,7 +82,7 @@ final class ActionExecutor {
             case AgentAction.Install install -> installations.install(install, now);
             case AgentAction.Prepare prepare -> {
                 if (installations.prepare(prepare)) {
-                    settled.put(prepare.id(), true);
+                    settled.add(prepare.id());
                 }
             }
             case AgentAction.Release release -> installations.release(release);
@@ -324,7 +323,7 @@ final class ActionExecutor {
             }
             case RegistryAnswer.Accepted<Long> accepted -> {
                 desk.troubles().over(tell.subject());
-                settled.put(tell.requestId(), true);
+                settled.add(tell.requestId());
                 boolean routine = tell.command() instanceof Command.SendHeartbeat
                         || tell.command() instanceof Command.ReportAgent;
                 LOG.atLevel(routine ? Level.DEBUG : Level.INFO).log("{} of {} {}", what, region, answer.words());
@@ -335,7 +334,7 @@ final class ActionExecutor {
             }
             case RegistryAnswer.Rejected<Long> rejected -> {
                 desk.troubles().over(tell.subject());
-                settled.put(tell.requestId(), true);
+                settled.add(tell.requestId());
                 LOG.atLevel(OVERTAKEN.contains(rejected.rule()) ? Level.INFO : Level.WARN).log("{} of {} {}", what,
                         region, answer.words());
                 if (tell.letter() > 0 && rejected.rule().equals("replayed")) {
@@ -391,6 +390,6 @@ final class ActionExecutor {
     }
 
     LocalState.Asked asked() {
-        return new LocalState.Asked(lanes, settled.keySet());
+        return new LocalState.Asked(lanes, settled.at(desk.contacts().view().map(RegionView::index).orElse(0L)));
     }
 }

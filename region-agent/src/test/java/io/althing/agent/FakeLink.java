@@ -62,6 +62,8 @@ public final class FakeLink implements RegistryLink {
     /** Whether views lack the counts of a vote, as those of an earlier build do. */
     boolean withoutCounts;
     int blobsRead;
+    private boolean backedUp;
+    private long leap;
     private Trouble trouble = Trouble.NONE;
     private Optional<RegionView> applied = Optional.empty();
 
@@ -83,6 +85,17 @@ public final class FakeLink implements RegistryLink {
     void behind(RegionView view) {
         trouble = Trouble.CUT;
         applied = Optional.of(view);
+    }
+
+    /** What is told from now on is accepted by a cluster that will be lost, so the registry stays as it is. */
+    void backUp() {
+        backedUp = true;
+    }
+
+    /** The registry goes on without what was told since the backup, at the indexes of a restore. */
+    void restore() {
+        backedUp = false;
+        leap += 180_000_000_000_000L;
     }
 
     /** A moment passes. */
@@ -116,7 +129,7 @@ public final class FakeLink implements RegistryLink {
         if (trouble == Trouble.QUORUM_FAR && freshness == Freshness.LINEARIZABLE) {
             return new CompletableFuture<>();
         }
-        RegionView whole = read(state -> RegionView.of(state, region, store.status().appliedIndex()));
+        RegionView whole = read(state -> RegionView.of(state, region, store.status().appliedIndex() + leap));
         RegionView view = withoutCounts ? withoutCounts(whole) : whole;
         applied = Optional.of(view);
         return CompletableFuture.completedFuture(new RegistryAnswer.Accepted<>(view, view.index()));
@@ -181,6 +194,10 @@ public final class FakeLink implements RegistryLink {
     }
 
     private RegistryAnswer<Long> propose(String requestId, Command command, Optional<Long> term) {
+        if (backedUp) {
+            long index = store.status().appliedIndex();
+            return new RegistryAnswer.Accepted<>(index, index);
+        }
         Receipt receipt = store.propose(
                 new Proposal(requestId, actor, new NodeId("node-" + region), term, command),
                 Duration.ofSeconds(1)).join();
