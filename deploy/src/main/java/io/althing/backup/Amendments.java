@@ -168,7 +168,9 @@ final class Amendments {
                 + fence.model() + " " + version + " now, and will serve " + target
                         .map(next -> next + ". If that was rolled back meanwhile, restore again with --rolled-back "
                                 + fence.model() + ":" + next)
-                        .orElse("no version of it, at the latest after a restart of its agent. Register it and roll it out again")));
+                        .orElse("no version of it, at the latest after a restart of its agent. Register it under a new version"
+                                + " name, since the agent keeps the files that it has loaded as " + version
+                                + ", and roll it out")));
     }
 
     private Optional<VersionId> stable(ModelName model, Region region) {

@@ -51,7 +51,7 @@ class StartingAgentTest {
             world.serving();
 
             assertThat(RouterReadings.astray(restored, world.station(EU).router.actual(DIGITS)))
-                    .hasValueSatisfying(trouble -> assertThat(trouble).contains("digits v1", "roll it out again"));
+                    .hasValueSatisfying(trouble -> assertThat(trouble).contains("digits v1", "a new version name"));
         }
     }
 
