@@ -1,5 +1,6 @@
 package io.althing.local;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.certs.CertificateAuthority;
@@ -177,7 +178,25 @@ public final class NewMachine {
                         + MachinePort.API.of(member.peer()));
         agent.withObjectProperty("gateway").put("host", host);
         agent(agent, home.key(member.region().value()), Optional.of(policy));
+        noteOtherSettings(agent);
         return this;
+    }
+
+    /** They are not taken over, since they may name servers and certificates of the other region. */
+    private void noteOtherSettings(ObjectNode agent) throws IOException, ConfigException {
+        Path other = template.resolve("agent.json");
+        List<String> lacking = Files.exists(other) ? onlyIn(settings("agent.json"), agent).toList() : List.of();
+        if (!lacking.isEmpty()) {
+            notes.add("agent.json has the default settings. " + other + " also sets " + String.join(", ", lacking)
+                    + "; add what " + member.region() + " needs before its agent starts");
+        }
+    }
+
+    private static Stream<String> onlyIn(JsonNode settings, JsonNode others) {
+        return settings.propertyStream().filter(field -> !field.getValue().isNull())
+                .flatMap(field -> others.has(field.getKey())
+                        ? onlyIn(field.getValue(), others.get(field.getKey())).map((field.getKey() + ".")::concat)
+                        : Stream.of(field.getKey()));
     }
 
     /** The template may be a machine without an agent. */

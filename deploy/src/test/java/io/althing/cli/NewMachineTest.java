@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.althing.certs.CertificateAuthority;
 import io.althing.certs.NodeDirectory;
 import io.althing.client.Endpoints;
+import io.althing.files.Trees;
 import io.althing.local.ClusterHome;
 import io.althing.local.NewMachine;
 import io.althing.node.AgentConfig;
@@ -146,6 +147,18 @@ class NewMachineTest {
         machine().asFirstOfRegion(new byte[0]).write();
         assertThat(fresh.resolve("operations.token")).hasContent("the-next-operations-token");
         assertThat(fresh.resolve("proxy.token")).hasContent("the-next-proxy-token");
+    }
+
+    @Test
+    void a_new_region_is_told_which_settings_of_the_other_agent_it_lacks() throws Exception {
+        assertThat(machine().asFirstOfRegion(new byte[0]).write()).isEmpty();
+        Trees.delete(fresh);
+        Path config = old.resolve("agent.json");
+        Files.writeString(config, Files.readString(config).replaceFirst("\\{", "{upstream: 'http://models', router: ~,")
+                .replace("\"proxy\"", "timeoutSeconds: 30, \"proxy\""));
+
+        assertThat(machine().asFirstOfRegion(new byte[0]).write()).singleElement().asString()
+                .contains("upstream", "gateway.timeoutSeconds", config.toString()).doesNotContain("router");
     }
 
     @Test
