@@ -49,6 +49,7 @@ final class ClusterAddCommand extends JoiningCommand {
                 home.move(former, member, Set.of(MachinePort.API));
             }
         }
+        awaitColdEntries(members, member);
         return done(members, region, member.node() + " is a member");
     }
 }

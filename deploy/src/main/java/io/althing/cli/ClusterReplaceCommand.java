@@ -68,6 +68,7 @@ final class ClusterReplaceCommand extends JoiningCommand {
             cluster.progress(fresh.node() + " serves: send the users of " + fresh.region() + " to "
                     + MachinePort.GATEWAY.at("http", fresh.peer()).getAuthority());
         }
+        awaitColdEntries(members, fresh);
         home.move(old, fresh, EnumSet.allOf(MachinePort.class));
         var moved = new Members(cluster, "admin");
         retire(moved, old, fresh);

@@ -2,6 +2,8 @@ package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.audit.EntryBundle;
+import io.althing.audit.Tile;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
@@ -26,6 +28,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
@@ -39,7 +42,7 @@ abstract class JoiningCommand extends GuidedCommand {
     @Option(names = "--learner", description = "the new node follows the log without a vote")
     boolean learner;
 
-    @Option(names = "--accept-loss", description = "go on without the files that no region holds any more")
+    @Option(names = "--accept-loss", description = "go on without the files that no region holds any more, or with a cold store that lacks audit entries")
     boolean acceptLoss;
 
     /** @param text {@code node@host:port}, or {@code node.region@host:port} */
@@ -184,6 +187,30 @@ abstract class JoiningCommand extends GuidedCommand {
                         + String.join(", ", lost.subList(0, Math.min(NAMED, lost.size())))
                         + (lost.size() > NAMED ? " and more" : "")
                         + ": upload them with `althing artifact put FILE`, or give them up with --accept-loss");
+    }
+
+    /** A snapshot does not bring along the audit entries that its maker has moved to a cold store, and no node fetches them by itself. */
+    void awaitColdEntries(Members members, Genesis.Member member) throws InterruptedException {
+        if (!acceptLoss) {
+            await(() -> members.ask(member, "/v1/audit/archive").filter(answer -> answer.ok() || answer.status() == 404)
+                    .map(answer -> lackingCold(members, member, answer.json()))
+                    .orElseGet(() -> Optional.of(member.node() + " to answer")));
+        }
+    }
+
+    private static Optional<String> lackingCold(Members members, Genesis.Member member, JsonNode archive) {
+        long cold = archive.path("cold").asLong();
+        if (cold == 0 || LongStream.of(0, cold / Tile.FULL - 1)
+                .mapToObj(bundle -> "/audit/" + new EntryBundle(bundle, Tile.FULL).path())
+                .allMatch(path -> members.ask(member, path).filter(ApiResponse::ok).isPresent())) {
+            return Optional.empty();
+        }
+        return Optional.of("you to give " + member.node() + " the oldest " + cold + " audit entries: "
+                + (archive.has("place")
+                        ? "mount or copy another node's cold store, or run there: althing audit archive refill "
+                                + Views.text(archive, "place")
+                        : "name a cold store that has them under audit.cold, and restart it")
+                + ". To go on without them, give --accept-loss");
     }
 
     void awaitAgent(Members members, Genesis.Member member) throws InterruptedException {

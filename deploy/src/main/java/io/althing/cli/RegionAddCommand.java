@@ -77,6 +77,7 @@ final class RegionAddCommand extends JoiningCommand {
                 ? Optional.empty()
                 : Optional
                         .of("the regions to agree on the policy of " + region + "; `althing policy show` tells more")));
+        awaitColdEntries(members, member);
         return done(members, region, region + " is added; its users go to "
                 + MachinePort.GATEWAY.at("http", member.peer()).getAuthority() + " once it serves their models");
     }

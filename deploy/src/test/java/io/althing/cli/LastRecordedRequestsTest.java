@@ -22,7 +22,7 @@ import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Machines come and go while few nodes hold the recorded requests that a policy names. */
+/** Machines come and go while few nodes hold the recorded requests that a policy names, or the oldest audit entries. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class LastRecordedRequestsTest {
     private static final String LACKING = "GET /v1/cluster/lacking";
@@ -99,6 +99,20 @@ class LastRecordedRequestsTest {
     void a_mistyped_digest_keeps_no_machine_from_being_finished() throws Exception {
         first.answer(LACKING, 200, LACKS);
         assertThat(run(addThird())).as(said.toString()).isZero();
+    }
+
+    @Test
+    void a_new_machine_is_not_finished_while_its_cold_store_lacks_old_audit_entries() throws Exception {
+        String add = addThird();
+        third.answer(LACKING, 200, HOLDS).answer("GET /v1/audit/archive", 200, "{\"cold\": 768, \"place\": \"/cold\"}");
+
+        assertThat(run(add)).isEqualTo(ExitCode.REFUSED);
+        assertThat(said.toString()).contains("us-3 the oldest 768 audit entries", "archive refill /cold");
+        assertThat(run(add + " --accept-loss")).as(said.toString()).isZero();
+        third.answer("GET /audit/tile/entries/000", 200, "{}");
+        assertThat(run(add)).isEqualTo(ExitCode.REFUSED);
+        third.answer("GET /audit/tile/entries/002", 200, "{}");
+        assertThat(run(add)).as(said.toString()).isZero();
     }
 
     private String addThird() throws Exception {
