@@ -191,18 +191,21 @@ abstract class JoiningCommand extends GuidedCommand {
 
     /** A snapshot does not bring along the audit entries that its maker has moved to a cold store, and no node fetches them by itself. */
     void awaitColdEntries(Members members, Genesis.Member member) throws InterruptedException {
-        if (!acceptLoss) {
-            await(() -> members.ask(member, "/v1/audit/archive").filter(answer -> answer.ok() || answer.status() == 404)
-                    .map(answer -> lackingCold(members, member, answer.json()))
-                    .orElseGet(() -> Optional.of(member.node() + " to answer")));
-        }
+        await(() -> members.ask(member, "/v1/audit/archive").filter(answer -> answer.ok() || answer.status() == 404)
+                .map(answer -> lackingCold(members, member, answer.json()))
+                .orElseGet(() -> Optional.of(member.node() + " to answer")));
     }
 
-    private static Optional<String> lackingCold(Members members, Genesis.Member member, JsonNode archive) {
+    private Optional<String> lackingCold(Members members, Genesis.Member member, JsonNode archive) {
         long cold = archive.path("cold").asLong();
         if (cold == 0 || LongStream.of(0, cold / Tile.FULL - 1)
                 .mapToObj(bundle -> "/audit/" + new EntryBundle(bundle, Tile.FULL).path())
                 .allMatch(path -> members.ask(member, path).filter(ApiResponse::ok).isPresent())) {
+            return Optional.empty();
+        }
+        if (acceptLoss) {
+            cluster.progress("warning: " + member.node() + " lacks the oldest " + cold
+                    + " audit entries, or some of them; erase no other cold store until `althing audit archive check` passes");
             return Optional.empty();
         }
         return Optional.of("you to give " + member.node() + " the oldest " + cold + " audit entries: "

@@ -109,6 +109,7 @@ class LastRecordedRequestsTest {
         assertThat(run(add)).isEqualTo(ExitCode.REFUSED);
         assertThat(said.toString()).contains("us-3 the oldest 768 audit entries", "archive refill /cold");
         assertThat(run(add + " --accept-loss")).as(said.toString()).isZero();
+        assertThat(said.toString()).contains("warning: us-3 lacks the oldest 768 audit entries");
         third.answer("GET /audit/tile/entries/000", 200, "{}");
         assertThat(run(add)).isEqualTo(ExitCode.REFUSED);
         third.answer("GET /audit/tile/entries/002", 200, "{}");
