@@ -37,7 +37,6 @@ import java.util.stream.StreamSupport;
 record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
     private static final int MISSING = 404;
     private static final String ROLLED_BACK = "model-rolled-back";
-    private static final Set<String> GOING_BACK = Set.of("rolling-back", "rolled-back");
 
     FileRollout(Path path, RequestedRollout asked, Blob file) {
         this(path, asked, file, "");
@@ -136,13 +135,6 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
         String path = "/v1/rollouts?consistency=linearizable&model=" + asked.model();
         return StreamSupport.stream(Listing.newestFirst(client, path, "requestedAt").path("items").spliterator(),
                 false);
-    }
-
-    /** The model's rollout whose rollback regions have yet to confirm, or whose users they still watch. The next rollout would escalate it. */
-    Optional<String> recovering(ApiClient client) {
-        return rollouts(client).filter(rollout -> GOING_BACK.contains(Views.text(rollout, "state")))
-                .map(rollout -> Views.text(rollout, "id")).findFirst().filter(id -> RolloutWatch
-                        .ended(client.need(ApiRequest.get("/v1/rollouts/" + id)).json()).isEmpty());
     }
 
     /** The regions in which a person has rolled the version back since then. Only the audit log tells of that once another rollout has followed. */

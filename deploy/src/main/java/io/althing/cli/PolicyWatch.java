@@ -344,9 +344,9 @@ final class PolicyWatch {
                     Optional.ofNullable(ahead.get(file.asked().model())).ifPresent(earlier -> {
                         throw new Holdup.NotYet("waits for " + earlier + ", which came first");
                     });
-                    file.recovering(client).ifPresent(former -> {
+                    new Recovering(client, file, clock.instant()).rollout().ifPresent(former -> {
                         throw new Holdup.NotYet("waits until users have recovered from rollout " + former
-                                + ", which would else need a person (to start at once: " + file.command() + ")");
+                                + " (to start at once: " + file.command() + "; they then count as not recovered)");
                     });
                     return "started rollout " + Views.text(next.start(client), "id");
                 });

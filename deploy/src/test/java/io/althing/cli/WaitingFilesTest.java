@@ -68,6 +68,7 @@ class WaitingFilesTest {
         for (String state : states.split(" ", -1)) {
             int number = all.path("items").size() + 1;
             all.withArray("items").addObject().put("id", "R" + number).put("version", "v2").put("state", state);
+            us.answer("GET /v1/rollouts/R" + number, 200, "{\"parts\":[]}");
         }
         us.answer(ROLLOUTS, 200, all.toString());
     }
@@ -153,6 +154,45 @@ class WaitingFilesTest {
 
         rolloutOfV1Is(laterState, laterRecovery);
         look();
+        assertThat(said).last().asString().contains("started rollout NEW");
+    }
+
+    /** eu-west went back by itself at that time, and watches for ten minutes at most; it is given up after five more. */
+    private void euWestAloneWentBack(String rollouts, String recovery, String at) {
+        euWestServes("v0", rollouts);
+        us.answer("GET /v1/rollouts/R09", 200, """
+                {"parts": [{"region": "eu-west", "step": 1, "recovery": "%s"}]}""".formatted(recovery))
+                .answer("GET /v1/rollouts/R10", 200, """
+                        {"parts": [{"region": "eu-west", "step": -1, "recovery": "none"}]}""")
+                .answer(SERVING, 200, """
+                        {"items": [{"region": "eu-west", "stable": "v0", "actual": {"at": "2026-03-01T%s:00Z"}}]}
+                        """.formatted(at))
+                .answer("GET /v1/policy-sets/active", 200, """
+                        {"global": {"regionLostAfterMillis": 300000}, "regions": [
+                          {"region": "us-east", "rollback": {"recoveryWindowMillis": 86400000}},
+                          {"region": "eu-west", "rollback": {"recoveryWindowMillis": 120000},
+                           "forModels": [{"rollback": {"recoveryWindowMillis": 600000}}]}]}""")
+                .answer(START, 201, "{\"id\":\"NEW\"}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"v1 succeeded-partly 09", "v1 monitoring 09", "v1 aborted 09",
+            "v1 succeeded-partly 09; v3 aborted 10"})
+    void it_waits_while_a_single_region_that_went_back_watches_its_users(String rollouts) {
+        euWestAloneWentBack(rollouts, "watching", "11:46");
+        look();
+        assertThat(said).last().asString().contains("waits until users have recovered from rollout R09");
+
+        euWestAloneWentBack(rollouts, "recovered", "11:46");
+        look();
+        assertThat(said).last().asString().contains("started rollout NEW");
+    }
+
+    @Test
+    void it_does_not_wait_for_ever_for_a_region_that_never_reports_on_its_users() {
+        euWestAloneWentBack("v1 succeeded-partly 09", "watching", "11:45");
+        look();
+
         assertThat(said).last().asString().contains("started rollout NEW");
     }
 
