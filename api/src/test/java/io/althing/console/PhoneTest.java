@@ -1,0 +1,57 @@
+package io.althing.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.althing.http.Settings;
+import io.althing.resource.TestRegion;
+import io.althing.registry.Blob;
+import io.althing.registry.Command;
+import io.althing.registry.JournalRef;
+import io.althing.registry.Papers;
+import io.althing.registry.RollbackVoteId;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Town;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Pages in a browser that is 390 px wide. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class PhoneTest {
+    @Test
+    void a_postmortem_shows_the_failures_of_both_versions(@TempDir Path data, @TempDir Path profile) throws Exception {
+        Optional<Path> program = Chromium.installed();
+        assumeTrue(program.isPresent(), "no Chromium on the PATH; apt-get install chromium to try the pages");
+        try (TestRegion region = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0));
+                var browser = new Chromium(program.orElseThrow(), profile)) {
+            String rollout = failsItsAnalysis(region);
+            browser.open(region.base().resolve("/console/signin#" + Town.OPERATOR.id()).toString());
+            browser.await("location.pathname === '/' && document.readyState === 'complete'");
+            browser.window(390, 800, false);
+            browser.open(region.base().resolve(rollout + "/postmortem").toString());
+
+            assertThat(browser.text()).contains("Users whom each version failed");
+            assertThat(browser.value("[...document.querySelectorAll('.wide')].map(t => t.scrollWidth - t.clientWidth)"))
+                    .as("no column is out of sight").allMatch(hidden -> hidden.asInt() == 0);
+        }
+    }
+
+    private static String failsItsAnalysis(TestRegion region) throws Exception {
+        region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
+        Moves.agreeOnPoliciesThatAskForApproval(region);
+        Moves.register(region, Town.V1);
+        Moves.rollOut(region, Town.V1, "[\"ap-south\"]", Town.AP, 4);
+        Moves.register(region, Town.V2);
+        String page = Moves.rollOut(region, Town.V2, "[\"ap-south\"]", Town.AP, 0);
+        String id = page.replaceFirst(".*/", "");
+        region.propose(Town.agent(Town.AP), new Command.OpenRollbackVote(new RollbackVoteId(id), new RolloutId(id),
+                Town.AP, Papers.evidence(1, 4.7), "accuracy fell", Blob.of("[]".getBytes(StandardCharsets.UTF_8)),
+                new JournalRef("journal-1", 1), Town.signed(Town.AP)));
+        return page;
+    }
+}
