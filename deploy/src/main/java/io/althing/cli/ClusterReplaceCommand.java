@@ -14,6 +14,7 @@ import io.althing.registry.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -55,7 +57,9 @@ final class ClusterReplaceCommand extends JoiningCommand {
             write(directory(members, old, fresh, template), fresh);
         }
         boolean hasAgent = Files.exists(home.machine(fresh.node()).resolve("agent.json"));
-        if (old.peer().equals(fresh.peer())) {
+        Optional<String> oldAgent = agentName(template);
+        boolean sameAddress = old.peer().equals(fresh.peer());
+        if (sameAddress) {
             remove(members, old, acceptLoss);
             members.avoid(old.region());
             until("you to stop " + old.node() + " and its agent, whose address the new machine takes",
@@ -63,20 +67,24 @@ final class ClusterReplaceCommand extends JoiningCommand {
         }
         join(members, fresh, admit);
         if (hasAgent) {
-            awaitAgent(members, fresh);
-            await(() -> unserved(members, fresh));
+            // standbys report to the old address, too
+            Optional<String> name = sameAddress ? agentName(home.machine(fresh.node())) : Optional.empty();
+            Supplier<List<JsonNode>> reports = () -> members.agents(fresh).stream()
+                    .filter(page -> name.map(page.path("name").asText()::equals).orElse(true)).toList();
+            awaitAgent(fresh, name, reports);
+            await(() -> unserved(members, fresh, reports.get()));
             cluster.progress(fresh.node() + " serves: send the users of " + fresh.region() + " to "
                     + MachinePort.GATEWAY.at("http", fresh.peer()).getAuthority());
         }
         awaitColdEntries(members, fresh);
         home.move(old, fresh, EnumSet.allOf(MachinePort.class));
         var moved = new Members(cluster, "admin");
-        retire(moved, old, fresh);
-        if (hasAgent) {
-            AgentConfig.read(template.resolve("agent.json")).name().ifPresent(
-                    name -> cluster.progress("the registry still lists the old agent: althing region forget-agent "
-                            + old.region() + " " + name));
+        if (!sameAddress) {
+            warnOfStandbys(moved, old, fresh, oldAgent);
+            retire(moved, old, fresh);
         }
+        oldAgent.ifPresent(name -> cluster.progress(
+                "the registry still lists the old agent: althing region forget-agent " + old.region() + " " + name));
         return done(moved, fresh.region(), fresh.node() + " has replaced " + old.node());
     }
 
@@ -89,10 +97,44 @@ final class ClusterReplaceCommand extends JoiningCommand {
                     + " is the only node, and a cluster never shrinks to one voter; first: althing cluster add NODE.REGION@HOST:PORT");
         }
         requireOnlySuccessor(members.all(), old, fresh);
-        List<String> keys = members.get("/v1/regions/" + old.region()).path("publicKeys").valueStream()
-                .map(JsonNode::asText).toList();
+        JsonNode region = members.get("/v1/regions/" + old.region());
+        if (agentName(template).isPresent() && listedAgents(region).contains(fresh.node().value())) {
+            throw UserError.usage(old.region() + " has an agent named " + fresh.node()
+                    + ", and the new machine's agent gets the name of its node; choose another");
+        }
+        List<String> keys = region.path("publicKeys").valueStream().map(JsonNode::asText).toList();
         return new NewMachine(cluster.directory(), fresh, template, others).asReplacement(keys,
                 members.find("/v1/policies/" + old.region()).map(members::text));
+    }
+
+    private static Optional<String> agentName(Path machine) throws ConfigException {
+        Path config = machine.resolve("agent.json");
+        return Files.exists(config) ? AgentConfig.read(config).name() : Optional.empty();
+    }
+
+    private static List<String> listedAgents(JsonNode region) {
+        return region.at("/agents/members").valueStream().map(member -> member.at("/report/name").asText()).distinct()
+                .toList();
+    }
+
+    /** By the registry's list, since the old node may be gone. */
+    private void warnOfStandbys(Members members, Genesis.Member old, Genesis.Member fresh, Optional<String> oldAgent)
+            throws InterruptedException {
+        await(() -> {
+            List<String> stranded = new ArrayList<>(listedAgents(members.get("/v1/regions/" + old.region())));
+            oldAgent.ifPresent(stranded::remove);
+            for (Genesis.Member node : members.in(old.region())) {
+                if (!stranded.isEmpty() && !node.equals(old)) {
+                    members.agents(node).forEach(page -> stranded.remove(page.path("name").asText()));
+                }
+            }
+            stranded.forEach(name -> cluster.progress("warning: agent " + name
+                    + " reports to no node that stays, so it will hear of no rollback."
+                    + " Give it " + fresh.node()
+                    + " as `api` and restart it; or stop it, and: althing region forget-agent " + old.region() + " "
+                    + name));
+            return Optional.empty();
+        });
     }
 
     /** The new node waits only for the old one to leave: it would cosign beside another node that has the same key. */
@@ -145,8 +187,8 @@ final class ClusterReplaceCommand extends JoiningCommand {
     }
 
     /** By the new agent's own status: the registry's confirmation may be the old agent's. */
-    private Optional<String> unserved(Members members, Genesis.Member fresh) {
-        List<String> served = members.agents(fresh).stream().flatMap(page -> page.path("serving").valueStream())
+    private Optional<String> unserved(Members members, Genesis.Member fresh, List<JsonNode> reports) {
+        List<String> served = reports.stream().flatMap(page -> page.path("serving").valueStream())
                 .map(ClusterReplaceCommand::stable).toList();
         return members.get("/v1/regions/" + fresh.region()).path("serving").valueStream()
                 .filter(target -> target.has("stable") && !served.contains(stable(target))
@@ -167,9 +209,6 @@ final class ClusterReplaceCommand extends JoiningCommand {
 
     /** The old node stops before it is removed, since the new one cosigns with its key from then on. */
     private void retire(Members members, Genesis.Member old, Genesis.Member fresh) throws InterruptedException {
-        if (old.peer().equals(fresh.peer())) {
-            return;
-        }
         await(() -> members.beforeStopping(old).map("you to "::concat));
         until("another node than " + old.node() + " to lead",
                 () -> !members.all().contains(old) || members.relieve(old));

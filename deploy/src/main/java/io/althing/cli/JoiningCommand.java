@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -217,8 +218,13 @@ abstract class JoiningCommand extends GuidedCommand {
     }
 
     void awaitAgent(Members members, Genesis.Member member) throws InterruptedException {
-        until("you to start the agent beside " + member.node() + ": althing agent --config agent.json",
-                () -> !members.agents(member).isEmpty());
+        awaitAgent(member, Optional.empty(), () -> members.agents(member));
+    }
+
+    void awaitAgent(Genesis.Member member, Optional<String> name, Supplier<List<JsonNode>> reports)
+            throws InterruptedException {
+        until("you to start the agent beside " + member.node() + name.map(", under the name "::concat).orElse("")
+                + ": althing agent --config agent.json", () -> !reports.get().isEmpty());
     }
 
     /** Prints the region, after a line for people. */

@@ -1,0 +1,132 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.client.Endpoints;
+import io.althing.local.ClusterHome;
+import io.althing.local.NewMachine;
+import io.althing.node.KeyFiles;
+import io.althing.registry.Genesis;
+import io.althing.registry.NodeId;
+import io.althing.registry.Region;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The agent {@code first} runs beside us-1, which is replaced; {@code standby} runs on a machine of its own. */
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class ReplaceBesideStandbyTest {
+    private final FakeRegion old = new FakeRegion("us");
+    private final FakeRegion fresh = new FakeRegion("us");
+    private final FakeRegion other = new FakeRegion("us");
+    private final ClusterHome home;
+
+    ReplaceBesideStandbyTest(@TempDir Path town) throws IOException {
+        run("cluster init " + town + " --cluster-id town --seed us-1.us@" + peer(old));
+        home = new ClusterHome(town.resolve("endpoints.json"));
+        Path agent = town.resolve("machines/us-1/agent.json");
+        Files.writeString(agent, Files.readString(agent).replaceFirst("\\{", "{\"name\": \"first\","));
+        runs(old, "us-1", "first", "standby");
+        runs(other, "us-0");
+    }
+
+    @AfterEach
+    void stop() {
+        Stream.of(old, fresh, other).forEach(FakeRegion::close);
+    }
+
+    @Test
+    void the_new_agent_does_not_get_the_name_of_another() throws Exception {
+        registry(node("us-1", old));
+
+        assertThat(replace("standby@127.0.0.1:24950")).contains("us has an agent named standby");
+        assertThat(home.path().resolve("machines/standby")).doesNotExist();
+    }
+
+    @Test
+    void a_standby_that_reports_to_the_old_node_is_named_before_that_stops() throws Exception {
+        written(fresh);
+        runs(fresh, "us-2", "us-2");
+
+        assertThat(replace("us-2@" + peer(fresh)))
+                .containsSubsequence("warning: agent standby", "stop the agent and the node")
+                .doesNotContain("agent first", "agent us-2");
+
+        runs(other, "us-0", "standby");
+        assertThat(replace("us-2@" + peer(fresh))).contains("stop the agent and the node").doesNotContain("warning");
+    }
+
+    @Test
+    void a_standby_whose_node_is_lost_is_named() throws Exception {
+        written(fresh);
+        runs(fresh, "us-2", "us-2");
+        old.close();
+
+        assertThat(replace("us-2@" + peer(fresh))).contains("warning: agent standby", "us-2 has replaced us-1");
+    }
+
+    @Test
+    void at_the_old_address_a_standby_does_not_pass_for_the_new_agent() throws Exception {
+        written(old);
+        runs(old, "us-2", "standby");
+
+        assertThat(replace("us-2@" + peer(old))).contains("start the agent").doesNotContain("send the users");
+
+        runs(old, "us-2", "standby", "us-2");
+        assertThat(replace("us-2@" + peer(old))).contains("us-2 has replaced us-1").doesNotContain("warning");
+    }
+
+    /** The directory of us-2 is written, and that node has joined. */
+    private void written(FakeRegion at) throws Exception {
+        new NewMachine(home, new Genesis.Member(new NodeId("us-2"), new Region("us"), peer(at)),
+                home.machine(new NodeId("us-1")), home.genesis().seeds())
+                .asReplacement(List.of(KeyFiles.publicKey(home.key("us"))), Optional.empty()).write();
+        registry(node("us-2", at), at == old ? node("us-3", fresh) : node("us-1", old));
+    }
+
+    private void registry(String... nodes) throws Exception {
+        String region = """
+                {"region": "us", "publicKeys": ["%s"], "nodes": [%s, %s],
+                 "agents": {"members": [{"report": {"name": "first"}}, {"report": {"name": "standby"}}]}}"""
+                .formatted(KeyFiles.publicKey(home.key("us")), node("us-0", other), String.join(", ", nodes));
+        other.answer("GET /v1/regions", 200, "{\"items\": [" + region + "]}").answer("GET /v1/regions/us", 200, region)
+                .answer("DELETE /v1/cluster/members/us-1", 200, "{}");
+    }
+
+    private static String node(String name, FakeRegion at) {
+        return "{\"node\": \"" + name + "\", \"peer\": \"" + peer(at) + "\", \"voter\": false}";
+    }
+
+    private static void runs(FakeRegion at, String node, String... agents) {
+        at.answer("GET /v1/cluster", 200, "{\"node\": \"" + node + "\"}").answer("GET /v1/cluster/lacking", 200, "{}")
+                .answer("GET /v1/agents", 200,
+                        "{\"items\": " + Stream.of(agents).map("{\"name\": \"%s\"}"::formatted).toList() + "}");
+    }
+
+    private static String peer(FakeRegion at) {
+        return "127.0.0.1:" + (at.endpoint().api().getPort() - 1);
+    }
+
+    private String replace(String with) throws IOException {
+        new Endpoints("town", List.of(other.endpoint()), Optional.empty(), Optional.empty()).write(home.endpoints());
+        return run("cluster replace us-1 --with " + with
+                + " --learner --timeout 0 --token secret --target " + home.endpoints());
+    }
+
+    private static String run(String command) {
+        var said = new StringWriter();
+        var out = new PrintWriter(said, true);
+        Althing.commandLine(List.of(), command.split(" ")).setOut(out).setErr(out).execute(command.split(" "));
+        return said.toString();
+    }
+}
