@@ -56,9 +56,11 @@ final class RecoverCommand implements Callable<Integer> {
                     .max(Comparator.comparingLong(Survivor::applied))
                     .orElseThrow(() -> new UserError(ExitCode.UNREACHABLE,
                             "no node answers. Start one that has its data, or use `althing restore`"));
-            if (!backups.names().isEmpty() && backups.chosen(Optional.empty()).index() > survivor.applied()) {
+            List<String> names = backups.names();
+            if (!names.isEmpty() && backups.manifest(names.getLast()).index() > survivor.applied()) {
                 throw new UserError(ExitCode.REFUSED, "the newest backup in " + backups.storage() + " has more than "
-                        + survivor.region() + "; use `althing restore`");
+                        + survivor.region() + "; use `althing restore`. But if it is the backup of a rehearsal,"
+                        + " delete backups/" + names.getLast() + ".json there and repeat this command");
             }
             Manifest backup = new BackupRun(backups, client, Clock.systemUTC()).take(Optional.of(survivor.region()))
                     .backup();
