@@ -139,20 +139,25 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
 
     /** The regions in which a person has rolled the version back since then. Only the audit log tells of that once another rollout has followed. */
     List<String> rolledBackSince(ApiClient client, Instant time) {
-        String first = "/v1/audit/entries?consistency=linearizable&event=" + ROLLED_BACK + "&model=" + asked.model()
+        return eventsSince(client, ROLLED_BACK, time).stream()
+                .filter(event -> Views.text(event, "version").equals(asked.version().value()))
+                .flatMap(event -> event.path("regions").valueStream()).map(JsonNode::asText).toList();
+    }
+
+    /** The events of one type in the audit entries that speak of the model. */
+    List<JsonNode> eventsSince(ApiClient client, String type, Instant time) {
+        String first = "/v1/audit/entries?consistency=linearizable&event=" + type + "&model=" + asked.model()
                 + "&since=" + time;
-        List<String> regions = new ArrayList<>();
+        List<JsonNode> events = new ArrayList<>();
         Optional<String> next = Optional.of(first);
         while (next.isPresent()) {
             ApiResponse answer = client.send(ApiRequest.get(next.get()));
             JsonNode page = answer.status() == MISSING ? JsonNodes.object() : answer.orThrow().json();
             page.path("items").valueStream().flatMap(item -> item.at("/entry/events").valueStream())
-                    .filter(event -> Views.text(event, "type").equals(ROLLED_BACK)
-                            && Views.text(event, "version").equals(asked.version().value()))
-                    .forEach(event -> event.path("regions").forEach(region -> regions.add(region.asText())));
+                    .filter(event -> Views.text(event, "type").equals(type)).forEach(events::add);
             next = Optional.ofNullable(page.get("nextPageToken")).map(token -> first + "&pageToken=" + token.asText());
         }
-        return regions;
+        return events;
     }
 
     /** The command that starts the same whatever was before. */

@@ -23,7 +23,7 @@ record Recovering(ApiClient client, FileRollout file, Instant now) {
             }
             String id = Views.text(listed, "id");
             JsonNode whole = client.need(ApiRequest.get("/v1/rollouts/" + id)).json();
-            if (GOING_BACK.contains(state) ? RolloutWatch.ended(whole).isEmpty() : watched(whole)) {
+            if (GOING_BACK.contains(state) ? RolloutWatch.ended(whole).isEmpty() : watched(id, whole)) {
                 return Optional.of(id);
             }
             // one that ended while it waited for approval has left the watch of the one before alone
@@ -38,24 +38,27 @@ record Recovering(ApiClient client, FileRollout file, Instant now) {
         return whole.path("parts").valueStream().anyMatch(part -> part.path("step").asInt() >= 0);
     }
 
-    private boolean watched(JsonNode whole) {
+    private boolean watched(String id, JsonNode whole) {
         List<String> regions = whole.path("parts").valueStream()
                 .filter(part -> Views.text(part, "recovery").equals("watching"))
                 .map(part -> Views.text(part, "region")).toList();
         return !regions.isEmpty() && file.targets(client)
-                .filter(target -> regions.contains(Views.text(target, "region"))).anyMatch(this::mayStillReport);
+                .filter(target -> regions.contains(Views.text(target, "region")))
+                .anyMatch(target -> mayStillReport(id, target));
     }
 
-    /** A region has its longest window and {@code regionLostAfter}, from when it last said what it serves. */
-    private boolean mayStillReport(JsonNode target) {
+    /** A region has its longest window and {@code regionLostAfter}, from when it was told to go back or last said what it serves. */
+    private boolean mayStillReport(String id, JsonNode target) {
         JsonNode active = client.need(ApiRequest.get("/v1/policy-sets/active")).json();
         long window = active.path("regions").valueStream()
                 .filter(policy -> policy.path("region").equals(target.path("region")))
                 .flatMap(policy -> policy.findValues("recoveryWindowMillis").stream()).mapToLong(JsonNode::asLong).max()
                 .orElse(0);
-        return Optional.ofNullable(target.at("/actual/at").textValue()).map(Instant::parse)
-                .filter(said -> now
-                        .isBefore(said.plusMillis(window + active.at("/global/regionLostAfterMillis").asLong())))
-                .isPresent();
+        Instant since = now.minusMillis(window + active.at("/global/regionLostAfterMillis").asLong());
+        return Optional.ofNullable(target.at("/actual/at").textValue()).map(Instant::parse).filter(since::isBefore)
+                .isPresent()
+                || file.eventsSince(client, "region-rolled-back", since).stream()
+                        .anyMatch(event -> Views.text(event, "rollout").equals(id)
+                                && event.path("region").equals(target.path("region")));
     }
 }

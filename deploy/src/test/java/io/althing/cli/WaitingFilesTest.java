@@ -188,6 +188,23 @@ class WaitingFilesTest {
         assertThat(said).last().asString().contains("started rollout NEW");
     }
 
+    @ParameterizedTest
+    @CsvSource({"R09, eu-west, waits until users have recovered from rollout R09", "R09, us-east, started rollout NEW",
+            "R08, eu-west, started rollout NEW"})
+    void it_waits_for_a_region_that_has_yet_to_confirm_its_rollback_after_hours_of_monitoring(String rollout,
+            String region, String says) {
+        euWestAloneWentBack("v1 monitoring 09", "watching", "08:00");
+        us.answer("GET /v1/audit/entries?consistency=linearizable&event=region-rolled-back&model=digits"
+                + "&since=2026-03-01T11:45:00Z", 200,
+                """
+                        {"items": [{"entry": {"events": [{"type": "region-rolled-back", "rollout": "%s", "region": "%s"}]}}]}
+                        """
+                        .formatted(rollout, region));
+        look();
+
+        assertThat(said).last().asString().contains(says);
+    }
+
     @Test
     void it_does_not_wait_for_ever_for_a_region_that_never_reports_on_its_users() {
         euWestAloneWentBack("v1 succeeded-partly 09", "watching", "11:45");
