@@ -200,7 +200,8 @@ final class Table {
         if (fields.size() > columns.size() && !empty(fields.subList(columns.size(), fields.size()))) {
             throw UserError.usage(file + ":" + line + ": the number of fields is " + fields.size()
                     + "; the first line names " + columns.size()
-                    + ". A number with a decimal comma needs quotes, or semicolons between the fields");
+                    + ". A number with a decimal comma needs quotes, or semicolons between the fields; a quote within quotes"
+                    + " is written twice; and a column of row names needs a name, too");
         }
         return IntStream.range(0, columns.size()).mapToObj(c -> c < fields.size() ? fields.get(c) : "").toList();
     }

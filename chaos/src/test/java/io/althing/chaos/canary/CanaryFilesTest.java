@@ -160,6 +160,7 @@ class CanaryFilesTest {
             x[0]\\n1\\n\\nabc           | :4: x[0] must be a finite number, was 'abc'
             x[0]\\ninf                  | :2: x[0] must be a finite number, was 'inf'
             x[0]\\n1,5                  | :2: the number of fields is 2; the first line names 1. A number with a decimal comma
+            x[0]\\n"1",5                | :2: the number of fields is 2; the first line names 1. A number with a decimal comma needs quotes, or semicolons between the fields; a quote within quotes is written twice; and a column of row names needs a name
             x[0]\\n"1,500"              | :2: x[0] '1,500' may be 1500 or 1.500; write it without
             age\\n1                     | :1: a column is named 'age'; name it after the input and the place in it
             x[0]\\n1\\n2                | x[0]: needs finite training values
