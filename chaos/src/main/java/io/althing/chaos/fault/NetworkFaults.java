@@ -111,9 +111,11 @@ final class NetworkFaults {
         List<String> leader = List.of(scene.arena().awaitLeader());
         Set<Link> links = Link.between(leader, scene.others(leader));
         Links network = scene.arena().network();
-        Repeating flaps = Repeating.every(Duration.ofMillis(scene.number("everyMillis", 350)), round -> {
+        LinkFault other = network.can(new LinkFault.Reset()) ? new LinkFault.Reset() : DROP;
+        Duration pause = Duration.ofMillis(scene.number("everyMillis", 350));
+        Repeating flaps = Repeating.hurting(scene.arena(), pause, round -> {
             if (round % 2 == 0) {
-                network.apply(round % 4 == 0 ? DROP : new LinkFault.Reset(), links);
+                network.apply(round % 4 == 0 ? DROP : other, links);
             } else {
                 network.heal();
             }

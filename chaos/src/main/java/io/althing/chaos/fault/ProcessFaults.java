@@ -52,7 +52,7 @@ final class ProcessFaults {
 
     private static Begun killLoop(Scene scene) {
         Arena arena = scene.arena();
-        Repeating kills = Repeating.every(Duration.ofSeconds(1), round -> {
+        Repeating kills = Repeating.hurting(arena, Duration.ofSeconds(1), round -> {
             String leader = arena.awaitLeader();
             arena.kill(List.of(leader));
             arena.restart(leader);
@@ -64,7 +64,7 @@ final class ProcessFaults {
         Arena arena = scene.arena();
         List<String> order = scene.shuffled();
         var ended = new AtomicBoolean();
-        Repeating restarts = Repeating.every(Duration.ofMillis(500), round -> {
+        Repeating restarts = Repeating.hurting(arena, Duration.ofMillis(500), round -> {
             if (!ended.get() && round < order.size()) {
                 String node = order.get(round);
                 arena.stop(node);
@@ -94,7 +94,7 @@ final class ProcessFaults {
     private static Begun rationed(Scene scene, int everyMillis, int parts) throws InterruptedException {
         Arena arena = scene.arena();
         String leader = arena.awaitLeader();
-        Repeating turns = Repeating.every(Duration.ofMillis(everyMillis), round -> {
+        Repeating turns = Repeating.hurting(arena, Duration.ofMillis(everyMillis), round -> {
             if (round % parts < 2) {
                 arena.pause(leader, round % parts == 1);
             }

@@ -19,6 +19,7 @@ import io.althing.chaos.workload.Recorder;
 import io.althing.chaos.workload.RolloutLife;
 import io.althing.chaos.workload.Target;
 import io.althing.chaos.workload.Workload;
+import io.althing.client.ExitCode;
 import io.althing.client.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -159,7 +160,7 @@ public final class DrillRun {
                 say.accept(seconds(since) + " " + step.fault().name() + ": " + begun.detail());
                 open[moment.step()] = new Open(begun, since);
             } else {
-                heal(step, open[moment.step()], recorder);
+                heal(arena, step, open[moment.step()], recorder);
                 alone(open[moment.step()], recorder);
             }
             // a fault may wait for its moment, and healing may start every node: what follows keeps its distance
@@ -167,11 +168,16 @@ public final class DrillRun {
         }
     }
 
-    private void heal(DrillScript.Step step, Open open, Recorder recorder) throws IOException, InterruptedException {
+    /** Where other people use the cluster, no further fault follows one that is not healed. */
+    private void heal(Arena arena, DrillScript.Step step, Open open, Recorder recorder)
+            throws IOException, InterruptedException {
         long healing = recorder.now();
         try {
             open.fault().heal().heal();
         } catch (UserError inVain) {
+            if (arena.shared()) {
+                throw new UserError(ExitCode.REFUSED, step.fault().name() + " failed: " + inVain.text(), inVain);
+            }
             recorder.note(HistoryChecks.FAULTS, step.fault().name() + " could not be healed: " + inVain.text());
         }
         long end = recorder.now();

@@ -45,10 +45,7 @@ final class TargetFit {
         script.timeline().stream().map(DrillScript.Step::fault).distinct()
                 .forEach(fault -> fit.fault(fault, dangerous));
         script.load().rollouts().ifPresent(fit::agents);
-        List<ApiClient.Place> answering = client.places().stream()
-                .filter(node -> fit.answers("node " + node.region(), client.asking(List.of(node)), "/v1/cluster",
-                        "check 'api', 'authorities' and 'tokenFile'"))
-                .toList();
+        List<ApiClient.Place> answering = client.places().stream().filter(fit::isWell).toList();
         if (!answering.isEmpty()) {
             try {
                 fit.registry(client.asking(answering));
@@ -56,7 +53,26 @@ final class TargetFit {
                 fit.wrong.add(refused.text());
             }
         }
-        return fit.wrong;
+        return fit.wrong.stream().distinct().toList();
+    }
+
+    /** A fault picks its victims as if these were all voters, and each had a quorum. */
+    private boolean isWell(ApiClient.Place place) {
+        String name = place.region();
+        ApiClient node = client.asking(List.of(place));
+        Optional<JsonNode> status = answer("node " + name, node, "/v1/cluster",
+                "check 'api', 'authorities' and 'tokenFile'").map(ApiResponse::json);
+        if (status.isEmpty() || answer("node " + name, node, "/v1/regions",
+                "every node must reach a quorum; see `althing cluster status`").isEmpty()) {
+            return false;
+        }
+        String itsName = status.get().path("node").asText();
+        require(itsName.equals(name), "the node at the 'api' of " + name + " is " + itsName + "; correct 'nodes'");
+        status.get().path("members").valueStream().filter(member -> member.path("voter").asBoolean())
+                .map(member -> member.path("node").asText())
+                .forEach(voter -> require(config.nodes().containsKey(voter),
+                        "add the voter under 'nodes': " + voter + ": {region: REGION, api: URL}"));
+        return true;
     }
 
     private void require(boolean holds, String otherwise) {
@@ -101,10 +117,10 @@ final class TargetFit {
                 "add 'approverTokenFile', with another person's token: althing token issue drill-approver --role approver");
         require(given.operationsToken().isPresent(), "add 'operationsTokenFile': the agents' operations.token");
         given.agents().forEach((region, agent) -> {
-            answers("the gateway of " + region, at(region, agent.gateway()).as(Optional.empty()), "/v2/health/live",
+            answer("the gateway of " + region, at(region, agent.gateway()).as(Optional.empty()), "/v2/health/live",
                     "check 'gateway'");
             if (given.operationsToken().isPresent()) {
-                answers("the agent of " + region, at(region, agent.operations()).as(given.operationsToken()), "/status",
+                answer("the agent of " + region, at(region, agent.operations()).as(given.operationsToken()), "/status",
                         "check 'operations', 'operationsTokenFile', and operations.host in its agent.json");
             }
         });
@@ -114,15 +130,15 @@ final class TargetFit {
         return client.asking(List.of(new ApiClient.Place(name, address)));
     }
 
-    private boolean answers(String who, ApiClient asked, String path, String remedy) {
+    private Optional<ApiResponse> answer(String who, ApiClient asked, String path, String remedy) {
         try {
             ApiResponse answer = asked.send(ApiRequest.get(path));
             require(answer.ok(), who + " answers " + path + " with HTTP " + answer.status() + "; " + remedy);
-            return answer.ok();
+            return Optional.of(answer).filter(ApiResponse::ok);
         } catch (UserError unreachable) {
             wrong.add(who + " does not answer (" + unreachable.text().lines().toList().getLast().strip() + "); "
                     + remedy);
-            return false;
+            return Optional.empty();
         }
     }
 
