@@ -28,16 +28,19 @@ final class AloneRegions implements Checker {
         }
         Targets targets = new Targets(history);
         List<String> violations = new ArrayList<>();
+        List<String> late = new ArrayList<>();
         List<String> figures = new ArrayList<>();
         for (Alone span : alone) {
-            forward(targets, span).forEach(violations::add);
+            forward(targets, span).forEach(late::add);
             targets.acts("actual-reported").stream().filter(act -> of(span, act, 2 * SECOND)).findFirst()
                     .ifPresent(act -> violations.add(span.region() + " was cut off, and " + act.position()
                             + " of the log has its word on what it serves"));
             figures.add(span.region() + " was alone for " + TakenBack.millis(span.healing() - span.begin()) + " ms");
         }
         history.faults().forEach(fault -> acknowledged(history, fault).forEach(violations::add));
-        return CheckResult.of(NAME, violations, figures);
+        return violations.isEmpty()
+                ? Stall.of(history).excuse(CheckResult.of(NAME, late, figures))
+                : CheckResult.of(NAME, Stream.concat(late.stream(), violations.stream()).toList(), figures);
     }
 
     private static boolean of(Alone span, Act act, long slack) {

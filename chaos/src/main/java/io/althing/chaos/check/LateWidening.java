@@ -38,6 +38,8 @@ final class LateWidening implements Checker {
                 }
             }
         }
-        return CheckResult.of(NAME, violations, List.of(widened + " steps forward after a decision, within the bound"));
+        return Stall.of(history).excuse(
+                CheckResult.of(NAME, violations,
+                        List.of(widened + " steps forward after a decision, within the bound")));
     }
 }

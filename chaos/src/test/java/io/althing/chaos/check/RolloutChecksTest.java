@@ -75,6 +75,17 @@ class RolloutChecksTest {
     }
 
     @Test
+    void a_late_step_on_a_machine_that_stood_still_is_unknown() {
+        var stall = new Line.Stalled(3_000);
+        assertThat(of("no-quorum-no-step", new RolloutRuns().alone(10, 30).gateway(16, "v1", "v2", 3_000)
+                .gateway(17, "v1", "v2", 6_000).and(stall))).isEqualTo(Standing.UNKNOWN);
+        assertThat(of("late-widening", new RolloutRuns().target(1, "v1", "v2").target(10, "v1", "")
+                .gateway(30, "v1", "", 0).gateway(31, "v1", "v2", 3_000).and(stall))).isEqualTo(Standing.UNKNOWN);
+        assertThat(of("no-quorum-no-step", new RolloutRuns().alone(10, 30).target(1, "v1", "v2")
+                .actual(20, "v1", "v2", 0).and(stall))).isEqualTo(Standing.BROKEN);
+    }
+
+    @Test
     void nothing_that_a_region_says_gets_through_while_it_is_alone() {
         assertThat(of("no-quorum-no-step", new RolloutRuns().alone(10, 30).target(1, "v1", "v2")
                 .actual(20, "v1", "v2", 0))).isEqualTo(Standing.BROKEN);
