@@ -137,6 +137,7 @@ public final class RegionAgent implements AutoCloseable {
         Set<AgentAction> done = new HashSet<>();
         for (int round = 0; round < MOST_ROUNDS; round++) {
             boolean acted = round(now, done);
+            troubles.always("noting what is served", now, () -> noteServing(now));
             boolean heard = hear(now);
             troubles.attempt("asking the registry", now, () -> contacts.askIfDue(now, false));
             if (!acted && !heard && !hear(now)) {
@@ -155,6 +156,18 @@ public final class RegionAgent implements AutoCloseable {
             notedAt = now.nanos();
             status = Optional.of(statusNow(now));
         }
+    }
+
+    /** Before the next round confirms it, so that the status never shows a version that the registry knows to be gone. */
+    private void noteServing(AgentTime now) {
+        if (status.filter(shown -> !shown.serving().equals(serving())).isPresent()) {
+            status = Optional.of(statusNow(now));
+        }
+    }
+
+    private List<ActualWeights> serving() {
+        return doing.placed().values().stream().map(LocalState.Placed::actual)
+                .sorted(Comparator.comparing(served -> served.model().value())).toList();
     }
 
     /** Tells the region's node how this agent stands, for the console, unless it did so that short a time ago. */
@@ -277,9 +290,7 @@ public final class RegionAgent implements AutoCloseable {
                         parts.observations().shares(analysis.matter().model(), analysis.matter().rollout())))
                 .sorted(Comparator.comparing(a -> a.state().rollout())).toList();
         return new AgentStatus(settings.region(), now.wall(), link, contacts.view().map(RegionView::index).orElse(0L),
-                journalState(local, now),
-                local.placed().values().stream().map(LocalState.Placed::actual)
-                        .sorted(Comparator.comparing(f -> f.model().value())).toList(),
+                journalState(local, now), serving(),
                 local.placed().keySet().stream()
                         .collect(Collectors.toMap(model -> model, parts.observations()::requestsPerSecond)),
                 shown, policy.faults(),
