@@ -56,7 +56,6 @@ final class TargetFit {
         return fit.wrong.stream().distinct().toList();
     }
 
-    /** A fault picks its victims as if these were all voters, and each had a quorum. */
     private boolean isWell(ApiClient.Place place) {
         String name = place.region();
         ApiClient node = client.asking(List.of(place));
@@ -66,13 +65,24 @@ final class TargetFit {
                 "every node must reach a quorum; see `althing cluster status`").isEmpty()) {
             return false;
         }
-        String itsName = status.get().path("node").asText();
-        require(itsName.equals(name), "the node at the 'api' of " + name + " is " + itsName + "; correct 'nodes'");
-        status.get().path("members").valueStream().filter(member -> member.path("voter").asBoolean())
-                .map(member -> member.path("node").asText())
-                .forEach(voter -> require(config.nodes().containsKey(voter),
-                        "add the voter under 'nodes': " + voter + ": {region: REGION, api: URL}"));
+        if (!script.timeline().stream().map(DrillScript.Step::fault).allMatch(Faults::gentle)) {
+            requireVoters(name, status.get());
+        }
         return true;
+    }
+
+    /** A fault picks its victims as if the file's nodes were the voters. */
+    private void requireVoters(String name, JsonNode status) {
+        String itsName = status.path("node").asText();
+        require(itsName.equals(name), "the node at the 'api' of " + name + " is " + itsName + "; correct 'nodes'");
+        for (JsonNode member : status.path("members")) {
+            String node = member.path("node").asText();
+            boolean votes = member.path("voter").asBoolean();
+            require(config.nodes().containsKey(node) == votes,
+                    votes
+                            ? "add the voter under 'nodes': " + node + ": {region: REGION, api: URL}"
+                            : "take the learner " + node + " out of 'nodes', or a fault could cost the quorum");
+        }
     }
 
     private void require(boolean holds, String otherwise) {

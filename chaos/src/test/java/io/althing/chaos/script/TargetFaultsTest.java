@@ -102,6 +102,24 @@ class TargetFaultsTest {
     }
 
     @Test
+    void a_learner_does_not_pass_for_a_voter_that_the_cluster_can_spare() throws IOException {
+        assertThat(missing(node("c", "c") + node("learner", "l"))).anyMatch(why -> why.contains("take the learner"));
+    }
+
+    @Test
+    void a_drill_that_hurts_no_node_takes_some_of_them_under_any_name() throws IOException {
+        TargetConfig config = config(node("former", "c"), "");
+        DrillScript harmless = DrillScript.parse("d", "d.yaml", """
+                question: Are writes kept?
+                duration: 10s
+                workload: {rate: 1}
+                timeline: []
+                """);
+
+        assertThat(TargetFit.missing(config, harmless, config.client(http), false)).isEmpty();
+    }
+
+    @Test
     void no_node_is_hurt_while_another_is_cut_off() throws IOException {
         cutOff = Set.of("c");
 
