@@ -47,18 +47,28 @@ record Recovering(ApiClient client, FileRollout file, Instant now) {
                 .anyMatch(target -> mayStillReport(id, target));
     }
 
-    /** A region has its longest window and {@code regionLostAfter}, from when it was told to go back or last said what it serves. */
+    /** A region has its longest way back and {@code regionLostAfter}, from when it was told to go back or last said what it serves. */
     private boolean mayStillReport(String id, JsonNode target) {
         JsonNode active = client.need(ApiRequest.get("/v1/policy-sets/active")).json();
-        long window = active.path("regions").valueStream()
+        long wayBack = active.path("regions").valueStream()
                 .filter(policy -> policy.path("region").equals(target.path("region")))
-                .flatMap(policy -> policy.findValues("recoveryWindowMillis").stream()).mapToLong(JsonNode::asLong).max()
-                .orElse(0);
-        Instant since = now.minusMillis(window + active.at("/global/regionLostAfterMillis").asLong());
+                .mapToLong(Recovering::wayBackMillis).max().orElse(0);
+        Instant since = now.minusMillis(wayBack + active.at("/global/regionLostAfterMillis").asLong());
         return Optional.ofNullable(target.at("/actual/at").textValue()).map(Instant::parse).filter(since::isBefore)
                 .isPresent()
                 || file.eventsSince(client, "region-rolled-back", since).stream()
                         .anyMatch(event -> Views.text(event, "rollout").equals(id)
                                 && event.path("region").equals(target.path("region")));
+    }
+
+    /** A version that leaves in steps keeps each share for an interval, unreported, and the watch begins after the last. */
+    private static long wayBackMillis(JsonNode policy) {
+        long shares = policy.findValues("minor").stream()
+                .mapToLong(minor -> minor.valueStream().filter(share -> share.asInt() > 0).count()).max().orElse(0);
+        return shares * longest(policy, "intervalMillis") + longest(policy, "recoveryWindowMillis");
+    }
+
+    private static long longest(JsonNode policy, String field) {
+        return policy.findValues(field).stream().mapToLong(JsonNode::asLong).max().orElse(0);
     }
 }

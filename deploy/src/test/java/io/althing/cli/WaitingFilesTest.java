@@ -205,6 +205,19 @@ class WaitingFilesTest {
         assertThat(said).last().asString().contains(says);
     }
 
+    @ParameterizedTest
+    @CsvSource({"11:26, waits until users have recovered from rollout R09", "11:25, started rollout NEW"})
+    void it_also_waits_for_the_time_in_which_a_version_leaves_in_steps(String at, String says) {
+        euWestAloneWentBack("v1 monitoring 09", "watching", at);
+        us.answer("GET /v1/policy-sets/active", 200, """
+                {"global": {"regionLostAfterMillis": 300000}, "regions": [
+                  {"region": "eu-west", "analysis": {"intervalMillis": 600000},
+                   "rollback": {"recoveryWindowMillis": 600000, "minor": [5000, 2000, 0]}}]}""");
+        look();
+
+        assertThat(said).last().asString().contains(says);
+    }
+
     @Test
     void it_does_not_wait_for_ever_for_a_region_that_never_reports_on_its_users() {
         euWestAloneWentBack("v1 succeeded-partly 09", "watching", "11:45");
