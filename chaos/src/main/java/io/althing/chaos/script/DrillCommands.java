@@ -85,7 +85,7 @@ public final class DrillCommands {
         @Parameters(index = "1..*", paramLabel = "ARGUMENT", description = "for a drill that is a shell script")
         private List<String> arguments = List.of();
 
-        @Option(names = "--duration", paramLabel = "TIME", description = "instead of the script's, for example 90s")
+        @Option(names = "--duration", paramLabel = "TIME", description = "instead of the script's, for example 90s; faults that do not fit are left out")
         private Optional<String> duration = Optional.empty();
 
         @Option(names = "--seed", defaultValue = "1", description = "draws victims and load (default: ${DEFAULT-VALUE})")

@@ -44,7 +44,11 @@ public record DrillScript(String name, String question, int nodes, Duration dura
      * @param at when it begins
      * @param lasts until it is healed
      */
-    public record Step(Duration at, Duration lasts, Fault fault, JsonNode with) {}
+    public record Step(Duration at, Duration lasts, Fault fault, JsonNode with) {
+        Duration end() {
+            return at.plus(lasts);
+        }
+    }
 
     /**
      * What clients do.
@@ -81,11 +85,19 @@ public record DrillScript(String name, String question, int nodes, Duration dura
         return needs;
     }
 
-    /** The same with another length of time; what does not fit into it any more is left out. */
+    /**
+     * The same with another length of time; what does not fit into it any more is left out.
+     *
+     * @throws UserError if that is every fault
+     */
     public DrillScript lasting(Duration other) {
+        timeline.stream().map(Step::end).min(Comparator.naturalOrder()).filter(end -> end.compareTo(other) >= 0)
+                .ifPresent(end -> {
+                    throw UserError.usage("no fault of " + name + " would fit; give a --duration of more than "
+                            + Math.ceilDiv(end.toMillis(), 1000) + "s");
+                });
         return new DrillScript(name, question, nodes, other, network, load,
-                timeline.stream().filter(step -> step.at().plus(step.lasts()).compareTo(other) < 0).toList(),
-                acknowledgedWrites);
+                timeline.stream().filter(step -> step.end().compareTo(other) < 0).toList(), acknowledgedWrites);
     }
 
     /**
@@ -122,7 +134,7 @@ public record DrillScript(String name, String question, int nodes, Duration dura
                 time(tree.path("duration")), tree.path("network").asText("any"),
                 load(tree.path("workload")), timeline,
                 tree.path("expect").path("acknowledgedWrites").asInt(1));
-        timeline.stream().filter(s -> s.at().plus(s.lasts()).compareTo(script.duration()) >= 0).findFirst()
+        timeline.stream().filter(s -> s.end().compareTo(script.duration()) >= 0).findFirst()
                 .ifPresent(late -> {
                     throw UserError.usage(where + ": " + late.fault().name() + " at " + late.at().toMillis()
                             + " ms is not healed before the drill ends; shorten it or lengthen 'duration'");
@@ -131,7 +143,20 @@ public record DrillScript(String name, String question, int nodes, Duration dura
             throw UserError.usage(where + ": a fault of it needs agents; say under 'workload' what is rolled out, for"
                     + " example 'rollouts: {versions: [good, bad]}'");
         }
+        requireLinksHealedOnce(where, timeline.stream().filter(step -> Faults.ofLinks(step.fault())).toList());
         return script;
+    }
+
+    /** Healing mends all links, and a node that was taken to be cut off would seem to write without a quorum. */
+    private static void requireLinksHealedOnce(String where, List<Step> ofLinks) {
+        for (Step first : ofLinks) {
+            ofLinks.stream().filter(other -> other.at().compareTo(first.end()) < 0)
+                    .filter(other -> other.end().compareTo(first.end()) > 0).findFirst().ifPresent(other -> {
+                        throw UserError.usage(where + ": the end of " + first.fault().name() + " at "
+                                + first.end().toMillis() + " ms would heal " + other.fault().name()
+                                + " too; let one begin after the other, or both end together");
+                    });
+        }
     }
 
     private static Demand load(JsonNode workload) {

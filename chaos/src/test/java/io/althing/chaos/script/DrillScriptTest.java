@@ -63,6 +63,24 @@ class DrillScriptTest {
     }
 
     @Test
+    void a_run_too_short_for_any_of_its_faults_is_refused() throws IOException {
+        DrillScript script = parse(
+                "{question: 'Is this one?', duration: 99s, timeline: [{at: 10s, for: 80s, fault: rolling-restart}]}");
+        assertThatThrownBy(() -> script.lasting(Duration.ofSeconds(60))).isInstanceOf(UserError.class)
+                .hasMessageContaining("more than 90s");
+    }
+
+    @Test
+    void a_fault_of_links_that_another_would_heal_early_is_refused() throws IOException {
+        String drill = "{question: 'Is this one?', duration: 30s, timeline: [{at: 2s, for: 3s, fault: halves}, %s]}";
+        refused(drill.formatted("{at: 4s, for: 9s, fault: isolate-all}"), "halves", "isolate-all");
+        refused(drill.formatted("{at: 1s, for: 9s, fault: latency}"), "halves", "latency");
+        assertThat(parse(drill.formatted("{at: 5s, for: 9s, fault: isolate-all}")).timeline()).hasSize(2);
+        assertThat(parse(drill.formatted("{at: 1s, for: 4s, fault: latency}")).timeline()).hasSize(2);
+        assertThat(parse(drill.formatted("{at: 4s, for: 9s, fault: kill-leader}")).timeline()).hasSize(2);
+    }
+
+    @Test
     void a_fault_of_agents_needs_something_that_is_rolled_out() throws IOException {
         refused("{question: 'Is this one?', duration: 9s, timeline: [{at: 3s, for: 4s, fault: silent-agent}]}",
                 "rollouts", "versions");
