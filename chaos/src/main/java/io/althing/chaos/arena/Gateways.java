@@ -5,6 +5,7 @@ import io.althing.chaos.history.RolloutLine;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 
 /** The regions' agents as users and operators reach them, whoever runs them. Thread-safe. */
 public interface Gateways {
@@ -20,6 +21,11 @@ public interface Gateways {
 
     /** Where the region's agent takes labels and shows its status. */
     URI operations(String region);
+
+    /** How the certificates of both ports are checked; empty without an authority of their own. */
+    default Optional<SSLContext> tls() {
+        return Optional.empty();
+    }
 
     /** The token for {@link #operations}. */
     String operationsToken(String region);

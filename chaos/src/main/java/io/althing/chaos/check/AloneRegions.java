@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * what a person asks.
  */
 final class AloneRegions implements Checker {
-    private static final String NAME = "no-quorum-no-step";
+    private static final String NAME = HistoryChecks.ALONE;
     private static final long FRESH = 5_000_000_000L;
     private static final long SECOND = 1_000_000_000L;
 

@@ -23,6 +23,10 @@ public final class HistoryChecks {
     public static final String REPLICAS = "equal-replicas";
     /** The check that needs the drill's own global policy. */
     public static final String POLICIES = "policies-agreed";
+    /** A check that needs all agents of a region to share one fate. */
+    public static final String TAKEN_BACK = "taken-back";
+    /** The other such check. */
+    public static final String ALONE = "no-quorum-no-step";
 
     private static final List<Checker> CHECKERS = List.of(new ExactlyOnce(), Linearizability.bounded(),
             new IndexOrder(), new PrefixReads("read-at-index", Operation.Kind.READ),

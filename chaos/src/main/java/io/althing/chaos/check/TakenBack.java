@@ -11,7 +11,7 @@ import java.util.List;
  * confirmation meets it, and its gateway never serves it.
  */
 final class TakenBack implements Checker {
-    private static final String NAME = "taken-back";
+    private static final String NAME = HistoryChecks.TAKEN_BACK;
 
     @Override
     public CheckResult check(History history) {

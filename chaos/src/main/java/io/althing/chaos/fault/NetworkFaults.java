@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Faults of links. */
 final class NetworkFaults {
@@ -58,9 +59,10 @@ final class NetworkFaults {
     }
 
     private static Begun isolate(Scene scene, List<String> some, LinkFault fault) throws IOException {
-        Links network = scene.arena().network();
-        network.apply(fault, Link.between(some, scene.others(some)));
-        return begun(scene, String.join(", ", some), some);
+        List<String> others = scene.others(some);
+        scene.arena().network().apply(fault, Link.between(some, others));
+        return begun(scene, String.join(", ", some), Stream.of(some, others)
+                .filter(side -> 2 * side.size() <= some.size() + others.size()).flatMap(List::stream).toList());
     }
 
     private static Begun halves(Scene scene) throws IOException {

@@ -7,6 +7,7 @@ import io.althing.chaos.audit.AuditObservation;
 import io.althing.chaos.audit.AuditOracle;
 import io.althing.chaos.audit.Violation;
 import io.althing.chaos.check.HistoryChecks;
+import io.althing.chaos.cluster.LoopbackCluster;
 import io.althing.chaos.cluster.NodeStatus;
 import io.althing.chaos.cluster.Waiting;
 import io.althing.chaos.history.History;
@@ -61,13 +62,14 @@ final class Settling {
         } catch (UserError never) {
             recorder.add(new Line.Unseen(HistoryChecks.REPLICAS, "the nodes were never seen at one index"));
         }
-        String leader = arena.awaitLeader();
-        long size = Waiting.value(leader + " answers", STREAMS, () -> arena.status(leader)).auditSize();
+        String first = arena.nodes().getFirst();
+        long size = Waiting.value(first + " answers with a quorum", LoopbackCluster.STARTING, () -> caughtUp(first))
+                .auditSize();
         for (String node : arena.nodes()) {
             Waiting.until(node + " serves a checkpoint of " + size + " entries", STREAMS,
                     () -> checkpoint(node).filter(lines -> Long.parseLong(lines.get(1)) >= size).isPresent());
         }
-        read(leader, size);
+        read(first, size);
         if (size <= MOST_VERIFIED) {
             oracle();
         } else {
@@ -76,6 +78,17 @@ final class Settling {
         }
         return new History(recorder.history().lines().stream().filter(line -> !(line instanceof Line.Streamed event)
                 || Long.parseLong(event.position().substring(0, event.position().indexOf('.'))) < size).toList());
+    }
+
+    /** After a linearizable read a node has every acknowledged write. The one that leads need not be among the arena's. */
+    private Optional<NodeStatus> caughtUp(String node) {
+        try {
+            return arena.client(node).send(ApiRequest.get("/v1/regions").within(Arena.QUICK)).ok()
+                    ? arena.status(node)
+                    : Optional.empty();
+        } catch (UserError unreachable) {
+            return Optional.empty();
+        }
     }
 
     private void alone() throws IOException, InterruptedException {

@@ -65,7 +65,8 @@ final class TargetFit {
                 "every node must reach a quorum; see `althing cluster status`").isEmpty()) {
             return false;
         }
-        if (!script.timeline().stream().map(DrillScript.Step::fault).allMatch(Faults::gentle)) {
+        if (script.timeline().stream().map(DrillScript.Step::fault)
+                .anyMatch(fault -> !Faults.gentle(fault) || fault.name().equals("leadership-storm"))) {
             requireVoters(name, status.get());
         }
         return true;
@@ -95,6 +96,11 @@ final class TargetFit {
         String name = fault.name() + ": ";
         fault.needs().stream().map(this::unfit).distinct().forEach(why -> require(why.isEmpty(), name + why));
         require(!MORE_THAN_CUTS.contains(fault.name()), name + "the links of a cluster of your own can only be cut");
+        require(!fault.name().equals("region-cut")
+                || config.nodes().values().stream().map(TargetConfig.Node::region).distinct().count() > 1,
+                name + "it needs voters in two regions");
+        require(config.nodes().size() > 1 || !(Faults.ofLinks(fault) || fault.name().endsWith("-follower")),
+                name + "it needs two nodes");
         require(dangerous || Faults.gentle(fault), name + "it " + fault.does() + "; allow that with --dangerous");
         commands(fault).forEach(command -> require(config.commands().containsKey(command),
                 name + "add '" + command + "' under 'commands'"));

@@ -4,6 +4,7 @@ import io.althing.chaos.arena.ServedModel;
 import io.althing.chaos.check.CheckResult;
 import io.althing.chaos.cluster.Waiting;
 import io.althing.chaos.history.History;
+import io.althing.chaos.history.Line;
 import io.althing.chaos.history.RolloutLine;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** One run on a cluster of somebody's own. It cleans up however it ends, also after Ctrl-C and SIGTERM. */
 final class TargetRun {
@@ -100,7 +102,10 @@ final class TargetRun {
                 .map(wanted -> new DrillRun.Serving(served,
                         new TargetAgents(config, client, TargetPolicies.read(client, config.model()))));
         prepare(served, serving);
-        return new DrillRun(script, new DrillRun.Draw(runner.seed(), mark), runner.say()).run(arena, serving);
+        List<Line.Unseen> unseen = TargetAgents.unseen(config, client, script);
+        History history = new DrillRun(script, new DrillRun.Draw(runner.seed(), mark), runner.say()).run(arena,
+                serving);
+        return new History(Stream.<Line>concat(history.lines().stream(), unseen.stream()).toList());
     }
 
     /** Never beside the clean-up, which would miss a rollout that starts after it. */

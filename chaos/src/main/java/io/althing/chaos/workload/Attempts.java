@@ -8,6 +8,7 @@ import io.althing.chaos.history.Operation.Result;
 import io.althing.client.JsonNodes;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
@@ -124,7 +125,7 @@ final class Attempts {
     private HttpRequest request(Target target) {
         String query = wanted.kind() == Kind.LOCAL_READ ? "?consistency=local" : "";
         HttpRequest.Builder request = HttpRequest
-                .newBuilder(target.api().resolve(wanted.register().path(sender.model) + query))
+                .newBuilder(URI.create(target.api() + wanted.register().path(sender.model) + query))
                 .timeout(GIVE_UP).header("Authorization", "Bearer " + sender.token)
                 .header("Althing-Deadline-Ms", Long.toString(DEADLINE.toMillis()));
         if (wanted.kind() != Kind.WRITE) {

@@ -7,6 +7,7 @@ import io.althing.chaos.history.Line;
 import io.althing.client.JsonNodes;
 import io.althing.web.Http;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -114,7 +115,7 @@ public final class Observers implements AutoCloseable {
 
     private String get(String node, String path) throws IOException, InterruptedException {
         HttpResponse<String> answer = http.send(
-                HttpRequest.newBuilder(arena.api(node).resolve(path)).timeout(PATIENCE)
+                HttpRequest.newBuilder(URI.create(arena.api(node) + path)).timeout(PATIENCE)
                         .header("Authorization", "Bearer " + arena.token()).build(),
                 HttpResponse.BodyHandlers.ofString());
         if (answer.statusCode() != 200) {

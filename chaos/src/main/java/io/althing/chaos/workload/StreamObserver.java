@@ -10,6 +10,7 @@ import io.althing.web.EventSource;
 import io.althing.web.Http;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +36,7 @@ final class StreamObserver implements AutoCloseable {
     StreamObserver(String node, Arena arena, RolloutActs acts, Recorder recorder) {
         this.node = node;
         this.http = Http.client(Duration.ofSeconds(1), arena.tls());
-        this.request = HttpRequest.newBuilder(arena.api(node).resolve("/v1/events?from=" + arena.firstEntry()))
+        this.request = HttpRequest.newBuilder(URI.create(arena.api(node) + "/v1/events?from=" + arena.firstEntry()))
                 .header("Authorization", "Bearer " + arena.token());
         this.acts = acts;
         this.recorder = recorder;

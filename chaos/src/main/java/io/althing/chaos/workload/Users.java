@@ -33,7 +33,7 @@ public final class Users implements AutoCloseable {
     private static final int CROWD = 20_000;
     private static final int TOLD = 200;
 
-    private final HttpClient http = Http.client(Duration.ofSeconds(2));
+    private final HttpClient http;
     private final AtomicBoolean ending = new AtomicBoolean();
     private final FalseAnswers lies = new FalseAnswers();
     private final List<Thread> pacers = new ArrayList<>();
@@ -42,7 +42,8 @@ public final class Users implements AutoCloseable {
     private final ServedTally tally;
     private final Recorder recorder;
 
-    private Users(ServedModel served, Recorder recorder) {
+    private Users(Gateways agents, ServedModel served, Recorder recorder) {
+        this.http = Http.client(Duration.ofSeconds(2), agents.tls());
         this.model = served.name();
         this.digits = served.digits().heldOut();
         this.recorder = recorder;
@@ -51,7 +52,7 @@ public final class Users implements AutoCloseable {
 
     /** Starts users of every region. */
     public static Users start(Gateways agents, ServedModel model, int perSecond, Recorder recorder) {
-        var users = new Users(model, recorder);
+        var users = new Users(agents, model, recorder);
         var random = new SplittableRandom(perSecond);
         for (String region : agents.regions()) {
             var place = new Place(region, agents.gateway(region), agents.operations(region),
@@ -112,7 +113,7 @@ public final class Users implements AutoCloseable {
     }
 
     private HttpRequest.Builder request(Place place, String who, Digit digit) {
-        return HttpRequest.newBuilder(place.gateway().resolve("/v2/models/" + model + "/infer"))
+        return HttpRequest.newBuilder(URI.create(place.gateway() + "/v2/models/" + model + "/infer"))
                 .header("Content-Type", "application/json").header("x-althing-unit", who)
                 .POST(HttpRequest.BodyPublishers.ofString(DigitCall.body(digit)));
     }
@@ -153,9 +154,11 @@ public final class Users implements AutoCloseable {
         String body = JsonNodes.object().put("model", model).put("requestId", requestId)
                 .put("label", Integer.toString(label)).toString();
         try {
-            var unused = http.send(HttpRequest.newBuilder(place.operations().resolve("/v1/feedback")).timeout(PATIENCE)
-                    .header("Authorization", "Bearer " + place.token())
-                    .header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(body)).build(),
+            var unused = http.send(
+                    HttpRequest.newBuilder(URI.create(place.operations() + "/v1/feedback")).timeout(PATIENCE)
+                            .header("Authorization", "Bearer " + place.token())
+                            .header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(body))
+                            .build(),
                     HttpResponse.BodyHandlers.discarding());
         } catch (IOException lost) {
             return;

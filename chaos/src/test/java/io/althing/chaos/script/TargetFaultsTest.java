@@ -4,6 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.althing.chaos.cluster.Waiting;
+import io.althing.chaos.fault.Fault;
+import io.althing.chaos.fault.Faults;
+import io.althing.chaos.fault.Scene;
+import io.althing.chaos.history.Line;
+import io.althing.chaos.workload.Observers;
+import io.althing.chaos.workload.Recorder;
+import io.althing.chaos.workload.Workload;
+import io.althing.client.ApiClient;
+import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -12,8 +22,13 @@ import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -27,6 +42,11 @@ class TargetFaultsTest {
     private static final String STATUS = """
             {"node": "%s", "leads": %s, "members": [{"node": "a", "voter": true}, {"node": "b", "voter": true},
              {"node": "c", "voter": true}, {"node": "learner", "voter": false}]}""";
+    private static final Map<String, String> AGENTS = Map.of("b", """
+            {"region": "eu-west", "name": "first"}""", "c", """
+            {"region": "eu-west"}, {"region": "eu-west", "name": "second"}""");
+    private static final String REGION = """
+            {"agents": {"members": [{"report": {"name": "first"}}, {"report": {"name": "second"}}]}}""";
 
     @TempDir
     private Path directory;
@@ -42,10 +62,14 @@ class TargetFaultsTest {
         nodes.createContext("/", exchange -> {
             String node = exchange.getRequestURI().getPath().substring(1, 2);
             String path = exchange.getRequestURI().getPath().substring(2);
-            byte[] body = STATUS.formatted(node, node.equals("a")).getBytes(StandardCharsets.UTF_8);
+            byte[] body = (switch (path) {
+                case "/v1/agents" -> "{\"items\": [" + AGENTS.getOrDefault(node, "") + "]}";
+                case "/v1/regions/eu-west" -> REGION;
+                default -> STATUS.formatted(node, node.equals("a"));
+            }).getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "application/problem+json");
             exchange.sendResponseHeaders(switch (path) {
-                case "/v1/cluster" -> 200;
+                case "/v1/cluster", "/v1/agents", "/v1/regions/eu-west" -> 200;
                 case "/v1/regions" -> cutOff.contains(node) ? 503 : 200;
                 default -> 404;
             }, body.length);
@@ -117,6 +141,80 @@ class TargetFaultsTest {
                 """);
 
         assertThat(TargetFit.missing(config, harmless, config.client(http), false)).isEmpty();
+    }
+
+    @Test
+    void leadership_is_not_handed_on_by_a_file_that_lacks_a_voter() throws IOException {
+        TargetConfig config = config("", "");
+
+        assertThat(TargetFit.missing(config, drill("leadership-storm"), config.client(http), false)).singleElement()
+                .asString().contains("under 'nodes': c:");
+    }
+
+    @Test
+    void the_only_region_cannot_be_cut_off() throws IOException {
+        TargetConfig config = config(node("c", "c"), "cut: 'true', heal: 'true'");
+
+        assertThat(TargetFit.missing(config, drill("region-cut"), config.client(http), true)).singleElement().asString()
+                .contains("two regions");
+    }
+
+    @Test
+    void the_side_of_a_cut_that_has_most_voters_is_no_minority() throws IOException, InterruptedException {
+        TargetConfig config = config(node("c", "c").replace("eu-west", "us-east"), "cut: 'true', heal: 'true'");
+        var arena = new TargetArena(config, config.client(http), 0);
+        var random = new SplittableRandom(1);
+        var recorder = new Recorder(() -> 0);
+        Set<String> hit = new HashSet<>();
+        try (Workload load = Workload.start(new Workload.Plan(1, "m", List::of, "secret"), recorder)) {
+            while (hit.size() < 2) {
+                Fault.Begun cut = Faults.named("region-cut").act().begin(
+                        new Scene(arena, new Scene.Load(load, Optional.empty()), recorder, random, JsonNodes.object()));
+                hit.add(cut.detail());
+                assertThat(cut.minority()).containsExactly("c");
+            }
+        }
+    }
+
+    @Test
+    void an_agent_is_cut_off_with_the_node_that_it_reports_to() throws IOException {
+        TargetConfig config = config(node("c", "c"), "");
+        ApiClient client = config.client(http);
+
+        assertThat(TargetAgents.nodeOf(client, "eu-west", "first")).isEqualTo("b");
+        assertThat(TargetAgents.nodeOf(client, "eu-west", "")).isEqualTo("c");
+        assertThat(TargetAgents.nodeOf(client, "eu-west", "at-a-learner")).isEmpty();
+    }
+
+    @Test
+    void a_region_whose_agents_a_fault_can_part_is_not_judged_by_one_of_them() throws IOException {
+        TargetConfig config = config(
+                node("c", "c")
+                        + "agents: {eu-west: {gateway: 'http://127.0.0.1:1', operations: 'http://127.0.0.1:1'}}\n",
+                "");
+        Map<String, List<String>> skipped = Map.of("isolate-leader", List.of("taken-back", "no-quorum-no-step"),
+                "region-cut", List.of(), "duplicate-requests", List.of());
+        for (var fault : skipped.entrySet()) {
+            DrillScript script = DrillScript.parse("d", "d.yaml", """
+                    question: Do rollouts go on?
+                    duration: 10s
+                    workload: {rollouts: {versions: [good]}}
+                    timeline: [{at: 0s, for: 1s, fault: %s}]
+                    """.formatted(fault.getKey()));
+
+            assertThat(TargetAgents.unseen(config, config.client(http), script)).map(Line.Unseen::check)
+                    .isEqualTo(fault.getValue());
+        }
+    }
+
+    @Test
+    void nodes_are_watched_under_the_path_of_their_address() throws IOException, InterruptedException {
+        TargetConfig config = config(node("c", "c"), "");
+        var recorder = new Recorder(System::nanoTime);
+        try (var unused = Observers.start(new TargetArena(config, config.client(http), 0), "m", recorder)) {
+            Waiting.until("a node is seen", Duration.ofMinutes(1),
+                    () -> !recorder.history().all(Line.Sample.class).isEmpty());
+        }
     }
 
     @Test

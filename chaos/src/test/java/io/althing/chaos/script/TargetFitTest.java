@@ -68,6 +68,15 @@ class TargetFitTest {
     }
 
     @Test
+    void a_single_node_has_no_link_to_cut_and_no_follower() throws IOException {
+        Path file = config("");
+        for (String fault : List.of("isolate-leader", "kill-follower")) {
+            assertThatThrownBy(() -> run(file, drill(fault), true))
+                    .hasMessageContaining(fault + ": it needs two nodes");
+        }
+    }
+
+    @Test
     void a_cluster_that_is_not_well_is_left_alone() throws IOException {
         Path file = config("");
         assertThatThrownBy(() -> run(file, drill("leadership-storm"), false))
