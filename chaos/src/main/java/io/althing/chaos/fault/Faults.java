@@ -14,6 +14,7 @@ public final class Faults {
             .toList();
 
     private static final Set<String> GENTLE = Set.of("duplicate-requests", "leadership-storm", "snapshot-storm");
+    private static final Set<String> SLOWING = Set.of("loss", "latency", "asymmetric-latency", "bandwidth");
 
     private Faults() {}
 
@@ -25,6 +26,11 @@ public final class Faults {
     /** Whether it does something to links between nodes. */
     public static boolean ofLinks(Fault fault) {
         return NetworkFaults.all().stream().anyMatch(f -> f.name().equals(fault.name()));
+    }
+
+    /** Whether it leaves every link open, though slow or lossy. */
+    public static boolean onlySlows(Fault fault) {
+        return SLOWING.contains(fault.name());
     }
 
     /** All, in the order in which they are listed. */

@@ -150,7 +150,8 @@ public record DrillScript(String name, String question, int nodes, Duration dura
     /** Healing mends all links, and a node that was taken to be cut off would seem to write without a quorum. */
     private static void requireLinksHealedOnce(String where, List<Step> ofLinks) {
         for (Step first : ofLinks) {
-            ofLinks.stream().filter(other -> other.at().compareTo(first.end()) < 0)
+            ofLinks.stream().filter(other -> !Faults.onlySlows(other.fault()))
+                    .filter(other -> other.at().compareTo(first.end()) < 0)
                     .filter(other -> other.end().compareTo(first.end()) > 0).findFirst().ifPresent(other -> {
                         throw UserError.usage(where + ": the end of " + first.fault().name() + " at "
                                 + first.end().toMillis() + " ms would heal " + other.fault().name()

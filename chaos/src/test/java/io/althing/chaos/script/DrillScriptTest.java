@@ -71,12 +71,12 @@ class DrillScriptTest {
     }
 
     @Test
-    void a_fault_of_links_that_another_would_heal_early_is_refused() throws IOException {
+    void a_cut_that_another_fault_of_links_would_heal_early_is_refused() throws IOException {
         String drill = "{question: 'Is this one?', duration: 30s, timeline: [{at: 2s, for: 3s, fault: halves}, %s]}";
         refused(drill.formatted("{at: 4s, for: 9s, fault: isolate-all}"), "halves", "isolate-all");
-        refused(drill.formatted("{at: 1s, for: 9s, fault: latency}"), "halves", "latency");
+        refused(drill.formatted("{at: 1s, for: 2s, fault: latency}"), "latency", "halves");
         assertThat(parse(drill.formatted("{at: 5s, for: 9s, fault: isolate-all}")).timeline()).hasSize(2);
-        assertThat(parse(drill.formatted("{at: 1s, for: 4s, fault: latency}")).timeline()).hasSize(2);
+        assertThat(parse(drill.formatted("{at: 1s, for: 9s, fault: latency}")).timeline()).hasSize(2);
         assertThat(parse(drill.formatted("{at: 4s, for: 9s, fault: kill-leader}")).timeline()).hasSize(2);
     }
 
