@@ -68,6 +68,8 @@ final class TokenClaims {
      * @throws IllegalArgumentException if it does not name its holder as it should
      */
     Holder read(String token, Published known) throws BadJOSEException, ParseException, JOSEException {
+        JWT parsed = parse(token);
+        requireKnownAlgorithm(parsed);
         var processor = new DefaultJWTProcessor<SecurityContext>();
         processor.setJWSTypeVerifier((type, context) -> {
             if (type != null) {
@@ -76,7 +78,7 @@ final class TokenClaims {
         });
         processor.setJWSKeySelector(new JWSVerificationKeySelector<>(ALGORITHMS, new ImmutableJWKSet<>(known.keys())));
         processor.setJWTClaimsSetVerifier((claims, context) -> rules(claims, known).verify(claims, context));
-        JWTClaimsSet claims = processor.process(parse(token), null);
+        JWTClaimsSet claims = processor.process(parsed, null);
         requireAccessToken(claims);
         return new Holder(actor(claims), claims.getExpirationTime().toInstant(), sort(claims),
                 Stream.of("scope", "scp").flatMap(name -> Stream.ofNullable(claims.getClaim(name)))
@@ -90,6 +92,14 @@ final class TokenClaims {
             return JWTParser.parse(token);
         } catch (RuntimeException e) {
             throw new IllegalArgumentException("it is not a JSON Web Token", e);
+        }
+    }
+
+    /** The processor reports another algorithm like a key that is not known yet. Keycloak signs refresh tokens with a shared secret. */
+    private static void requireKnownAlgorithm(JWT token) throws BadJOSEException {
+        if (!(token.getHeader().getAlgorithm() instanceof JWSAlgorithm algorithm && ALGORITHMS.contains(algorithm))) {
+            throw new BadJOSEException("it is not signed with RS, PS or ES (256, 384 or 512); send the access token,"
+                    + " not the refresh token, and let the provider sign it with one of these");
         }
     }
 

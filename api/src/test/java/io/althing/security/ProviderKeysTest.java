@@ -2,12 +2,15 @@ package io.althing.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.nimbusds.jose.util.Base64URL;
 import io.althing.raft.RaftTestCluster;
 import io.althing.security.Authenticator.Judgement;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProviderKeysTest extends OpenIdSetUp {
     @Test
@@ -20,6 +23,17 @@ class ProviderKeysTest extends OpenIdSetUp {
         assertThat(judge(openId, token)).as("the caller may try again").isInstanceOf(Judgement.Undecided.class);
         other = Optional.empty();
         refreshUntil(openId, () -> judge(openId, token) instanceof Judgement.Known);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"HS512", "EdDSA"})
+    void a_token_that_no_key_could_make_good_is_refused_at_once(String algorithm) throws Exception {
+        OpenId openId = start();
+        String good = token("ada", "althing");
+        String token = Base64URL.encode("{\"alg\":\"" + algorithm + "\",\"kid\":\"its-own\"}")
+                + good.substring(good.indexOf('.'));
+
+        assertThat(refusal(openId, token)).contains("not signed with RS, PS or ES", "send the access token");
     }
 
     @Test
