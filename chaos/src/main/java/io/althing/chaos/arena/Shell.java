@@ -3,7 +3,11 @@ package io.althing.chaos.arena;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Runs short commands of the machine. */
 public final class Shell {
@@ -28,6 +32,42 @@ public final class Shell {
             throw new IOException("'" + String.join(" ", command) + "' failed: " + said.output().strip());
         }
         return said.output();
+    }
+
+    /**
+     * Runs a line of somebody else's by {@code sh}. Its output goes to a file, since a process that it leaves running would keep a pipe open.
+     *
+     * @throws IOException with what it printed if it fails, or if it had to be ended
+     */
+    public static void within(Duration patience, String line) throws IOException {
+        Path output = Files.createTempFile("althing-drill-", ".out");
+        try {
+            Process process = new ProcessBuilder("sh", "-c", line).redirectErrorStream(true)
+                    .redirectOutput(output.toFile()).start();
+            process.getOutputStream().close();
+            boolean ended = ends(process, patience);
+            if (!ended || process.exitValue() != 0) {
+                throw new IOException("'sh -c " + line + "' "
+                        + (ended ? "failed" : "did not end within " + patience.toSeconds() + " s") + ": "
+                        + new String(Files.readAllBytes(output), StandardCharsets.UTF_8).strip());
+            }
+        } finally {
+            Files.deleteIfExists(output);
+        }
+    }
+
+    private static boolean ends(Process process, Duration patience) {
+        try {
+            if (process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+                return true;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        List<ProcessHandle> started = process.descendants().toList();
+        process.destroyForcibly();
+        started.forEach(ProcessHandle::destroyForcibly);
+        return false;
     }
 
     /** Whether it can be run and succeeds. */

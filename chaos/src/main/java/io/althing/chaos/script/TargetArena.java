@@ -5,6 +5,7 @@ import io.althing.chaos.arena.Link;
 import io.althing.chaos.arena.LinkFault;
 import io.althing.chaos.arena.Links;
 import io.althing.chaos.arena.Shell;
+import io.althing.chaos.cluster.LoopbackCluster;
 import io.althing.client.ApiClient;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
@@ -31,14 +32,21 @@ final class TargetArena implements Arena, Links {
     private final Set<Undo> owed = new LinkedHashSet<>();
     private final ApiClient client;
     private final long firstEntry;
+    private final Duration patience;
     private volatile boolean closed;
 
     private record Undo(String command, String node) {}
 
     TargetArena(TargetConfig config, ApiClient client, long firstEntry) {
+        this(config, client, firstEntry, LoopbackCluster.STARTING);
+    }
+
+    /** @param patience with one command; nothing is healed while it runs */
+    TargetArena(TargetConfig config, ApiClient client, long firstEntry, Duration patience) {
         this.config = config;
         this.client = client;
         this.firstEntry = firstEntry;
+        this.patience = patience;
     }
 
     /** A command that fails may have done its harm, so its undoing is owed before it runs. */
@@ -76,7 +84,7 @@ final class TargetArena implements Arena, Links {
         for (Map.Entry<String, String> name : names.entrySet()) {
             line = line.replace("{" + name.getKey() + "}", name.getValue());
         }
-        Shell.run("sh", "-c", line);
+        Shell.within(patience, line);
     }
 
     @Override

@@ -3,12 +3,14 @@ package io.althing.chaos.script;
 import io.althing.chaos.arena.ServedModel;
 import io.althing.chaos.check.CheckResult;
 import io.althing.chaos.cluster.Waiting;
+import io.althing.chaos.fault.Faults;
 import io.althing.chaos.history.History;
 import io.althing.chaos.history.Line;
 import io.althing.chaos.history.RolloutLine;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ExitCode;
+import io.althing.client.Listing;
 import io.althing.client.UserError;
 import io.althing.web.Http;
 import java.io.IOException;
@@ -30,6 +32,7 @@ final class TargetRun {
     private final TargetArena arena;
     private final TargetModel model;
     private final Runner runner;
+    private final List<String> inactiveBefore;
     private final List<String> left = new ArrayList<>();
     private boolean cleaned;
 
@@ -40,6 +43,7 @@ final class TargetRun {
         long entries = client.need(ApiRequest.get("/v1/cluster")).json().path("auditSize").asLong();
         this.arena = new TargetArena(config, client, Math.max(0, entries - 1));
         this.model = new TargetModel(client, config.model());
+        this.inactiveBefore = inactive(client);
     }
 
     /** @throws UserError naming everything that is missing, before anything is changed */
@@ -57,16 +61,16 @@ final class TargetRun {
     }
 
     private DrillReport judged(DrillScript script) throws IOException, InterruptedException {
-        var hook = new Thread(this::cleanUp, "drill clean-up");
+        var hook = new Thread(() -> cleanUp(script), "drill clean-up");
         Runtime.getRuntime().addShutdownHook(hook);
         History history;
         try {
             history = record(script);
         } finally {
-            cleanUp();
+            cleanUp(script);
             remove(hook);
         }
-        return runner.judged(script, history, canaries(script, history), left.isEmpty()
+        return runner.judged(script, history, canaries(script, history), BadVersions.caught(history), left.isEmpty()
                 ? new CheckResult(CHECK, CheckResult.Standing.HELD,
                         List.of("every fault is healed, and " + config.model() + " is not served"))
                 : new CheckResult(CHECK, CheckResult.Standing.BROKEN, left));
@@ -119,7 +123,7 @@ final class TargetRun {
         }
     }
 
-    private synchronized void cleanUp() {
+    private synchronized void cleanUp(DrillScript script) {
         if (cleaned) {
             return;
         }
@@ -129,10 +133,27 @@ final class TargetRun {
         try {
             Waiting.until("the cluster has a quorum", Duration.ofMinutes(2), this::hasQuorum);
             model.clear();
+            if (!script.timeline().stream().map(DrillScript.Step::fault).allMatch(Faults::gentle)) {
+                left.addAll(dropped(client, inactiveBefore));
+            }
         } catch (UserError | InterruptedException e) {
             left.add("run `althing model stop " + config.model() + " --reason drill`: " + e.getMessage());
         }
         left.forEach(what -> runner.say().accept("left for you: " + what));
+    }
+
+    private static List<String> inactive(ApiClient client) {
+        return Listing.all(client, "/v1/regions").path("items").valueStream()
+                .filter(region -> region.path("absent").asBoolean() || region.path("paused").asBoolean())
+                .map(region -> region.path("region").asText()).toList();
+    }
+
+    /** A region that a fault has made absent returns on hold, and later rollouts of every model leave it out. */
+    static List<String> dropped(ApiClient client, List<String> before) {
+        return inactive(client).stream().filter(region -> !before.contains(region))
+                .map(region -> region + " became absent or was held during the drill, and takes part in no rollout;"
+                        + " see `althing region list`, then run `althing region release " + region + "`")
+                .toList();
     }
 
     private boolean hasQuorum() {

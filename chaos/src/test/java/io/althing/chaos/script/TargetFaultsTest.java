@@ -47,6 +47,9 @@ class TargetFaultsTest {
             {"region": "eu-west"}, {"region": "eu-west", "name": "second"}""");
     private static final String REGION = """
             {"agents": {"members": [{"report": {"name": "first"}}, {"report": {"name": "second"}}]}}""";
+    private static final String REGIONS = """
+            {"items": [{"region": "eu-west"}, {"region": "us-east", "paused": true}, {"region": "ap-south", "absent": true},
+             {"region": "sa-east", "paused": true}]}""";
 
     @TempDir
     private Path directory;
@@ -65,6 +68,7 @@ class TargetFaultsTest {
             byte[] body = (switch (path) {
                 case "/v1/agents" -> "{\"items\": [" + AGENTS.getOrDefault(node, "") + "]}";
                 case "/v1/regions/eu-west" -> REGION;
+                case "/v1/regions" -> REGIONS;
                 default -> STATUS.formatted(node, node.equals("a"));
             }).getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "application/problem+json");
@@ -215,6 +219,13 @@ class TargetFaultsTest {
             Waiting.until("a node is seen", Duration.ofMinutes(1),
                     () -> !recorder.history().all(Line.Sample.class).isEmpty());
         }
+    }
+
+    @Test
+    void a_region_that_has_left_the_rollouts_during_the_drill_is_named() throws IOException {
+        assertThat(TargetRun.dropped(config("", "").client(http), List.of("sa-east"))).satisfiesExactly(
+                held -> assertThat(held).contains("region release us-east"),
+                absent -> assertThat(absent).contains("region release ap-south"));
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -116,6 +117,25 @@ class TargetFitTest {
         assertThat(arena.undo()).singleElement().asString().startsWith("start a by hand");
         assertThat(done).hasContent("b\nc");
         assertThatThrownBy(() -> arena.pause("b", true)).hasMessageContaining("stopped");
+    }
+
+    @Test
+    void a_command_that_hangs_is_ended_and_fails() throws IOException {
+        var arena = new TargetArena(TargetConfig.read(config("commands: {pause: 'tail -f /dev/null'}")),
+                new ApiClient(List.of(), Optional.empty()), 0, Duration.ZERO);
+        assertThatThrownBy(() -> arena.pause("a", true)).isInstanceOf(IOException.class)
+                .hasMessageContaining("did not end");
+    }
+
+    @Test
+    void a_command_may_leave_a_process_running() throws IOException {
+        Path pid = directory.resolve("pid");
+        var arena = new TargetArena(
+                TargetConfig.read(config("commands: {start: 'tail -f /dev/null & echo $! > \"" + pid + "\"'}")),
+                new ApiClient(List.of(), Optional.empty()), 0);
+        arena.startNode("a");
+        assertThat(ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).map(ProcessHandle::destroy))
+                .contains(true);
     }
 
     private static List<String> obstacles(String file) throws IOException {
