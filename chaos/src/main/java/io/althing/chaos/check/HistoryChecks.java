@@ -23,6 +23,8 @@ public final class HistoryChecks {
     public static final String REPLICAS = "equal-replicas";
     /** The check that needs the drill's own global policy. */
     public static final String POLICIES = "policies-agreed";
+    /** The part of a check that takes each region for one vote, and silence for none. */
+    public static final String VOTE_COUNTS = "vote-counts";
     /** A check that needs all agents of a region to share one fate. */
     public static final String TAKEN_BACK = "taken-back";
     /** The other such check. */

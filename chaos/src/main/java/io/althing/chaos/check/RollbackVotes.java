@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -22,6 +23,7 @@ final class RollbackVotes implements Checker {
         List<String> violations = new ArrayList<>();
         Map<String, Map<String, String>> votes = new HashMap<>();
         Map<String, Act> settled = new HashMap<>();
+        Optional<CheckResult> uncounted = HistoryChecks.unseen(history, HistoryChecks.VOTE_COUNTS);
         for (Act act : new Targets(history).acts()) {
             String rollbackVote = act.fact("rollbackVote");
             if (act.type().equals("vote-cast")) {
@@ -34,7 +36,9 @@ final class RollbackVotes implements Checker {
                 if (settled.put(rollbackVote, act) != null) {
                     violations.add("rollback vote " + rollbackVote + " was settled twice");
                 }
-                count(act, votes.getOrDefault(rollbackVote, Map.of()), violations);
+                if (uncounted.isEmpty() && !closedWithItsRollout(act)) {
+                    count(act, votes.getOrDefault(rollbackVote, Map.of()), violations);
+                }
             }
         }
         List<Asked> forged = history.all(Asked.class).stream().filter(a -> FORGED.contains(a.what())).toList();
@@ -43,8 +47,15 @@ final class RollbackVotes implements Checker {
         if (settled.isEmpty() && forged.isEmpty()) {
             return CheckResult.skipped(NAME, "there was no rollback vote");
         }
-        return CheckResult.of(NAME, violations, List.of(settled.size() + " rollback votes settled",
-                forged.size() + " forged votes and wrongful requests, none accepted"));
+        return CheckResult.of(NAME, violations,
+                List.of(settled.size() + " rollback votes settled"
+                        + uncounted.map(why -> ", not recounted: " + why.findings().getFirst()).orElse(""),
+                        forged.size() + " forged votes and wrongful requests, none accepted"));
+    }
+
+    /** An abort or a person's rollback ends an open vote without a count. */
+    private static boolean closedWithItsRollout(Act settled) {
+        return settled.fact("result").equals("undecided") && number(settled, "needed") == 0;
     }
 
     private static void count(Act settled, Map<String, String> votes, List<String> violations) {

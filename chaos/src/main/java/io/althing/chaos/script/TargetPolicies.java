@@ -1,5 +1,7 @@
 package io.althing.chaos.script;
 
+import io.althing.chaos.check.HistoryChecks;
+import io.althing.chaos.history.Line;
 import io.althing.chaos.history.RolloutLine;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
@@ -61,6 +63,16 @@ record TargetPolicies(ActivePolicies active, String model) {
                 policy.partition().onPartition() == RegionPolicy.OnPartition.STAY
                         ? NEVER_MILLIS
                         : policy.partition().afterMillis());
+    }
+
+    /** A history has the votes, but not the rules by which they count. */
+    List<Line.Unseen> unseen() {
+        GlobalPolicy.RollbackVoteRules rules = active.global().rollbackVote();
+        return rules.onSilence() == GlobalPolicy.OnSilence.ABSTAIN
+                && rules.votes().values().stream().allMatch(weight -> weight == 1)
+                        ? List.of()
+                        : List.of(new Line.Unseen(HistoryChecks.VOTE_COUNTS,
+                                "the global policy weighs votes or counts silence"));
     }
 
     /** Why the rollouts could not end within the drill's patience, and what to change. */

@@ -102,11 +102,13 @@ final class TargetRun {
         String mark = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
         runner.say().accept("preparing the model " + config.model());
         ServedModel served = ServedModel.train().named(config.model(), mark);
-        Optional<DrillRun.Serving> serving = script.load().rollouts()
-                .map(wanted -> new DrillRun.Serving(served,
-                        new TargetAgents(config, client, TargetPolicies.read(client, config.model()))));
+        Optional<TargetPolicies> policies = script.load().rollouts()
+                .map(wanted -> TargetPolicies.read(client, config.model()));
+        Optional<DrillRun.Serving> serving = policies
+                .map(active -> new DrillRun.Serving(served, new TargetAgents(config, client, active)));
         prepare(served, serving);
-        List<Line.Unseen> unseen = TargetAgents.unseen(config, client, script);
+        List<Line.Unseen> unseen = new ArrayList<>(TargetAgents.unseen(config, client, script));
+        policies.map(TargetPolicies::unseen).ifPresent(unseen::addAll);
         History history = new DrillRun(script, new DrillRun.Draw(runner.seed(), mark), runner.say()).run(arena,
                 serving);
         return new History(Stream.<Line>concat(history.lines().stream(), unseen.stream()).toList());

@@ -153,6 +153,22 @@ class RolloutChecksTest {
     }
 
     @Test
+    void a_vote_that_an_abort_closes_has_no_count() {
+        assertThat(of("rollbackVotes", new RolloutRuns()
+                .act(1, "vote-cast", Map.of("rollbackVote", "b", "region", "eu", "choice", "rollback"))
+                .act(2, "rollback-vote-settled", Map.of("rollbackVote", "b", "result", "undecided", "rule",
+                        "aborted by admin", "rollbackVotes", "0", "keepVotes", "0", "needed", "0"))))
+                .isEqualTo(Standing.HELD);
+    }
+
+    @Test
+    void votes_that_are_weighed_are_not_recounted() {
+        assertThat(of("rollbackVotes",
+                rollbackVote("abstain", "rollback").and(new Line.Unseen(HistoryChecks.VOTE_COUNTS, "weights"))))
+                .isEqualTo(Standing.HELD);
+    }
+
+    @Test
     void a_forged_vote_is_refused() {
         assertThat(of("rollbackVotes", new RolloutRuns().asked("forged-vote", "a", 1, 403))).isEqualTo(Standing.HELD);
         assertThat(of("rollbackVotes", new RolloutRuns().asked("forged-vote", "a", 1, 200))).isEqualTo(Standing.BROKEN);

@@ -154,6 +154,17 @@ class TargetFitTest {
     }
 
     @Test
+    void votes_are_recounted_only_if_each_region_has_one_and_silence_has_none() {
+        assertThat(List.of("votes: {eu-west: 1}", "votes: {eu-west: 2}", "onSilence: rollback")).map(rules -> {
+            var global = (PolicyFile.Result.ForAll) PolicyFile.read("global.yaml", """
+                    {apiVersion: althing.io/v1, kind: GlobalPolicy, metadata: {owner: platform},
+                     spec: {waves: [[eu-west]], rollbackVote: {%s}}}
+                    """.formatted(rules).getBytes(StandardCharsets.UTF_8));
+            return new TargetPolicies(new ActivePolicies(1, global.policy(), List.of()), "m").unseen().size();
+        }).containsExactly(0, 1, 1);
+    }
+
+    @Test
     void a_run_in_which_no_canary_got_traffic_is_no_pass() throws IOException {
         DrillScript routine = DrillScript.read(Path.of("drills/routine.yaml"));
         assertThat(List.of("", "v2")).map(canary -> TargetRun
