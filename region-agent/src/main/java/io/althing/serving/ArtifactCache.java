@@ -23,6 +23,7 @@ import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -37,6 +38,8 @@ public final class ArtifactCache {
     private static final Logger LOG = LoggerFactory.getLogger(ArtifactCache.class);
     private static final String UNFINISHED = ".part";
     private static final int CHUNK = 1 << 18;
+    private static final int CHUNKS_BETWEEN_RESTS = 32;
+    private static final long REST_NANOS = 200_000;
 
     private final Path directory;
     private final ArtifactSource source;
@@ -231,14 +234,17 @@ public final class ArtifactCache {
         return Sha256.of(sha256);
     }
 
-    /** A virtual thread that never waits keeps its processor, and with it the agent's questions to Prometheus and the router from running. */
-    @SuppressWarnings("ThreadPriorityCheck")
+    /**
+     * A virtual thread that never waits keeps its processor, and with it the agent's questions to Prometheus and the router from running. To yield is
+     * not enough: the scheduler may pick the same thread again and again.
+     */
     private static void copy(InputStream in, OutputStream out) throws IOException {
         byte[] buffer = new byte[CHUNK];
+        int chunks = 0;
         for (int read = in.readNBytes(buffer, 0, CHUNK); read > 0; read = in.readNBytes(buffer, 0, CHUNK)) {
             out.write(buffer, 0, read);
-            if (Thread.currentThread().isVirtual()) {
-                Thread.yield();
+            if (++chunks % CHUNKS_BETWEEN_RESTS == 0 && Thread.currentThread().isVirtual()) {
+                LockSupport.parkNanos(REST_NANOS);
             }
         }
     }
