@@ -14,14 +14,14 @@ tests:
         alertname: AlthingRolledBack
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: A model version was rolled back, runbook: "deploy/monitoring/README.md#althingrolledback"}
+            exp_annotations: {summary: A model version was rolled back, runbook: "docs/MONITORING.md#althingrolledback"}
       - eval_time: 2m
         alertname: AlthingRolloutNeedsPerson
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: A rollback is not confirmed, or its users are not known to have recovered
-              runbook: "deploy/monitoring/README.md#althingrolloutneedsperson"
+              runbook: "docs/MONITORING.md#althingrolloutneedsperson"
       - {eval_time: 15m, alertname: AlthingRolledBack, exp_alerts: []}
   - name: users who do not recover in one region need a person, though the rollout goes on
     interval: 15s
@@ -34,7 +34,7 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: A rollback is not confirmed, or its users are not known to have recovered
-              runbook: "deploy/monitoring/README.md#althingrolloutneedsperson"
+              runbook: "docs/MONITORING.md#althingrolloutneedsperson"
   - name: a canary that looks worse, and a version that fails
     interval: 15s
     input_series:
@@ -50,7 +50,7 @@ tests:
           - exp_labels: {severity: info, instance: a}
             exp_annotations:
               summary: The evidence against a canary at a is half-way to a rollback
-              runbook: "deploy/monitoring/README.md#althingcanarylooksworse"
+              runbook: "docs/MONITORING.md#althingcanarylooksworse"
       - {eval_time: 45s, alertname: AlthingCanaryLooksWorse, exp_alerts: []}
       - eval_time: 10m
         alertname: AlthingVersionFails
@@ -58,7 +58,7 @@ tests:
           - exp_labels: {severity: critical, instance: a, model: digits, version: v2}
             exp_annotations:
               summary: digits v2 fails 10% of its requests at a
-              runbook: "deploy/monitoring/README.md#althingversionfails"
+              runbook: "docs/MONITORING.md#althingversionfails"
   - name: a model that refuses all callers, and one that refuses half of them
     interval: 15s
     input_series:
@@ -74,7 +74,7 @@ tests:
           - exp_labels: {severity: warning, instance: a, model: digits}
             exp_annotations:
               summary: digits refuses 100% of its requests at a
-              runbook: "deploy/monitoring/README.md#althingmodelrefusescallers"
+              runbook: "docs/MONITORING.md#althingmodelrefusescallers"
   - name: feedback that is all lost beside a canary, lost at one of two agents, and lost without a canary
     interval: 15s
     input_series:
@@ -94,7 +94,7 @@ tests:
           - exp_labels: {severity: warning, instance: a, model: digits}
             exp_annotations:
               summary: nearly all feedback on digits at a names no request or comes too late, while a canary runs
-              runbook: "deploy/monitoring/README.md#althingfeedbackislost"
+              runbook: "docs/MONITORING.md#althingfeedbackislost"
   - name: models that are busy for all, not loaded, busy for a few, and loaded after three minutes
     interval: 15s
     input_series:
@@ -116,11 +116,11 @@ tests:
           - exp_labels: {severity: critical, instance: a, model: busy}
             exp_annotations:
               summary: busy turns most of its callers away at a
-              runbook: "deploy/monitoring/README.md#althingmodelturnscallersaway"
+              runbook: "docs/MONITORING.md#althingmodelturnscallersaway"
           - exp_labels: {severity: critical, instance: a, model: unloaded}
             exp_annotations:
               summary: unloaded turns most of its callers away at a
-              runbook: "deploy/monitoring/README.md#althingmodelturnscallersaway"
+              runbook: "docs/MONITORING.md#althingmodelturnscallersaway"
   - name: a node without a quorum, stopped, full, with a wrong clock, with a certificate that ends, and alone with its audit log
     interval: 15s
     input_series:
@@ -139,12 +139,12 @@ tests:
           - exp_labels: {severity: critical, instance: a}
             exp_annotations:
               summary: a has not heard a leader with a quorum for 27s
-              runbook: "deploy/monitoring/README.md#althingnoquorum"
+              runbook: "docs/MONITORING.md#althingnoquorum"
       - eval_time: 1m
         alertname: AlthingNodeStopped
         exp_alerts:
           - exp_labels: {severity: critical, instance: a, job: althing-node}
-            exp_annotations: {summary: a does not answer, runbook: "deploy/monitoring/README.md#althingnodestopped"}
+            exp_annotations: {summary: a does not answer, runbook: "docs/MONITORING.md#althingnodestopped"}
       - {eval_time: 4m, alertname: AlthingClockWrong, exp_alerts: []}
       - eval_time: 6m
         alertname: AlthingClockWrong
@@ -152,19 +152,19 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: The clock of a differs from those of the other nodes by 2h 0m 0s
-              runbook: "deploy/monitoring/README.md#althingclockwrong"
+              runbook: "docs/MONITORING.md#althingclockwrong"
       - eval_time: 1m
         alertname: AlthingDiskNearlyFull
         exp_alerts:
           - exp_labels: {severity: critical, instance: a}
-            exp_annotations: {summary: The disk of a is nearly full, runbook: "deploy/monitoring/README.md#althingdisknearlyfull"}
+            exp_annotations: {summary: The disk of a is nearly full, runbook: "docs/MONITORING.md#althingdisknearlyfull"}
       - eval_time: 0m
         alertname: AlthingCertificateEnds
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: The certificate of a ends in 10d 0h 0m 0s
-              runbook: "deploy/monitoring/README.md#althingcertificateends"
+              runbook: "docs/MONITORING.md#althingcertificateends"
       - {eval_time: 9m, alertname: AlthingAuditLogNotCosigned, exp_alerts: []}
       - eval_time: 11m
         alertname: AlthingAuditLogNotCosigned
@@ -172,7 +172,7 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: Too few regions cosign the audit log that a shows
-              runbook: "deploy/monitoring/README.md#althingauditlognotcosigned"
+              runbook: "docs/MONITORING.md#althingauditlognotcosigned"
   - name: a webhook's receiver that refuses an event, and one that takes nothing
     interval: 15s
     input_series:
@@ -187,7 +187,7 @@ tests:
           - exp_labels: {severity: warning, webhook: pager}
             exp_annotations:
               summary: The receiver of webhook pager refused an event for good
-              runbook: "deploy/monitoring/README.md#althingwebhookrefused"
+              runbook: "docs/MONITORING.md#althingwebhookrefused"
       - {eval_time: 20m, alertname: AlthingWebhookRefused, exp_alerts: []}
       - {eval_time: 10m, alertname: AlthingWebhookBehind, exp_alerts: []}
       - eval_time: 11m
@@ -196,7 +196,7 @@ tests:
           - exp_labels: {severity: warning, webhook: chat}
             exp_annotations:
               summary: The receiver of webhook chat is behind by 11m 0s
-              runbook: "deploy/monitoring/README.md#althingwebhookbehind"
+              runbook: "docs/MONITORING.md#althingwebhookbehind"
   - interval: 1m
     input_series:
       - {series: 'althing_region_on_hold{instance="a", name="eu-west"}', values: 1x10}
@@ -209,7 +209,7 @@ tests:
           - exp_labels: {severity: warning, name: eu-west}
             exp_annotations:
               summary: eu-west is absent or on hold, and gets no new versions
-              runbook: "deploy/monitoring/README.md#althingregiononhold"
+              runbook: "docs/MONITORING.md#althingregiononhold"
   - name: a canary that failed for 45 s and was rolled back calls nobody, unlike versions that go on failing
     interval: 15s
     input_series:
@@ -229,11 +229,11 @@ tests:
           - exp_labels: {severity: critical, instance: a, model: digits, version: mirrored}
             exp_annotations:
               summary: digits mirrored fails 100% of its requests at a
-              runbook: "deploy/monitoring/README.md#althingversionfails"
+              runbook: "docs/MONITORING.md#althingversionfails"
           - exp_labels: {severity: critical, instance: a, model: rare, version: v1}
             exp_annotations:
               summary: rare v1 fails 100% of its requests at a
-              runbook: "deploy/monitoring/README.md#althingversionfails"
+              runbook: "docs/MONITORING.md#althingversionfails"
   - name: an agent that its node refuses, and one that waits a minute for its node
     interval: 15s
     input_series:
@@ -247,7 +247,7 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: The agent at a does not hear the registry, so no rollback reaches its users
-              runbook: "deploy/monitoring/README.md#althingagentcutoff"
+              runbook: "docs/MONITORING.md#althingagentcutoff"
   - name: clusters that share a Prometheus have alerts of their own
     interval: 15s
     input_series:
@@ -262,11 +262,11 @@ tests:
           - exp_labels: {severity: critical, job: althing-node-staging}
             exp_annotations:
               summary: A rollback is not confirmed, or its users are not known to have recovered
-              runbook: "deploy/monitoring/README.md#althingrolloutneedsperson"
+              runbook: "docs/MONITORING.md#althingrolloutneedsperson"
           - exp_labels: {severity: critical, job: althing-node-production}
             exp_annotations:
               summary: A rollback is not confirmed, or its users are not known to have recovered
-              runbook: "deploy/monitoring/README.md#althingrolloutneedsperson"
+              runbook: "docs/MONITORING.md#althingrolloutneedsperson"
   - name: an authority that ends before the certificates of its nodes is told once
     interval: 1h
     input_series:
@@ -280,7 +280,7 @@ tests:
           - exp_labels: {severity: warning, job: althing-node}
             exp_annotations:
               summary: An authority that the nodes trust ends within 30 days, or has ended
-              runbook: "deploy/monitoring/README.md#althingauthorityends"
+              runbook: "docs/MONITORING.md#althingauthorityends"
   - name: certificate files that stay unfit, and ones that are copied one by one
     interval: 1m
     input_series:
@@ -293,7 +293,7 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: a cannot use its certificate files, and would not start with them
-              runbook: "deploy/monitoring/README.md#althingcertificateunfit"
+              runbook: "docs/MONITORING.md#althingcertificateunfit"
   - name: an agent that cannot load a version, one that could after a while, and one that is cut off
     interval: 1m
     input_series:
@@ -309,7 +309,7 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: Something keeps failing in the agent at a
-              runbook: "deploy/monitoring/README.md#althingagenthastroubles"
+              runbook: "docs/MONITORING.md#althingagenthastroubles"
   - name: an agent whose disk takes no journal entry, and one that is scraped while it writes
     interval: 15s
     input_series:
@@ -322,4 +322,4 @@ tests:
           - exp_labels: {severity: critical, instance: a}
             exp_annotations:
               summary: The agent at a cannot write to its disk
-              runbook: "deploy/monitoring/README.md#althingjournalunwritten"
+              runbook: "docs/MONITORING.md#althingjournalunwritten"

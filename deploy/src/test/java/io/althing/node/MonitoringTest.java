@@ -62,11 +62,11 @@ class MonitoringTest {
     @Test
     void each_alert_has_a_chapter_that_says_what_to_do() throws Exception {
         String rules = Files.readString(RULES.resolve("alerts.yml"));
-        String page = Files.readString(RULES.resolve("README.md"));
+        String page = Files.readString(Path.of("..", "docs", "MONITORING.md"));
         assertThat(Pattern.compile("alert: (\\w+)").matcher(rules).results().map(alert -> alert.group(1)))
                 .isNotEmpty().allSatisfy(alert -> {
                     assertThat(page).contains("\n## " + alert + "\n");
-                    assertThat(rules).contains("README.md#" + alert.toLowerCase(Locale.ROOT));
+                    assertThat(rules).contains("MONITORING.md#" + alert.toLowerCase(Locale.ROOT));
                 });
     }
 }

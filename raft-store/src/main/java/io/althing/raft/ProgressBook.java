@@ -35,7 +35,7 @@ final class ProgressBook {
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
         if (bytes.remaining() < Integer.BYTES || bytes.getInt() != checksum(bytes.slice())) {
             throw new StartRefused(StartRefused.Kind.DAMAGED,
-                    file + " is damaged. Check the disk, then replace this node: althing cluster replace (deploy/MACHINES.md)");
+                    file + " is damaged. Check the disk, then replace this node: althing cluster replace (docs/MACHINES.md)");
         }
         return Progress.parseFrom(bytes);
     }

@@ -16,16 +16,16 @@ import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example of deploy/AUDIT.md is compiled and run as it stands there. */
+/** The example of docs/AUDIT.md is compiled and run as it stands there. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ReadmeExampleTest {
     private static final String FENCE = "```";
 
     private static String example() throws IOException {
-        Path here = Path.of("deploy", "AUDIT.md");
+        Path here = Path.of("docs", "AUDIT.md");
         String page = Files.readString(Files.exists(here) ? here : Path.of("..").resolve(here));
         int start = page.indexOf(FENCE + "java\n");
-        assertThat(start).as("a java example in deploy/AUDIT.md").isNotNegative();
+        assertThat(start).as("a java example in docs/AUDIT.md").isNotNegative();
         int code = start + (FENCE + "java\n").length();
         return page.substring(code, page.indexOf(FENCE, code));
     }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-/** What deploy/REGIONS.md promises, at awkward moments. */
+/** What docs/REGIONS.md promises, at awkward moments. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RegionMomentsTest {
     private final Town town = Town.serving(p -> p, g -> lostAfter(300_000));

@@ -15,7 +15,7 @@ final class HuntTable {
     private static final String HEAD = """
             # Planted bugs and what caught them
 
-            Written by `./althing chaos mutants --keep chaos/mutants.md`. Seconds are of the processor for simulated lives, of a clock where
+            Written by `./althing chaos mutants --keep docs/testing/MUTANTS.md`. Seconds are of the processor for simulated lives, of a clock where
             a drill has processes of its own. A life that catches a bug is lived again by `./althing chaos mutants --only NAME --seed SEED`.
 
             | bug | planted in | caught by | seed | lives | seconds |

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
-/** What deploy/REGIONS.md promises, by the log's events alone. Simulation and fuzzer both ask it. One thread. */
+/** What docs/REGIONS.md promises, by the log's events alone. Simulation and fuzzer both ask it. One thread. */
 public final class RegionCheck {
     private static final String HELD = "a-region-is-held-until-released";
     private static final String ABSENT = "an-absent-region-counts-nowhere";
