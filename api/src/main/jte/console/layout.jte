@@ -1,8 +1,8 @@
 @import gg.jte.Content
 @import io.althing.console.Assets
-@import io.althing.console.Frame
+@import io.althing.console.PageLayout
 @import io.althing.page.Words
-@param Frame frame
+@param PageLayout frame
 @param Content content
 @if(frame.whole())
 <!doctype html>

@@ -87,7 +87,7 @@ public final class ArtifactReplicator implements AutoCloseable {
     private record Span(long from, long to) {}
 
     /** Begins at once. */
-    public ArtifactReplicator(RegistryStore registry, ArtifactStore store, Confirmation.Voice voice, Plan plan) {
+    public ArtifactReplicator(RegistryStore registry, ArtifactStore store, Confirmation.Reporter voice, Plan plan) {
         this.registry = registry;
         this.region = Json.string(voice.region().value());
         this.plan = plan;

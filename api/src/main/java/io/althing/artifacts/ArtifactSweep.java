@@ -1,24 +1,24 @@
 package io.althing.artifacts;
 
-import java.util.stream.Stream;
-import java.util.List;
-import io.althing.registry.rules.Retention;
-import io.althing.registry.RegistryState;
-import io.althing.registry.ModelVersion;
-import io.althing.registry.Command;
 import io.althing.registry.Artifact;
+import io.althing.registry.Command;
+import io.althing.registry.ModelVersion;
+import io.althing.registry.RegistryState;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
+import io.althing.registry.rules.Retention;
 import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,10 +37,10 @@ public final class ArtifactSweep implements Runnable {
     private final RegistryStore registry;
     private final ArtifactStore artifacts;
     private final InstantSource clock;
-    private final Confirmation.Voice voice;
+    private final Confirmation.Reporter voice;
 
     /** Does nothing until it is run. */
-    public ArtifactSweep(RegistryStore registry, ArtifactStore artifacts, Confirmation.Voice voice,
+    public ArtifactSweep(RegistryStore registry, ArtifactStore artifacts, Confirmation.Reporter voice,
             InstantSource clock) {
         this.registry = registry;
         this.voice = voice;

@@ -36,13 +36,13 @@ public final class Confirmation {
 
     private final RegistryStore registry;
     private final ArtifactStore store;
-    private final Voice voice;
+    private final Reporter voice;
     private final ArtifactSources sources;
     /** Losses that were reported, with the members of that time: another node of the region may hold the files and confirm them again. */
     private final Map<ArtifactReplicator.Key, List<StoreStatus.MemberStatus>> reported = new ConcurrentHashMap<>();
 
     /** In whose name a node confirms. */
-    public record Voice(Region region, NodeId node) {
+    public record Reporter(Region region, NodeId node) {
         Actor actor() {
             return new Actor("node-" + node, Actor.Kind.NODE, Optional.of(region), List.of(Actor.Role.NODE), "node",
                     Optional.empty());
@@ -55,7 +55,7 @@ public final class Confirmation {
         }
     }
 
-    Confirmation(RegistryStore registry, ArtifactStore store, Voice voice, ArtifactSources sources) {
+    Confirmation(RegistryStore registry, ArtifactStore store, Reporter voice, ArtifactSources sources) {
         this.registry = registry;
         this.store = store;
         this.voice = voice;

@@ -28,7 +28,7 @@ final class CheckpointLoop {
     /** Turns without anything new after which those who did not cosign in time are asked again. */
     private static final int LATE_TRY = 10;
 
-    private volatile Surroundings around;
+    private volatile Dependencies around;
     private int behind;
     private int idle;
     private boolean rests;
@@ -42,16 +42,16 @@ final class CheckpointLoop {
      *
      * @param originHash names the log in the witness's monitoring path
      */
-    record Surroundings(CheckpointSettings settings, RegistryStore store, PublishedCheckpoint published,
+    record Dependencies(CheckpointSettings settings, RegistryStore store, PublishedCheckpoint published,
             Optional<RegionCosigner> cosigner, CosignRound round, List<PeerNode> peers, String originHash) {}
 
-    CheckpointLoop(Surroundings around) {
+    CheckpointLoop(Dependencies around) {
         this.around = around;
         this.beforeRestart = around.published().kept();
     }
 
     /** Works with these from the next turn on; on the loop's own thread. */
-    void goOn(Surroundings next) {
+    void goOn(Dependencies next) {
         around = next;
         completed = Optional.empty();
     }

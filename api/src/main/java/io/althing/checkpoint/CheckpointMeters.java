@@ -7,16 +7,16 @@ import java.util.function.ToDoubleFunction;
 /** The figures of a node's checkpoints that Prometheus scrapes. */
 public final class CheckpointMeters {
     private final MeterRegistry meters;
-    private final CheckpointService desk;
+    private final CheckpointService checkpoints;
 
-    private CheckpointMeters(MeterRegistry meters, CheckpointService desk) {
+    private CheckpointMeters(MeterRegistry meters, CheckpointService checkpoints) {
         this.meters = meters;
-        this.desk = desk;
+        this.checkpoints = checkpoints;
     }
 
     /** Registers them. */
-    public static void watch(MeterRegistry meters, CheckpointService desk) {
-        var all = new CheckpointMeters(meters, desk);
+    public static void watch(MeterRegistry meters, CheckpointService checkpoints) {
+        var all = new CheckpointMeters(meters, checkpoints);
         all.gauge("althing.checkpoint.size", "Audit entries under the newest cosigned checkpoint here",
                 CheckpointFigures::size);
         all.gauge("althing.checkpoint.cosignatures", "Cosignatures of regions on the newest checkpoint here",
@@ -30,6 +30,7 @@ public final class CheckpointMeters {
     }
 
     private void gauge(String name, String description, ToDoubleFunction<CheckpointFigures> value) {
-        Gauge.builder(name, desk, d -> value.applyAsDouble(d.figures())).description(description).register(meters);
+        Gauge.builder(name, checkpoints, d -> value.applyAsDouble(d.figures())).description(description)
+                .register(meters);
     }
 }

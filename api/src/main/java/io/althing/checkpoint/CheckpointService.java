@@ -48,10 +48,10 @@ public final class CheckpointService implements AutoCloseable {
                 .newSingleThreadScheduledExecutor(Thread.ofPlatform().name("checkpoints").daemon(true).factory());
     }
 
-    private CheckpointLoop.Surroundings surroundings(TrustCheck check) {
+    private CheckpointLoop.Dependencies surroundings(TrustCheck check) {
         List<PeerNode> peers = settings.peers().addresses().stream()
                 .map(base -> new PeerNode(client, settings.peers(), base, settings.pace().answer())).toList();
-        return new CheckpointLoop.Surroundings(settings, store, published, cosigner,
+        return new CheckpointLoop.Dependencies(settings, store, published, cosigner,
                 new CosignRound(cosigners(peers), check, settings.pace()), peers, originHash);
     }
 

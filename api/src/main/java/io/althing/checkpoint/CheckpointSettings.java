@@ -24,7 +24,6 @@ import java.util.Optional;
  */
 public record CheckpointSettings(NoteSigner log, TrustVersions trust, Optional<Cosigning> cosigning, Peers peers,
         List<Outside> outside, Path kept, Pace pace) {
-    /** Copies the list. */
     public CheckpointSettings {
         outside = List.copyOf(outside);
     }

@@ -11,11 +11,10 @@ import java.util.Optional;
  * @param wanted what is searched for, by field
  * @param next the address of the next page
  */
-public record AuditPage(Frame frame, Map<String, String> wanted, List<Happened> entries, Optional<String> next) {
+public record AuditPage(PageLayout frame, Map<String, String> wanted, List<Happened> entries, Optional<String> next) {
     /** What one can search by. */
     static final List<String> FIELDS = List.of("model", "version", "region", "rollout", "actor", "action");
 
-    /** Copies the collections. */
     public AuditPage {
         wanted = Map.copyOf(wanted);
         entries = List.copyOf(entries);

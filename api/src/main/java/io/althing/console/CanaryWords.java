@@ -1,6 +1,7 @@
 package io.althing.console;
 
 import io.althing.page.Words;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
@@ -15,7 +16,7 @@ final class CanaryWords {
 
     /** The share that the target gives its canary; empty without one. */
     static String share(RegistryState state, ServingTarget target) {
-        return range(state, target).or(() -> target.canary().map(ServingTarget.CanaryShare::share)).orElse("");
+        return range(state, target).or(() -> target.canary().map(CanaryShare::share)).orElse("");
     }
 
     /** The target's versions, with the canary's share. */

@@ -17,9 +17,9 @@ import java.util.Optional;
  *
  * @param own what this node's figures say of its disk and certificate
  */
-public record ClusterPage(Frame frame, String clusterId, StoreStatus status, List<Genesis.Member> members, int level,
+public record ClusterPage(PageLayout frame, String clusterId, StoreStatus status, List<Genesis.Member> members,
+        int level,
         Own own) {
-    /** Copies the list. */
     public ClusterPage {
         members = List.copyOf(members);
     }
@@ -38,7 +38,7 @@ public record ClusterPage(Frame frame, String clusterId, StoreStatus status, Lis
         return Optional.ofNullable(figures.find(name).gauge()).map(Gauge::value);
     }
 
-    static ClusterPage of(RegistryState state, StoreStatus status, Frame frame) {
+    static ClusterPage of(RegistryState state, StoreStatus status, PageLayout frame) {
         return new ClusterPage(frame, state.get(Table.GENESIS, Table.ONLY).map(Genesis::clusterId).orElse(""), status,
                 state.all(Table.MEMBERS, ""), FeatureLevel.agreed(state), new Own("", ""));
     }

@@ -17,15 +17,15 @@ import io.althing.http.Resource;
 import io.althing.http.Routes;
 import io.althing.page.Page;
 import io.althing.registry.Actor;
+import io.althing.registry.Event;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
-import io.althing.registry.Event;
-import io.althing.registry.Table;
-import io.althing.registry.VersionId;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
+import io.althing.registry.Table;
+import io.althing.registry.VersionId;
 import io.althing.search.AuditSearch;
 import io.althing.search.StateSubjects;
 import io.althing.security.Authenticator.Judgement;
@@ -98,7 +98,7 @@ public final class ConsoleResource implements Resource {
 
     /** A page in the making: what the state says, and what is added where reading may block. */
     private record Draft<T>(String template, String title, String section,
-            BiFunction<RegistryState, Frame, Optional<T>> state,
+            BiFunction<RegistryState, PageLayout, Optional<T>> state,
             Function<T, ?> rest) {}
 
     @Override
@@ -246,7 +246,7 @@ public final class ConsoleResource implements Resource {
 
     private <T> void page(Routes routes, String path, Function<RoutingContext, Draft<T>> draft) {
         routes.stream(HttpMethod.GET, path, context -> {
-            Judgement judged = routes.judge(context.request());
+            Judgement judged = routes.authenticate(context.request());
             if (judged instanceof Judgement.Undecided undecided
                     && context.request().getHeader("Althing-Part") != null) {
                 // an open page stays, says that it may be old, and goes on by itself
@@ -271,8 +271,8 @@ public final class ConsoleResource implements Resource {
         });
     }
 
-    private Frame frame(String title, String section, Actor actor) {
-        return Frame.of(title, section, api.region(), actor, api.store().status());
+    private PageLayout frame(String title, String section, Actor actor) {
+        return PageLayout.of(title, section, api.region(), actor, api.store().status());
     }
 
     private boolean mayRead(Actor actor) {
@@ -285,7 +285,7 @@ public final class ConsoleResource implements Resource {
      */
     private <T> Future<Void> show(Routes routes, RoutingContext context, Actor actor, Draft<T> draft) {
         boolean whole = context.request().getHeader("Althing-Part") == null;
-        Frame frame = frame(draft.title(), draft.section(), actor).with(whole);
+        PageLayout frame = frame(draft.title(), draft.section(), actor).with(whole);
         context.response().putHeader("Althing-Reader", URLEncoder.encode(actor.id(), StandardCharsets.UTF_8))
                 .putHeader("Althing-Reader-Roles", frame.roles());
         Context loop = context.vertx().getOrCreateContext();
@@ -314,7 +314,7 @@ public final class ConsoleResource implements Resource {
     }
 
     /** A local read runs on the thread that asks, and the event loop also carries rollbacks and their confirmations. */
-    private <T> Optional<String> made(Draft<T> draft, Frame frame) {
+    private <T> Optional<String> made(Draft<T> draft, PageLayout frame) {
         return api.store().read(new Consistency.Local(), state -> draft.state().apply(state, frame)).join().value()
                 .map(draft.rest()).map(page -> Page.of("console/" + draft.template() + ".jte", page));
     }
@@ -328,7 +328,7 @@ public final class ConsoleResource implements Resource {
     /** A browser that shows a good token, as a program would, gets a session for it. */
     private static void begin(Routes routes, RoutingContext context) {
         String header = Optional.ofNullable(context.request().getHeader("Authorization")).orElse("");
-        Judgement judged = routes.judge(context.request());
+        Judgement judged = routes.authenticate(context.request());
         if (header.startsWith(BEARER) && judged instanceof Judgement.Known known
                 && known.actor().kind() != Actor.Kind.ANONYMOUS) {
             routes.sessions().begin(context.request(), known.actor().id(), header.substring(BEARER.length()));

@@ -19,7 +19,6 @@ import java.util.stream.StreamSupport;
 public record Figures(String region, String verdict, String reason, List<Metric> metrics, String chart) {
     private static final double NATS_TO_DECADES = 1 / Math.log(10);
 
-    /** Copies the list. */
     public Figures {
         metrics = List.copyOf(metrics);
     }

@@ -22,7 +22,6 @@ import java.util.Optional;
 
 /** A rollout's way through the regions. */
 public record Journey(Rollout rollout, List<Part> parts) {
-    /** Copies the list. */
     public Journey {
         parts = List.copyOf(parts);
     }
@@ -34,7 +33,6 @@ public record Journey(Rollout rollout, List<Part> parts) {
      * @param waits what the next step waits for, or why the region is where it is
      */
     public record Part(Region region, String phase, int share, List<Step> steps, String waits) {
-        /** Copies the list. */
         public Part {
             steps = List.copyOf(steps);
         }

@@ -4,6 +4,7 @@ import io.althing.history.Happened;
 import io.althing.history.SuccessRate;
 import io.althing.page.Svg;
 import io.althing.page.Words;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Event;
 import io.althing.registry.Lineage;
 import io.althing.registry.Model;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
  * @param rates how often its rollouts and rollbacks succeeded lately
  * @param unread why the audit log could not be read, so that only the versions that are served are known; empty if it could
  */
-public record ModelPage(Frame frame, Recall recall, Model model, List<ModelVersion> versions, boolean more,
+public record ModelPage(PageLayout frame, Recall recall, Model model, List<ModelVersion> versions, boolean more,
         List<Place> serving, String history, List<SuccessRate> rates, String unread) {
     private static final int HALF = 5_000;
     /** The width of a digit in the chart's labels, in pixels. */
@@ -41,14 +42,13 @@ public record ModelPage(Frame frame, Recall recall, Model model, List<ModelVersi
     private static final List<String> COLORS = List.of("#0072b2", "#a85b00", "#00745a", "#a3457d", "#4a5fb0", "#b03a00",
             "#5f6b76");
 
-    /** Copies the lists. */
     public ModelPage {
         versions = List.copyOf(versions);
         serving = List.copyOf(serving);
         rates = List.copyOf(rates);
     }
 
-    static Optional<ModelPage> of(RegistryState state, ModelName name, Frame frame) {
+    static Optional<ModelPage> of(RegistryState state, ModelName name, PageLayout frame) {
         return state.get(Table.MODELS, name.value())
                 .map(model -> new ModelPage(frame.about(name), Recall.of(state, name, frame), model,
                         List.of(), false,
@@ -62,7 +62,7 @@ public record ModelPage(Frame frame, Recall recall, Model model, List<ModelVersi
     /** The versions that any region serves, or may still serve. */
     Stream<VersionId> served() {
         return serving.stream().flatMap(place -> Stream.of(place.target().stable().stream(),
-                place.target().canary().map(ServingTarget.CanaryShare::version).stream(), place.lingering().stream())
+                place.target().canary().map(CanaryShare::version).stream(), place.lingering().stream())
                 .flatMap(each -> each));
     }
 
@@ -85,7 +85,6 @@ public record ModelPage(Frame frame, Recall recall, Model model, List<ModelVersi
      * @param lingering what it may still serve instead
      */
     public record Place(ServingTarget target, String share, List<VersionId> lingering) {
-        /** Copies the list. */
         public Place {
             lingering = List.copyOf(lingering);
         }

@@ -3,6 +3,7 @@ package io.althing.console;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.history.Happened;
 import io.althing.registry.Alias;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Clock;
 import io.althing.registry.Leftover;
 import io.althing.registry.Model;
@@ -33,9 +34,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The first page: what needs a person, what each region serves, and what is under way. */
-public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Journey> rollouts, boolean models,
+public record Overview(PageLayout frame, List<Need> needs, List<Lane> lanes, List<Journey> rollouts, boolean models,
         List<Happened> latest) {
-    /** Copies the lists. */
     public Overview {
         needs = List.copyOf(needs);
         lanes = List.copyOf(lanes);
@@ -54,7 +54,6 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
      * @param health whether it is absent or on hold, and what its agent says is wrong; empty if all is well
      */
     public record Lane(String region, boolean leads, String health, String agents, List<Serving> serving) {
-        /** Copies the list. */
         public Lane {
             serving = List.copyOf(serving);
         }
@@ -70,7 +69,7 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
     public record Serving(String model, String stable, String canary, int share, String trouble) {}
 
     /** What the state says; the frame and what happened last come from elsewhere. */
-    static Overview of(RegistryState state, Optional<NodeId> leader, Frame frame, PastRollouts past) {
+    static Overview of(RegistryState state, Optional<NodeId> leader, PageLayout frame, PastRollouts past) {
         List<Model> models = state.all(Table.MODELS, "");
         List<Lane> lanes = state.all(Table.REGIONS, "").stream()
                 .map(region -> lane(state, models, region, leader, past))
@@ -156,7 +155,7 @@ public record Overview(Frame frame, List<Need> needs, List<Lane> lanes, List<Jou
                 .orElse(target.confirmed() ? "" : "not confirmed yet");
         return new Serving(target.model().value(), target.stable().map(VersionId::value).orElse("nothing"),
                 target.canary().map(canary -> canary.version() + " " + CanaryWords.share(state, target)).orElse(""),
-                target.canary().map(ServingTarget.CanaryShare::live).orElse(0), trouble);
+                target.canary().map(CanaryShare::live).orElse(0), trouble);
     }
 
     /** A region that is to serve nothing keeps the fault of its target before, which is over once it has confirmed a person's stop. */

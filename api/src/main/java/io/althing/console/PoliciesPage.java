@@ -19,8 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What the regions agreed on, what is proposed, and who objects. */
-public record PoliciesPage(Frame frame, long active, Optional<PolicySet> candidate, List<File> files) {
-    /** Copies the list. */
+public record PoliciesPage(PageLayout frame, long active, Optional<PolicySet> candidate, List<File> files) {
     public PoliciesPage {
         files = List.copyOf(files);
     }
@@ -33,13 +32,12 @@ public record PoliciesPage(Frame frame, long active, Optional<PolicySet> candida
      * @param fields the policy that came with the text; a node cannot check that the text says the same
      */
     public record File(String of, String state, List<FieldChange> changes, String text, String fields) {
-        /** Copies the list. */
         public File {
             changes = List.copyOf(changes);
         }
     }
 
-    static PoliciesPage of(RegistryState state, Frame frame) {
+    static PoliciesPage of(RegistryState state, PageLayout frame) {
         PolicyState now = state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial);
         Optional<PolicySet> active = state.get(Table.POLICY_SETS, Table.ordinal(now.active()));
         var files = new ArrayList<File>();

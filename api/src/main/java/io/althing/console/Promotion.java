@@ -22,7 +22,6 @@ import java.util.stream.Collectors;
  * @param closed the regions whose windows are closed now
  */
 public record Promotion(boolean pauses, boolean windows, List<Region> closed) {
-    /** Copies the list. */
     public Promotion {
         closed = List.copyOf(closed);
     }

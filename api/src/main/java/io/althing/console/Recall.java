@@ -17,12 +17,11 @@ import java.util.stream.Stream;
  * @param regions those of the cluster to which the reader's roles are limited; empty for all
  */
 public record Recall(boolean allowed, List<Region> regions) {
-    /** Copies the list. */
     public Recall {
         regions = List.copyOf(regions);
     }
 
-    static Recall of(RegistryState state, ModelName model, Frame frame) {
+    static Recall of(RegistryState state, ModelName model, PageLayout frame) {
         Optional<Actor.Limits> limits = frame.actor().limits();
         List<Region> named = limits.map(Actor.Limits::regions).orElse(List.of());
         // a token outlives a region, and a rollback that names a removed one is refused

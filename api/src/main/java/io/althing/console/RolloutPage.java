@@ -1,8 +1,5 @@
 package io.althing.console;
 
-import java.time.Instant;
-import io.althing.registry.rules.Approvals;
-import io.althing.registry.rules.StepGates;
 import io.althing.history.Difference;
 import io.althing.history.Happened;
 import io.althing.registry.Clock;
@@ -12,6 +9,9 @@ import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
 import io.althing.registry.Vote;
+import io.althing.registry.rules.Approvals;
+import io.althing.registry.rules.StepGates;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,10 +21,9 @@ import java.util.stream.Stream;
  *
  * @param approvable whether it waits for the approval of people with the reader's roles, and the reader has neither requested nor approved it
  */
-public record RolloutPage(Frame frame, Recall recall, Journey journey, boolean approvable, Promotion promotion,
+public record RolloutPage(PageLayout frame, Recall recall, Journey journey, boolean approvable, Promotion promotion,
         List<Figures> figures, Optional<Ballot> ballot,
         Optional<Difference> difference, List<Shares> shares, List<Happened> story) {
-    /** Copies the lists. */
     public RolloutPage {
         figures = List.copyOf(figures);
         shares = List.copyOf(shares);
@@ -33,7 +32,6 @@ public record RolloutPage(Frame frame, Recall recall, Journey journey, boolean a
 
     /** A rollback vote with its votes. */
     public record Ballot(RollbackVote vote, List<Vote> votes) {
-        /** Copies the list. */
         public Ballot {
             votes = List.copyOf(votes);
         }
@@ -83,7 +81,7 @@ public record RolloutPage(Frame frame, Recall recall, Journey journey, boolean a
      */
     public record Action(String name, String path, boolean allowed, String field, String body, String style) {}
 
-    static Optional<RolloutPage> of(RegistryState state, RolloutId id, Frame frame) {
+    static Optional<RolloutPage> of(RegistryState state, RolloutId id, PageLayout frame) {
         Clock now = StepGates.clock(state, Instant.now());
         return state.get(Table.ROLLOUTS, id.value()).map(rollout -> new RolloutPage(frame.about(rollout.model()),
                 Recall.of(state, rollout.model(), frame),

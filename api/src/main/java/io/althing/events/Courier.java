@@ -56,7 +56,7 @@ final class Courier {
         record HardlyEver(String why, Duration pause) implements Answer {}
     }
 
-    Answer bring(Webhook webhook, Letters.Letter letter) throws InterruptedException {
+    Answer bring(Webhook webhook, WebhookMessages.Letter letter) throws InterruptedException {
         try {
             if (!webhook.allowed()) {
                 return new Answer.NotNow(

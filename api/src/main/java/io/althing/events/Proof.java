@@ -19,7 +19,7 @@ final class Proof {
     private Proof() {}
 
     /** What is sent. PagerDuty reads its key in the body, and the key may change while a letter waits. */
-    static byte[] body(Webhook webhook, Letters.Letter letter) {
+    static byte[] body(Webhook webhook, WebhookMessages.Letter letter) {
         if (webhook.format() != Format.PAGERDUTY) {
             return letter.body();
         }
@@ -32,7 +32,7 @@ final class Proof {
     }
 
     /** @param second when it is sent, since 1970 */
-    static void add(Webhook webhook, Letters.Letter letter, long second, HttpRequest.Builder request) {
+    static void add(Webhook webhook, WebhookMessages.Letter letter, long second, HttpRequest.Builder request) {
         login(webhook).ifPresent(login -> request.header("Authorization", "Basic " + login));
         switch (webhook.format()) {
             case CLOUDEVENTS -> request.header("webhook-id", letter.id())
@@ -52,7 +52,7 @@ final class Proof {
     }
 
     /** One by each key that a receiver may have; one that verifies is enough for it. */
-    private static String signatures(Webhook webhook, Letters.Letter letter, long second) {
+    private static String signatures(Webhook webhook, WebhookMessages.Letter letter, long second) {
         byte[] head = (letter.id() + "." + second + ".").getBytes(StandardCharsets.UTF_8);
         return webhook.secret().stream().flatMap(known -> known.all().stream())
                 .flatMap(secret -> Webhook.keys(secret).stream())

@@ -76,7 +76,7 @@ public final class Webhooks implements AutoCloseable {
     /** One webhook, told by a thread of its own. */
     private final class Receiver {
         private final Webhook webhook;
-        private final Letters letters;
+        private final WebhookMessages letters;
         private final Semaphore news = new Semaphore(0);
         /** It was told of all audit entries before this one, as far as this node knows. */
         private long told;
@@ -89,7 +89,7 @@ public final class Webhooks implements AutoCloseable {
 
         private Receiver(Webhook webhook, MeterRegistry meters) {
             this.webhook = webhook;
-            this.letters = new Letters(CloudEvents.cluster(store),
+            this.letters = new WebhookMessages(CloudEvents.cluster(store),
                     at -> store.audit().entries(at, 1).stream().findFirst(), codec,
                     new StateSubjects(store),
                     Present.of(store));
@@ -153,9 +153,9 @@ public final class Webhooks implements AutoCloseable {
             boolean sent = false;
             List<byte[]> entries = store.audit().entries(told, AT_ONCE);
             for (byte[] entry : entries) {
-                List<Letters.Letter> due = letters.of(webhook, told, entry);
+                List<WebhookMessages.Letter> due = letters.of(webhook, told, entry);
                 behind = due.isEmpty() ? Optional.empty() : Optional.of(codec.read(entry).at().time());
-                for (Letters.Letter letter : due) {
+                for (WebhookMessages.Letter letter : due) {
                     if (!settled(letter, term)) {
                         return true;
                     }
@@ -172,7 +172,7 @@ public final class Webhooks implements AutoCloseable {
         }
 
         /** Tries until the receiver takes the letter or refuses it for good; false once the term is over. */
-        private boolean settled(Letters.Letter letter, long term) throws InterruptedException {
+        private boolean settled(WebhookMessages.Letter letter, long term) throws InterruptedException {
             var retries = new Retries();
             while (surelyLeadsIn(term)) {
                 Instant begun = clock.instant();
@@ -209,13 +209,14 @@ public final class Webhooks implements AutoCloseable {
             return leadsIn(term);
         }
 
-        private boolean passedOver(Letters.Letter letter, String why) {
+        private boolean passedOver(WebhookMessages.Letter letter, String why) {
             refused.increment();
             LOG.error("webhook {} refuses {} and will not be told of it: {}", webhook.name(), letter.id(), why);
             return true;
         }
 
-        private void rest(Letters.Letter letter, String why, Duration pause, long term) throws InterruptedException {
+        private void rest(WebhookMessages.Letter letter, String why, Duration pause, long term)
+                throws InterruptedException {
             LOG.warn("webhook {} was not told of {}: {}; trying again in {} s", webhook.name(), letter.id(), why,
                     pause.toSeconds());
             long end = System.nanoTime() + pause.toNanos();

@@ -22,7 +22,6 @@ public record Difference(VersionId before, List<FieldChange> changes) {
     private static final List<String> NOTED = List.of("model", "version", "verifiedIn", "ready", "quarantine",
             "createdAt", "revision");
 
-    /** Copies the list. */
     public Difference {
         changes = List.copyOf(changes);
     }

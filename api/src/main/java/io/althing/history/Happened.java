@@ -17,7 +17,6 @@ import java.util.stream.Stream;
  * @param region the region that reported it, or the only one it concerns
  */
 public record Happened(long auditIndex, Instant time, Optional<Region> region, String who, List<String> what) {
-    /** Copies the list. */
     public Happened {
         what = List.copyOf(what);
     }

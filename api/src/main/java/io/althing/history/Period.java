@@ -24,7 +24,6 @@ import java.util.Optional;
 public record Period(Region region, VersionId version, int weightBasisPoints, int highestWeightBasisPoints,
         Instant from, Optional<Instant> to, String why, Optional<RolloutId> rollout, String requestedBy,
         List<String> approvedBy, long auditIndex) {
-    /** Copies the list. */
     public Period {
         approvedBy = List.copyOf(approvedBy);
     }

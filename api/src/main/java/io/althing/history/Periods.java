@@ -1,5 +1,6 @@
 package io.althing.history;
 
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Event;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
@@ -144,7 +145,7 @@ public final class Periods {
     public static int most(VersionId version, ServingTarget.Actual actual, Optional<Event.TargetChanged> target) {
         int allowed = target.flatMap(Event.TargetChanged::canary)
                 .filter(share -> share.version().equals(version) && actual.canary().equals(Optional.of(version)))
-                .map(ServingTarget.CanaryShare::live).orElse(0);
+                .map(CanaryShare::live).orElse(0);
         return Math.max(allowed, shares(actual).getOrDefault(version, 0));
     }
 

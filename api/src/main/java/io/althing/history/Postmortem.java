@@ -34,7 +34,6 @@ import java.util.stream.Stream;
 public record Postmortem(Rollout rollout, boolean ended, List<String> summary, Optional<String> decidedBy,
         Optional<Exposure> exposure, List<Part> regions, Optional<Difference> difference, List<Suggestion> suggestions,
         List<Happened> timeline) {
-    /** Copies the lists. */
     public Postmortem {
         summary = List.copyOf(summary);
         regions = List.copyOf(regions);
@@ -71,7 +70,6 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
      */
     public record Part(Region region, String outcome, String why, Optional<Exposure> exposure, List<Metric> metrics,
             Optional<Voted> vote) {
-        /** Copies the list. */
         public Part {
             metrics = List.copyOf(metrics);
         }

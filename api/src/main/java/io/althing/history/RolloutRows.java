@@ -25,7 +25,6 @@ import java.util.stream.Collectors;
  */
 public record RolloutRows(Rollout rollout, List<RegionRollout> parts, Map<Region, RegionPolicy> policies,
         GlobalPolicy global, Optional<RollbackVote> vote, List<Vote> votes, Optional<Difference> difference) {
-    /** Copies the collections. */
     public RolloutRows {
         parts = List.copyOf(parts);
         policies = Map.copyOf(policies);

@@ -38,7 +38,6 @@ final class SuccessRates {
      * @param promoted whether the version came to all users, for each region that took a step
      */
     record Ended(ModelName model, VersionId version, boolean succeeded, Map<Region, Boolean> promoted) {
-        /** Copies the map. */
         Ended {
             promoted = Map.copyOf(promoted);
         }
@@ -68,7 +67,6 @@ final class SuccessRates {
      * @param patience how long after its rollback each region has to say whether its users recovered
      */
     record Left(Rollout rollout, Map<Region, Duration> patience) {
-        /** Copies the map. */
         Left {
             patience = Map.copyOf(patience);
         }

@@ -16,7 +16,6 @@ public record Answer(int status, String mediaType, Buffer body, Map<String, Stri
     /** The {@code Cache-Control} of an answer that may change while its entity tag does not: nobody keeps it, and it is sent whole each time. */
     public static final String NOT_KEPT = "no-store";
 
-    /** Copies the headers. */
     public Answer {
         headers = Map.copyOf(headers);
     }

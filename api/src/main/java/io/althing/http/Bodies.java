@@ -112,7 +112,7 @@ final class Bodies {
         if (announced != null && Long.parseLong(announced.strip()) > limit) {
             done.tryFail(Problems.tooLarge(limit).asException());
         } else {
-            invite(request);
+            sendContinue(request);
         }
         String coding = Optional.ofNullable(request.getHeader("Content-Encoding")).orElse("identity").strip();
         boolean plain = coding.equalsIgnoreCase("identity");
@@ -126,7 +126,7 @@ final class Bodies {
     }
 
     /** Lets a caller that waits for permission send its body: whoever is refused before this sends none. */
-    static void invite(HttpServerRequest request) {
+    static void sendContinue(HttpServerRequest request) {
         if ("100-continue".equalsIgnoreCase(request.getHeader("Expect"))) {
             request.response().writeContinue();
         }

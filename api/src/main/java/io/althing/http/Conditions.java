@@ -71,20 +71,21 @@ final class Conditions {
         if (!conditional) {
             return Optional.empty();
         }
-        Optional<EntityTags> absent = Rereading.tags(request, "If-None-Match");
+        Optional<EntityTags> absent = ConditionalGet.tags(request, "If-None-Match");
         if (absent.isPresent()) {
             if (!absent.get().any()) {
                 throw Problems.invalidField("If-None-Match",
                         "a change takes only If-None-Match: *, which makes something that is not there yet")
                         .asException();
             }
-            if (Rereading.tags(request, "If-Match").filter(tags -> !tags.strong().equals(List.of("0"))).isPresent()) {
+            if (ConditionalGet.tags(request, "If-Match").filter(tags -> !tags.strong().equals(List.of("0")))
+                    .isPresent()) {
                 throw Problem.of("stale-revision", 412, "If-Match asks for what is there, and If-None-Match: * for what"
                         + " is not; leave one out. Nothing was changed").asException();
             }
             return Optional.of(NOT_THERE);
         }
-        return Rereading.tags(request, "If-Match")
+        return ConditionalGet.tags(request, "If-Match")
                 .map(tags -> tags.strong().stream().flatMap(tag -> revision(tag).stream()).findFirst().orElse(NEVER));
     }
 
@@ -93,7 +94,8 @@ final class Conditions {
      * may hold several tags, or {@code *} for whatever is there.
      */
     Optional<Long> otherwise(Receipt receipt) {
-        return stale(receipt).map(Rejection.StaleRevision::actual).filter(actual -> Rereading.tags(request, "If-Match")
+        return stale(receipt).map(Rejection.StaleRevision::actual).filter(actual -> ConditionalGet
+                .tags(request, "If-Match")
                 .filter(tags -> tags.any() ? actual != NOT_THERE : tags.strong().contains(Long.toString(actual)))
                 .isPresent());
     }

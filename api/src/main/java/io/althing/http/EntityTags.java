@@ -16,7 +16,6 @@ import java.util.regex.Pattern;
 public record EntityTags(boolean any, List<String> strong, List<String> weak) {
     private static final Pattern TAG = Pattern.compile("\\G\\s*(W/)?\"([\\x21\\x23-\\x7e\\x80-\\xff]*)\"\\s*(?:,|$)");
 
-    /** Copies the lists. */
     public EntityTags {
         strong = List.copyOf(strong);
         weak = List.copyOf(weak);

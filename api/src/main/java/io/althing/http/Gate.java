@@ -30,7 +30,7 @@ final class Gate {
 
     /** Whether the operation that this request reached compares revisions. */
     static boolean conditional(RoutingContext context) {
-        return context.get(DESCRIBED) instanceof Described described && described.conditional();
+        return context.get(DESCRIBED) instanceof OperationSpec described && described.conditional();
     }
 
     /** The other methods that are answered as GET is at this path. */
@@ -56,7 +56,7 @@ final class Gate {
             context.next();
             return;
         }
-        Map<String, Described> methods = paths.find(path)
+        Map<String, OperationSpec> methods = paths.find(path)
                 .orElseThrow(() -> Problems.noSuchPath(request.path()).asException());
         if (request.method().equals(HttpMethod.OPTIONS)) {
             context.response().putHeader("Allow", allowed(methods));
@@ -66,7 +66,7 @@ final class Gate {
             }
         }
         String method = request.method().name();
-        Described described = Optional.ofNullable(methods.get(method))
+        OperationSpec described = Optional.ofNullable(methods.get(method))
                 .or(() -> Optional.ofNullable(likeGet(path).contains(request.method()) ? methods.get("GET") : null))
                 .orElseThrow(() -> Problems.noSuchMethod(method, request.path(), allowed(methods)).asException());
         context.put(DESCRIBED, described);
@@ -89,7 +89,7 @@ final class Gate {
         return tags != null && !tags.strip().equals("*");
     }
 
-    private static String allowed(Map<String, Described> methods) {
+    private static String allowed(Map<String, OperationSpec> methods) {
         Set<String> all = new TreeSet<>(methods.keySet());
         all.add("OPTIONS");
         if (all.contains("GET")) {
@@ -98,7 +98,7 @@ final class Gate {
         return String.join(", ", all);
     }
 
-    private static void requireKnownQueries(RoutingContext context, Described described) {
+    private static void requireKnownQueries(RoutingContext context, OperationSpec described) {
         if (context.request().query() == null) {
             return;
         }
@@ -125,14 +125,14 @@ final class Gate {
         }
     }
 
-    private static void requireSameForm(HttpServerRequest request, Described described) {
+    private static void requireSameForm(HttpServerRequest request, OperationSpec described) {
         String accept = request.getHeader("Accept") == null ? "" : String.join(",", request.headers().getAll("Accept"));
-        if (!Accepting.any(accept, described.gives())) {
+        if (!MediaTypes.any(accept, described.gives())) {
             throw Problem.of("not-acceptable", 406, "this is only to be had as " + String.join(" or ",
                     described.gives()) + "; the request accepts " + accept).with("field", "Accept").asException();
         }
         if (described.takes().contains("application/json") && hasBody(request)
-                && !Accepting.isJson(Optional.ofNullable(request.getHeader("Content-Type")).orElse(""))) {
+                && !MediaTypes.isJson(Optional.ofNullable(request.getHeader("Content-Type")).orElse(""))) {
             throw Problems.notJson().asException();
         }
     }

@@ -16,9 +16,9 @@ final class PathTree {
     private static final String REST = "{path}";
 
     private final Map<String, PathTree> named = new HashMap<>();
-    private final Map<String, Described> methods = new TreeMap<>();
+    private final Map<String, OperationSpec> methods = new TreeMap<>();
     private Optional<PathTree> parameter = Optional.empty();
-    private Optional<Map<String, Described>> here = Optional.empty();
+    private Optional<Map<String, OperationSpec>> here = Optional.empty();
     private boolean rest;
 
     private PathTree() {}
@@ -33,7 +33,7 @@ final class PathTree {
             for (Map.Entry<String, Object> method : (JsonObject) path.getValue()) {
                 if (method.getValue() instanceof JsonObject operation && operation.containsKey(OPERATION)) {
                     place.here = Optional.of(place.methods);
-                    place.methods.put(method.getKey().toUpperCase(Locale.ROOT), Described.of(document, operation));
+                    place.methods.put(method.getKey().toUpperCase(Locale.ROOT), OperationSpec.of(document, operation));
                 }
             }
         });
@@ -41,7 +41,7 @@ final class PathTree {
     }
 
     /** The methods at a path and what is known of each; empty if nothing is there. One slash at the end makes no difference. */
-    Optional<Map<String, Described>> find(String path) {
+    Optional<Map<String, OperationSpec>> find(String path) {
         boolean slashed = path.length() > 1 && path.endsWith("/");
         return find(path, 1, slashed ? path.length() - 1 : path.length());
     }
@@ -57,7 +57,7 @@ final class PathTree {
     }
 
     /** Every request comes by here, so it works on places in the text and makes nothing. */
-    private Optional<Map<String, Described>> find(String path, int from, int end) {
+    private Optional<Map<String, OperationSpec>> find(String path, int from, int end) {
         if (from > end) {
             return here;
         }
@@ -65,7 +65,7 @@ final class PathTree {
         int next = slash < 0 || slash > end ? end : slash;
         PathTree child = named.get(path.substring(from, next));
         if (child != null) {
-            Optional<Map<String, Described>> found = child.find(path, next + 1, end);
+            Optional<Map<String, OperationSpec>> found = child.find(path, next + 1, end);
             if (found.isPresent()) {
                 return found;
             }

@@ -22,7 +22,6 @@ public record Problem(String kind, int status, String detail, SortedMap<String, 
     /** The media type of problem documents. */
     public static final String MEDIA_TYPE = "application/problem+json";
 
-    /** Copies the members. */
     public Problem {
         more = Collections.unmodifiableSortedMap(new TreeMap<>(more));
         headers = Map.copyOf(headers);

@@ -96,7 +96,7 @@ public final class Routes {
         if (!admitsSite(context)) {
             return Optional.empty();
         }
-        return switch (judge(context)) {
+        return switch (authenticate(context)) {
             case Judgement.Known known when !mayRead(context, known) -> {
                 send(context, Problems.anonymous());
                 yield Optional.empty();
@@ -127,8 +127,8 @@ public final class Routes {
     }
 
     /** A browser sends its session unasked: one whose token is refused still reads what everybody may. */
-    private Judgement judge(RoutingContext context) {
-        Judgement judged = judge(context.request());
+    private Judgement authenticate(RoutingContext context) {
+        Judgement judged = authenticate(context.request());
         if (judged instanceof Judgement.Known || !isRead(context)) {
             return judged;
         }
@@ -151,7 +151,7 @@ public final class Routes {
 
     /** Whether whoever opened a stream may still read it: its token may have expired, or been revoked, since. */
     public boolean mayRead(RoutingContext context) {
-        return judge(context) instanceof Judgement.Known known && mayRead(context, known);
+        return authenticate(context) instanceof Judgement.Known known && mayRead(context, known);
     }
 
     private boolean mayRead(RoutingContext context, Judgement.Known known) {
@@ -176,8 +176,8 @@ public final class Routes {
     }
 
     /** What is known of whoever sends the request, by its token or by the session that it has at the pages for people. */
-    public Judgement judge(HttpServerRequest request) {
-        return api.authenticator().judge(authorization(request));
+    public Judgement authenticate(HttpServerRequest request) {
+        return api.authenticator().authenticate(authorization(request));
     }
 
     private Optional<String> authorization(HttpServerRequest request) {
@@ -214,7 +214,7 @@ public final class Routes {
         String origin = request.getHeader("Origin");
         return origin != null && request.method().equals(HttpMethod.POST)
                 && !origin.endsWith("://" + request.getHeader("Host"))
-                && !Accepting.isJson(String.valueOf(request.getHeader("Content-Type")))
+                && !MediaTypes.isJson(String.valueOf(request.getHeader("Content-Type")))
                 && !String.valueOf(request.getHeader("Authorization")).startsWith("Bearer ");
     }
 
@@ -246,8 +246,8 @@ public final class Routes {
     }
 
     /** Lets a caller that sent {@code Expect: 100-continue} send its body. Call it once, before reading the request. */
-    public void invite(RoutingContext context) {
-        Bodies.invite(context.request());
+    public void sendContinue(RoutingContext context) {
+        Bodies.sendContinue(context.request());
     }
 
     /** Answers with whatever the failure means. */
@@ -284,7 +284,9 @@ public final class Routes {
     /** Logs a denial; {@link #send(RoutingContext, Problem)} does so by itself. */
     public void denied(RoutingContext context, Problem problem) {
         String who = context.request().remoteAddress().hostAddress()
-                + (judge(context.request()) instanceof Judgement.Known known ? " (" + known.actor().id() + ")" : "");
+                + (authenticate(context.request()) instanceof Judgement.Known known
+                        ? " (" + known.actor().id() + ")"
+                        : "");
         if (denials.says(who + " " + problem.kind())) {
             LOG.warn("denied {} from {}: {}; more of the same from there is not logged for a minute",
                     context.request().method() + " " + context.request().path(), who, problem.detail());
@@ -331,7 +333,7 @@ public final class Routes {
         return (isRead(context) ? Optional.<String>empty() : authorization(context.request()))
                 .flatMap(api.authenticator()::confirmation)
                 .map(heard -> Future.fromCompletionStage(heard, context.vertx().getOrCreateContext())
-                        .<Void>compose(done -> judge(context) instanceof Judgement.Refused refused
+                        .<Void>compose(done -> authenticate(context) instanceof Judgement.Refused refused
                                 ? Future.failedFuture(Problem.of("bad-token", 401, refused.detail()).asException())
                                 : Future.succeededFuture()))
                 .orElseGet(Future::succeededFuture);
@@ -355,7 +357,7 @@ public final class Routes {
             return;
         }
         boolean kept = !Answer.NOT_KEPT.equals(answer.headers().get("Cache-Control"));
-        Optional<Integer> known = Rereading.status(context.request(), tag).filter(status -> kept || status != 304);
+        Optional<Integer> known = ConditionalGet.status(context.request(), tag).filter(status -> kept || status != 304);
         known.ifPresentOrElse(status -> endEarly(context, status, tag),
                 () -> end(context, answer.mediaType(), answer.body()));
     }

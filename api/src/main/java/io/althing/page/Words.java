@@ -1,12 +1,12 @@
 package io.althing.page;
 
+import io.althing.registry.BasisPoints;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Event;
 import io.althing.registry.GitCommit;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
-import io.althing.registry.ServingTarget;
 import io.althing.registry.VersionId;
-import io.althing.registry.rules.PolicyRules;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
@@ -33,7 +33,7 @@ public final class Words {
 
     /** A share of traffic. */
     public static String share(int basisPoints) {
-        return PolicyRules.percent(basisPoints);
+        return BasisPoints.percent(basisPoints);
     }
 
     /** A share of trials; a dash without any. */
@@ -132,7 +132,7 @@ public final class Words {
                 Optional.of(e.region() + ": not known whether users recovered");
             case Event.RegionRecovery e ->
                 Optional.of(e.region() + (e.recovered() ? ": users recovered" : ": users did not recover"));
-            case Event.TargetChanged e -> e.canary().filter(ServingTarget.CanaryShare::mirrored)
+            case Event.TargetChanged e -> e.canary().filter(CanaryShare::mirrored)
                     .map(c -> e.region() + ": " + c.version() + " gets " + c.share()
                             + " of the requests; users get none of its answers");
             case Event.ActualReported e -> Optional.of(e.region() + " serves " + version(e.actual().stable())

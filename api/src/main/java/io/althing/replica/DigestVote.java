@@ -45,7 +45,7 @@ final class DigestVote {
     }
 
     /** @param others what other voters were at recent indices */
-    Verdict judge(Map<NodeId, List<DigestMark>> others) {
+    Verdict compare(Map<NodeId, List<DigestMark>> others) {
         Map<Long, Map<Sha256, Set<NodeId>>> all = sides(others);
         for (Map.Entry<Long, Sha256> mark : own.entrySet()) {
             Map<Sha256, Set<NodeId>> sides = all.getOrDefault(mark.getKey(), Map.of());

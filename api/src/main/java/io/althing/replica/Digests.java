@@ -13,7 +13,6 @@ import java.util.Optional;
 
 /** A replica's recent digests as they travel between nodes. */
 public record Digests(NodeId node, List<DigestMark> marks) {
-    /** Copies the list. */
     public Digests {
         marks = List.copyOf(marks);
     }

@@ -98,7 +98,7 @@ public final class ReplicaCheck implements AutoCloseable {
             // whoever differed may have seen this majority first, and stopped
             odd.clear();
         }
-        conclude(vote.judge(others),
+        conclude(vote.compare(others),
                 own.getLast().index(), voters, status.node());
     }
 

@@ -7,9 +7,9 @@ import io.althing.audit.json.Json;
 import io.althing.http.Answer;
 import io.althing.http.ApiContext;
 import io.althing.http.Call;
+import io.althing.http.ConditionalGet;
 import io.althing.http.ProblemException;
 import io.althing.http.Problems;
-import io.althing.http.Rereading;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
 import io.althing.http.Wire;
@@ -95,7 +95,7 @@ final class ArtifactResource implements Resource {
         Sha256 digest = digest(context);
         context.request().pause();
         var intake = new Intake(context, store, digest, api.settings().heartbeat().multipliedBy(HEARTBEATS));
-        routes.invite(context);
+        routes.sendContinue(context);
         intake.run().onComplete(fresh -> done(context, digest, fresh ? 201 : 200), failure -> {
             routes.fail(context, failure);
             intake.discardRest();
@@ -129,7 +129,7 @@ final class ArtifactResource implements Resource {
 
     private void send(Routes routes, RoutingContext context, Found file) {
         String tag = '"' + digest(context).value() + '"';
-        Optional<Integer> known = Rereading.status(context.request(), tag);
+        Optional<Integer> known = ConditionalGet.status(context.request(), tag);
         if (known.isPresent()) {
             routes.endEarly(context, known.get(), tag);
             return;

@@ -15,7 +15,7 @@ public interface Authenticator {
      *
      * @param authorization the header's value; empty for a request without one, which comes from {@link Actor#anonymous()}
      */
-    Judgement judge(Optional<String> authorization);
+    Judgement authenticate(Optional<String> authorization);
 
     /**
      * For a caller who was just judged to be known and wants a change: what to wait for before judging again. It completes soon, and never fails.
@@ -37,10 +37,10 @@ public interface Authenticator {
     static Authenticator anyOf(List<Authenticator> all) {
         return new Authenticator() {
             @Override
-            public Judgement judge(Optional<String> authorization) {
+            public Judgement authenticate(Optional<String> authorization) {
                 Judgement unknown = Judgement.Refused.UNKNOWN;
                 for (Authenticator each : all) {
-                    Judgement found = each.judge(authorization);
+                    Judgement found = each.authenticate(authorization);
                     if (found.equals(Judgement.Undecided.UNKNOWN)) {
                         unknown = found;
                     } else if (!found.equals(Judgement.Refused.UNKNOWN)) {

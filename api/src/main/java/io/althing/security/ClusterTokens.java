@@ -64,7 +64,7 @@ public final class ClusterTokens implements Authenticator, AutoCloseable {
     }
 
     @Override
-    public Judgement judge(Optional<String> authorization) {
+    public Judgement authenticate(Optional<String> authorization) {
         if (authorization.isEmpty()) {
             return new Judgement.Known(Actor.anonymous());
         }

@@ -70,7 +70,6 @@ public final class OpenId implements Authenticator {
      */
     public record Settings(URI issuer, String audience, Optional<String> name, Optional<String> rolesIn,
             Map<Actor.Role, List<String>> roles) {
-        /** Copies the map. */
         public Settings {
             roles = Map.copyOf(roles);
         }
@@ -123,7 +122,7 @@ public final class OpenId implements Authenticator {
     }
 
     @Override
-    public Judgement judge(Optional<String> authorization) {
+    public Judgement authenticate(Optional<String> authorization) {
         if (authorization.isEmpty()) {
             return new Judgement.Known(Actor.anonymous());
         }
@@ -135,7 +134,7 @@ public final class OpenId implements Authenticator {
         Sha256 digest = digest(token.get());
         Session known = sessions.computeIfPresent(digest, (key, session) -> session.usedAt(now));
         return known != null && (known.revoked() || known.verified(token.get()))
-                ? judge(known, now)
+                ? authenticate(known, now)
                 : first(digest, token.get(), now);
     }
 
@@ -157,7 +156,7 @@ public final class OpenId implements Authenticator {
                 .map(userinfo -> ask(userinfo, digest, session, now)).orElseGet(session::heard);
     }
 
-    private static Judgement judge(Session session, Instant now) {
+    private static Judgement authenticate(Session session, Instant now) {
         if (session.revoked()) {
             return new Judgement.Refused(session.refusal().orElseThrow());
         }

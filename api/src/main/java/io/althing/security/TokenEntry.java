@@ -16,7 +16,6 @@ import java.util.Optional;
  */
 public record TokenEntry(Sha256 sha256, String id, Actor.Kind kind, Optional<Region> region, List<Actor.Role> roles,
         Optional<Instant> expires) {
-    /** Copies the roles. */
     public TokenEntry {
         roles = List.copyOf(roles);
     }

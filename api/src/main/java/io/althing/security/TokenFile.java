@@ -81,7 +81,7 @@ public final class TokenFile implements Authenticator {
     }
 
     @Override
-    public Judgement judge(Optional<String> authorization) {
+    public Judgement authenticate(Optional<String> authorization) {
         if (authorization.isEmpty()) {
             return new Judgement.Known(Actor.anonymous());
         }
@@ -94,13 +94,13 @@ public final class TokenFile implements Authenticator {
         Judgement found = Judgement.Refused.UNKNOWN;
         for (Holder holder : contents.holders()) {
             if (MessageDigest.isEqual(digest, holder.digest())) {
-                found = judge(holder);
+                found = authenticate(holder);
             }
         }
         return found;
     }
 
-    private Judgement judge(Holder holder) {
+    private Judgement authenticate(Holder holder) {
         Optional<Instant> end = holder.expires().filter(at -> !clock.instant().isBefore(at));
         return end
                 .<Judgement>map(at -> new Judgement.Refused(

@@ -63,7 +63,7 @@ class DatasetsTest {
                     new Proposal(Sha256.of(command.toString()).value(), actor, node, Optional.empty(), command),
                     Duration.ofSeconds(5)).join();
             var confirmation = new Confirmation(registry, new ArtifactStore(data, ArtifactStore.Limits.leaving(0)),
-                    new Confirmation.Voice(Town.AP, node),
+                    new Confirmation.Reporter(Town.AP, node),
                     new ArtifactSources(client, Peers.none(), Duration.ofSeconds(1)));
             propose.accept(Town.node(Town.AP), new Command.FormCluster(Town.genesis()));
             propose.accept(Town.agent(Town.AP), Papers.policy(trying(OLD)));

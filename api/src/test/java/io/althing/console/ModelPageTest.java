@@ -22,7 +22,7 @@ class ModelPageTest {
     private final Town town = Town.serving();
 
     private ModelPage page() {
-        var frame = new Frame("Model", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        var frame = new PageLayout("Model", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
         return ModelPage.of(town.state(), Town.DIGITS, frame).orElseThrow();
     }
 

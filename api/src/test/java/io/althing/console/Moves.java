@@ -1,5 +1,6 @@
 package io.althing.console;
 
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Command;
 import io.althing.registry.Papers;
 import io.althing.registry.Region;
@@ -49,8 +50,8 @@ final class Moves {
         ServingTarget target = region.store().read(new Consistency.Local(),
                 state -> state.get(Table.TARGETS, Table.key(Town.DIGITS, place))).join().value().orElseThrow();
         region.propose(Town.agent(place), new Command.ReportActual(Town.DIGITS, place, new ServingTarget.Actual(
-                target.index(), target.stable(), target.canary().map(ServingTarget.CanaryShare::version),
-                target.canary().map(ServingTarget.CanaryShare::weightBasisPoints).orElse(0), Instant.now()), "",
+                target.index(), target.stable(), target.canary().map(CanaryShare::version),
+                target.canary().map(CanaryShare::weightBasisPoints).orElse(0), Instant.now()), "",
                 Town.signed(place)));
     }
 

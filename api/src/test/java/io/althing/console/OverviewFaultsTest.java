@@ -20,7 +20,7 @@ class OverviewFaultsTest {
     private final PastRollouts past = new PastRollouts();
 
     private Overview overview() {
-        var frame = new Frame("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        var frame = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
         return Overview.of(town.state(), Optional.empty(), frame, past);
     }
 

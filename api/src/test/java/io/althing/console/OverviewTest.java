@@ -29,7 +29,7 @@ class OverviewTest {
     private final PastRollouts past = new PastRollouts();
 
     private Overview overview() {
-        var frame = new Frame("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        var frame = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
         return Overview.of(town.state(), Optional.empty(), frame, past);
     }
 
@@ -94,7 +94,7 @@ class OverviewTest {
 
     @Test
     void a_region_whose_policy_file_does_not_count_says_why() throws IOException {
-        var frame = new Frame("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        var frame = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
         JsonNode agent = JsonMapper.builder().build().readTree("""
                 {"region": "eu-west", "link": {"up": true}, "policyFaults": ["p.yaml: too large", "another"]}""");
         assertThat(Overview.of(town.state(), Optional.empty(), frame, past).with(List.of(agent), List.of()).lanes())
@@ -377,7 +377,7 @@ class OverviewTest {
     }
 
     private List<String> health(JsonNode... agents) {
-        var frame = new Frame("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        var frame = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
         return Overview.of(town.state(), Optional.empty(), frame, past).with(List.of(agents), List.of()).lanes()
                 .stream()
                 .map(Overview.Lane::health).toList();

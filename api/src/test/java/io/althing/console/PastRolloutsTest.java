@@ -20,7 +20,7 @@ class PastRolloutsTest {
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
         town.rollout(Town.V3);
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V3)));
-        var frame = new Frame("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        var frame = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
         assertThat(Overview.of(town.state(), Optional.empty(), frame, new PastRollouts()).needs())
                 .extracting(Overview.Need::link).containsOnlyOnce("/console/rollouts/" + first);
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class RefusedPoliciesTest {
     private final Town town = Town.serving();
     private final PastRollouts past = new PastRollouts();
-    private final Frame frame = new Frame("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true,
+    private final PageLayout frame = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true,
             Optional.empty());
 
     private List<String> needs() {

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 /** The console has the buttons that the reader's token allows. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RolloutPageTest {
-    private static final Frame FRAME = new Frame("Rollout", "overview", Town.AP, Town.OPERATOR, Optional.empty(), true,
+    private static final PageLayout FRAME = new PageLayout("Rollout", "overview", Town.AP, Town.OPERATOR,
+            Optional.empty(), true,
             Optional.empty());
 
     private static List<String> buttons(Actor.Role wanted, Actor reader) {
@@ -32,7 +33,7 @@ class RolloutPageTest {
     }
 
     private static List<String> buttons(Town town, RolloutId rollout, Actor reader) {
-        var frame = new Frame("Rollout", "overview", Town.AP, reader, Optional.empty(), true, Optional.empty());
+        var frame = new PageLayout("Rollout", "overview", Town.AP, reader, Optional.empty(), true, Optional.empty());
         return RolloutPage.of(town.state(), rollout, frame).orElseThrow().actions().stream()
                 .filter(RolloutPage.Action::allowed).map(RolloutPage.Action::name).toList();
     }

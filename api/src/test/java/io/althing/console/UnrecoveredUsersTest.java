@@ -34,7 +34,7 @@ class UnrecoveredUsersTest {
     }
 
     private List<String> unrecovered() {
-        var frame = new Frame("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        var frame = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
         return Overview.of(town.state(), Optional.empty(), frame, new PastRollouts()).needs().stream()
                 .map(Overview.Need::words).filter(words -> words.contains("did not recover")).toList();
     }

@@ -47,7 +47,7 @@ class ChatTest {
                 .entry(proposal, new Applied(index, Town.NOON, Town.NOON), new Outcome.Accepted(events),
                         () -> new AuditEntryCodec.Change(ANY, ANY, new EntryLinks(List.of(), List.of())))
                 .orElseThrow();
-        var letters = new Letters(() -> "town", at -> Optional.empty(), codec,
+        var letters = new WebhookMessages(() -> "town", at -> Optional.empty(), codec,
                 id -> Optional.of(new RolloutSubjects.Subject(id.equals(FRAUD.value()) ? "fraud" : "digits", "v3")),
                 new Present(id -> false, (model, at) -> false, (model, version) -> false, model -> targets,
                         id -> false));

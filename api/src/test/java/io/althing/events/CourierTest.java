@@ -37,8 +37,9 @@ import org.junit.jupiter.api.io.TempDir;
 class CourierTest {
     private static final Instant NOON = Instant.parse("2026-12-20T12:00:00Z");
     private static final byte[] KEY = "a key of 24 bytes or so.".getBytes(StandardCharsets.UTF_8);
-    private static final Letters.Letter LETTER = new Letters.Letter("town.7.0", "application/json", new byte[]{'{',
-            '}'});
+    private static final WebhookMessages.Letter LETTER = new WebhookMessages.Letter("town.7.0", "application/json",
+            new byte[]{'{',
+                    '}'});
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final Courier courier = new Courier(http, () -> NOON);

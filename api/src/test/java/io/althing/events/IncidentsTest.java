@@ -46,7 +46,7 @@ class IncidentsTest {
     private final Town town = Town.serving();
     private final List<byte[]> log = new ArrayList<>();
     private final List<JsonObject> told = new ArrayList<>();
-    private Letters letters = leaderOf("town");
+    private WebhookMessages letters = leaderOf("town");
     private int away;
 
     private Optional<byte[]> entry(long at) {
@@ -56,8 +56,8 @@ class IncidentsTest {
         return Optional.of(log.get((int) at));
     }
 
-    private Letters leaderOf(String cluster) {
-        return new Letters(() -> cluster, this::entry, codec,
+    private WebhookMessages leaderOf(String cluster) {
+        return new WebhookMessages(() -> cluster, this::entry, codec,
                 rollout -> Optional.of(new RolloutSubjects.Subject("digits", town.state().get(Table.ROLLOUTS, rollout)
                         .map(Rollout::version).orElse(Town.V2).value())),
                 new Present(rollout -> town.rollout(rollout).ended(town.state()), (model, index) -> false,

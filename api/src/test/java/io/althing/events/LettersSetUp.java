@@ -37,14 +37,15 @@ abstract class LettersSetUp {
     boolean served = true;
     boolean lingers;
     Duration elapsed = Duration.ZERO;
-    Letters letters = newLeader();
+    WebhookMessages letters = newLeader();
 
-    Letters newLeader() {
+    WebhookMessages newLeader() {
         return leaderOf("staging");
     }
 
-    Letters leaderOf(String cluster) {
-        return new Letters(() -> cluster, at -> at < log.size() ? Optional.of(log.get((int) at)) : Optional.empty(),
+    WebhookMessages leaderOf(String cluster) {
+        return new WebhookMessages(() -> cluster,
+                at -> at < log.size() ? Optional.of(log.get((int) at)) : Optional.empty(),
                 codec,
                 rollout -> Optional
                         .of(new RolloutSubjects.Subject("digits", rollout.equals(NEXT.value()) ? "v4" : "v3")),

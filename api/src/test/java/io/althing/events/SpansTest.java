@@ -32,7 +32,7 @@ class SpansTest {
         byte[] entry = codec.entry(town.asked().getLast(), new Applied(1, Town.NOON, Town.NOON),
                 new Outcome.Accepted(events),
                 () -> new AuditEntryCodec.Change(ANY, ANY, new EntryLinks(List.of(), List.of()))).orElseThrow();
-        var letters = new Letters(() -> "town", at -> Optional.empty(), codec, RolloutSubjects.NONE,
+        var letters = new WebhookMessages(() -> "town", at -> Optional.empty(), codec, RolloutSubjects.NONE,
                 new Present(rollout -> false, (model, index) -> false, (model, version) -> false, model -> List.of(),
                         rollout -> false));
         var collector = new Webhook("traces", URI.create("https://ops.example.com/x"), Format.OPENTELEMETRY,

@@ -3,6 +3,7 @@ package io.althing.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.codec.Codecs;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Command;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.ModelName;
@@ -206,8 +207,8 @@ class SuccessRatesTest {
         ServingTarget target = town.state().get(Table.TARGETS, Table.key(FRAUD, region)).orElseThrow();
         town.does(Town.agent(region), new Command.ReportActual(FRAUD, region,
                 new ServingTarget.Actual(target.index(), target.stable(),
-                        target.canary().map(ServingTarget.CanaryShare::version),
-                        target.canary().map(ServingTarget.CanaryShare::live).orElse(0), Town.NOON),
+                        target.canary().map(CanaryShare::version),
+                        target.canary().map(CanaryShare::live).orElse(0), Town.NOON),
                 "", Town.signed(region)));
     }
 }

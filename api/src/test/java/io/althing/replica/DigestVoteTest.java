@@ -25,7 +25,7 @@ class DigestVoteTest {
     }
 
     private static Verdict judge(int voters, DigestMark own, Map<NodeId, List<DigestMark>> others) {
-        return new DigestVote(voters, true, List.of(mark(256, "0"), own)).judge(others);
+        return new DigestVote(voters, true, List.of(mark(256, "0"), own)).compare(others);
     }
 
     @Test
@@ -73,9 +73,9 @@ class DigestVoteTest {
     @Test
     void a_learner_is_outvoted_but_does_not_make_a_majority() {
         var learner = new DigestVote(3, false, List.of(mark(300, "a")));
-        assertThat(learner.judge(Map.of(B, List.of(mark(300, "a")), C, List.of(mark(300, "f")))))
+        assertThat(learner.compare(Map.of(B, List.of(mark(300, "a")), C, List.of(mark(300, "f")))))
                 .isInstanceOf(Verdict.Undecided.class);
-        assertThat(learner.judge(Map.of(B, List.of(mark(300, "f")), C, List.of(mark(300, "f")))))
+        assertThat(learner.compare(Map.of(B, List.of(mark(300, "f")), C, List.of(mark(300, "f")))))
                 .isInstanceOf(Verdict.Outvoted.class);
     }
 

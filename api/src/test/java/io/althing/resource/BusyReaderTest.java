@@ -67,7 +67,7 @@ class BusyReaderTest {
         started = Optional.of(TestRegion.start(data, this::withSlowDisk,
                 oneLoop, new Authenticator() {
                     @Override
-                    public Judgement judge(Optional<String> authorization) {
+                    public Judgement authenticate(Optional<String> authorization) {
                         return Judgement.Refused.UNKNOWN;
                     }
 

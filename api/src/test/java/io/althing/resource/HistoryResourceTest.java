@@ -3,6 +3,7 @@ package io.althing.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Blob;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Command;
 import io.althing.registry.JournalRef;
 import io.althing.registry.MetricRule;
@@ -107,8 +108,8 @@ class HistoryResourceTest {
                 state -> state.get(Table.TARGETS, Table.key(Town.DIGITS, place))).join().value().orElseThrow();
         if (!target.confirmed()) {
             region.propose(Town.agent(place), new Command.ReportActual(Town.DIGITS, place, new ServingTarget.Actual(
-                    target.index(), target.stable(), target.canary().map(ServingTarget.CanaryShare::version),
-                    target.canary().map(ServingTarget.CanaryShare::weightBasisPoints).orElse(0), Instant.now()), "",
+                    target.index(), target.stable(), target.canary().map(CanaryShare::version),
+                    target.canary().map(CanaryShare::weightBasisPoints).orElse(0), Instant.now()), "",
                     Town.signed(place)));
         }
     }

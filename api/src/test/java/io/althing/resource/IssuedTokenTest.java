@@ -282,17 +282,17 @@ class IssuedTokenTest {
                 now.updateAndGet(time -> time.plusSeconds(1));
                 tokens.refresh();
             }
-            assertThat(tokens.judge(unknown)).as("without an outage").isEqualTo(Judgement.Refused.UNKNOWN);
+            assertThat(tokens.authenticate(unknown)).as("without an outage").isEqualTo(Judgement.Refused.UNKNOWN);
 
             now.updateAndGet(time -> time.plusSeconds(60));
             tokens.refresh();
-            assertThat(tokens.judge(unknown)).isEqualTo(Judgement.Undecided.UNKNOWN);
-            assertThat(tokens.judge(Optional.of("Bearer " + SECRET))).isInstanceOf(Judgement.Known.class);
+            assertThat(tokens.authenticate(unknown)).isEqualTo(Judgement.Undecided.UNKNOWN);
+            assertThat(tokens.authenticate(Optional.of("Bearer " + SECRET))).isInstanceOf(Judgement.Known.class);
 
             seen.getFirst().heal();
             tokens.refresh();
             awaitReads(region);
-            assertThat(tokens.judge(unknown)).isEqualTo(Judgement.Refused.UNKNOWN);
+            assertThat(tokens.authenticate(unknown)).isEqualTo(Judgement.Refused.UNKNOWN);
         }
     }
 
@@ -303,7 +303,8 @@ class IssuedTokenTest {
             seen.getFirst().fail(StoreFailure.Reason.TOO_FAR_BEHIND);
             try (var tokens = new ClusterTokens(seen.getFirst(), InstantSource.system())) {
                 tokens.refresh();
-                assertThat(tokens.judge(Optional.of("Bearer issued before"))).isEqualTo(Judgement.Undecided.UNKNOWN);
+                assertThat(tokens.authenticate(Optional.of("Bearer issued before")))
+                        .isEqualTo(Judgement.Undecided.UNKNOWN);
             }
         }
     }
@@ -322,12 +323,13 @@ class IssuedTokenTest {
             tokens.refresh();
             seen.getFirst().silence(Duration.ofMinutes(59));
             tokens.refresh();
-            assertThat(tokens.judge(Optional.of("Bearer " + SECRET))).isInstanceOf(Judgement.Known.class);
+            assertThat(tokens.authenticate(Optional.of("Bearer " + SECRET))).isInstanceOf(Judgement.Known.class);
             seen.getFirst().silence(Duration.ofMinutes(61));
-            assertThat(tokens.judge(Optional.of("Bearer " + SECRET))).isInstanceOf(Judgement.Undecided.class);
+            assertThat(tokens.authenticate(Optional.of("Bearer " + SECRET))).isInstanceOf(Judgement.Undecided.class);
             assertThat(region.as(Town.ADMIN).get("/v1/models?consistency=local").status()).isEqualTo(200);
             var provider = new Judgement.Known(Town.OPERATOR);
-            assertThat(Authenticator.anyOf(List.of(tokens, header -> provider)).judge(Optional.of("Bearer a.b.c")))
+            assertThat(
+                    Authenticator.anyOf(List.of(tokens, header -> provider)).authenticate(Optional.of("Bearer a.b.c")))
                     .as("single sign-on goes on").isEqualTo(provider);
         }
     }

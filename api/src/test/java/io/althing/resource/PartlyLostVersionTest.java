@@ -45,7 +45,7 @@ class PartlyLostVersionTest {
             var came = new CompletableFuture<Sha256>();
             fresh.artifacts().onStored(came::complete);
             var replicator = new ArtifactReplicator(old.store(), fresh.artifacts(),
-                    new Confirmation.Voice(Town.US, new NodeId("us-2")),
+                    new Confirmation.Reporter(Town.US, new NodeId("us-2")),
                     ArtifactReplicator.Plan.from(new Peers(List.of(old.base()), Optional.empty(), Optional.empty())));
             try (replicator) {
                 assertThat(came).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(Sha256.of(LEFT));
@@ -66,7 +66,7 @@ class PartlyLostVersionTest {
             var came = new CompletableFuture<Sha256>();
             fresh.artifacts().onStored(came::complete);
             var replicator = new ArtifactReplicator(old.store(), fresh.artifacts(),
-                    new Confirmation.Voice(Town.US, new NodeId("us-2")),
+                    new Confirmation.Reporter(Town.US, new NodeId("us-2")),
                     ArtifactReplicator.Plan.from(new Peers(List.of(old.base()), Optional.empty(), Optional.empty())));
             try (replicator) {
                 assertThat(came).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(Sha256.of(LEFT));

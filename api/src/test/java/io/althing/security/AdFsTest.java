@@ -65,10 +65,10 @@ class AdFsTest {
             Optional<String> own = bearer(key, issuer);
             RaftTestCluster.await("the identity provider was heard", () -> {
                 openId.refresh();
-                return openId.judge(own) instanceof Judgement.Known;
+                return openId.authenticate(own) instanceof Judgement.Known;
             });
-            assertThat(openId.judge(bearer(key, TRUST))).isInstanceOf(Judgement.Known.class);
-            assertThat(openId.judge(bearer(key, "http://other.example.com/adfs/services/trust")))
+            assertThat(openId.authenticate(bearer(key, TRUST))).isInstanceOf(Judgement.Known.class);
+            assertThat(openId.authenticate(bearer(key, "http://other.example.com/adfs/services/trust")))
                     .isInstanceOf(Judgement.Refused.class);
         } finally {
             server.stop(0);

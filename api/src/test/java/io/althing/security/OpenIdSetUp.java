@@ -120,6 +120,6 @@ abstract class OpenIdSetUp {
     }
 
     static Judgement judge(OpenId openId, String token) {
-        return openId.judge(Optional.of("Bearer " + token));
+        return openId.authenticate(Optional.of("Bearer " + token));
     }
 }

@@ -170,11 +170,11 @@ class OpenIdTest extends OpenIdSetUp {
         OpenId openId = start();
         used(openId, "ada");
         String token = token("eve", "althing");
-        assertThat(openId.judge(basic(token + "\0"))).isInstanceOf(Judgement.Refused.class);
-        assertThat(openId.judge(basic(token + "\n"))).isInstanceOf(Judgement.Known.class);
+        assertThat(openId.authenticate(basic(token + "\0"))).isInstanceOf(Judgement.Refused.class);
+        assertThat(openId.authenticate(basic(token + "\n"))).isInstanceOf(Judgement.Known.class);
         other = Optional.of(new Other("/userinfo", 401, ""));
         asked(openId);
-        assertThat(openId.judge(basic(token + "\n"))).isInstanceOf(Judgement.Refused.class);
+        assertThat(openId.authenticate(basic(token + "\n"))).isInstanceOf(Judgement.Refused.class);
     }
 
     @Test

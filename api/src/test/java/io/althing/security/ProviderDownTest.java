@@ -30,7 +30,7 @@ class ProviderDownTest {
         RaftTestCluster.await(what, () -> {
             now.updateAndGet(at -> at.plusSeconds(1));
             openId.refresh();
-            return condition.test(openId.judge(ANY_TOKEN));
+            return condition.test(openId.authenticate(ANY_TOKEN));
         });
     }
 
@@ -40,7 +40,7 @@ class ProviderDownTest {
         try (HttpClient http = Http.client()) {
             var openId = new OpenId(new OpenId.Settings(URI.create("http://127.0.0.1:" + port + "/town"), "althing",
                     Optional.empty(), Optional.empty(), Map.of()), http, now::get);
-            assertThat(openId.judge(ANY_TOKEN)).isInstanceOfSatisfying(Judgement.Undecided.class,
+            assertThat(openId.authenticate(ANY_TOKEN)).isInstanceOfSatisfying(Judgement.Undecided.class,
                     untried -> assertThat(untried.detail()).contains("try again in a few seconds"));
             refreshUntil(openId, "the way out is named", judged -> judged instanceof Judgement.Undecided undecided
                     && undecided.keyAwaited() && undecided.detail().contains("a token of the cluster's own"));

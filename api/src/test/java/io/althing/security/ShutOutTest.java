@@ -67,7 +67,7 @@ class ShutOutTest {
         Optional<String> first = Optional.of(bearer(key, "first"));
         RaftTestCluster.await("the identity provider was heard", () -> {
             openId.refresh();
-            return openId.judge(first) instanceof Judgement.Known;
+            return openId.authenticate(first) instanceof Judgement.Known;
         });
         region = TestRegion.withSignOn(data, openId);
     }

@@ -55,10 +55,10 @@ class TokenFileTest {
     @Test
     void a_token_says_who_asks() {
         var tokens = new TokenFile(file, new Region("eu-west"), CLOCK);
-        Judgement olga = tokens.judge(Optional.of("Bearer secret of olga"));
+        Judgement olga = tokens.authenticate(Optional.of("Bearer secret of olga"));
         assertThat(olga).isEqualTo(new Judgement.Known(new Actor("olga", Actor.Kind.PERSON, Optional.empty(),
                 List.of(Actor.Role.OPERATOR), "token", Optional.empty())));
-        assertThat(tokens.judge(Optional.of("bearer secret of the agent"))).isInstanceOfSatisfying(
+        assertThat(tokens.authenticate(Optional.of("bearer secret of the agent"))).isInstanceOfSatisfying(
                 Judgement.Known.class,
                 known -> assertThat(known.actor().isAgentOf(new Region("eu-west"))).isTrue());
     }
@@ -66,19 +66,19 @@ class TokenFileTest {
     @Test
     void nobody_is_anonymous_and_a_false_token_is_refused() {
         var tokens = new TokenFile(file, new Region("eu-west"), CLOCK);
-        assertThat(tokens.judge(Optional.empty())).isEqualTo(new Judgement.Known(Actor.anonymous()));
-        assertThat(tokens.judge(Optional.of("Bearer guess"))).isInstanceOf(Judgement.Refused.class);
-        assertThat(tokens.judge(Optional.of("Digest b2xnYTp4"))).isInstanceOfSatisfying(Judgement.Refused.class,
+        assertThat(tokens.authenticate(Optional.empty())).isEqualTo(new Judgement.Known(Actor.anonymous()));
+        assertThat(tokens.authenticate(Optional.of("Bearer guess"))).isInstanceOf(Judgement.Refused.class);
+        assertThat(tokens.authenticate(Optional.of("Digest b2xnYTp4"))).isInstanceOfSatisfying(Judgement.Refused.class,
                 refused -> assertThat(refused.detail()).contains("Bearer <token>"));
     }
 
     @Test
     void a_token_is_a_password_too_whatever_the_user_is_called() {
         String pair = Base64.getEncoder().encodeToString("anybody:secret of olga".getBytes(StandardCharsets.UTF_8));
-        assertThat(new TokenFile(file, new Region("eu-west"), CLOCK).judge(Optional.of("Basic " + pair)))
+        assertThat(new TokenFile(file, new Region("eu-west"), CLOCK).authenticate(Optional.of("Basic " + pair)))
                 .isInstanceOfSatisfying(
                         Judgement.Known.class, known -> assertThat(known.actor().id()).isEqualTo("olga"));
-        assertThat(new TokenFile(file, new Region("eu-west"), CLOCK).judge(Optional.of("Basic !")))
+        assertThat(new TokenFile(file, new Region("eu-west"), CLOCK).authenticate(Optional.of("Basic !")))
                 .isInstanceOf(Judgement.Refused.class);
     }
 
@@ -88,15 +88,16 @@ class TokenFileTest {
         write(TokenFileFormat.write(List.of(AGENT)) + "}");
         tokens.refresh();
         tokens.refresh();
-        assertThat(tokens.judge(Optional.of("Bearer secret of olga"))).isInstanceOf(Judgement.Refused.class);
-        assertThat(tokens.judge(Optional.of("Bearer secret of the agent"))).isInstanceOf(Judgement.Known.class);
+        assertThat(tokens.authenticate(Optional.of("Bearer secret of olga"))).isInstanceOf(Judgement.Refused.class);
+        assertThat(tokens.authenticate(Optional.of("Bearer secret of the agent"))).isInstanceOf(Judgement.Known.class);
         write(TokenFileFormat.write(List.of(OLGA, AGENT)));
         tokens.refresh();
         tokens.refresh();
         write(TokenFileFormat.write(List.of(OLGA)) + "}");
         tokens.refresh();
         tokens.refresh();
-        assertThat(tokens.judge(Optional.of("Bearer secret of the agent"))).isInstanceOf(Judgement.Refused.class);
+        assertThat(tokens.authenticate(Optional.of("Bearer secret of the agent")))
+                .isInstanceOf(Judgement.Refused.class);
     }
 
     @ParameterizedTest
@@ -107,8 +108,8 @@ class TokenFileTest {
                 + "\n{\"id\": \"a\\\"#1//\", \"sha256\": \"" + AGENT.sha256().value() + "\"} /* stays */ ]}");
         tokens.refresh();
         tokens.refresh();
-        assertThat(tokens.judge(Optional.of("Bearer secret of olga"))).isInstanceOf(Judgement.Refused.class);
-        assertThat(tokens.judge(Optional.of("Bearer secret of the agent"))).isInstanceOf(Judgement.Known.class);
+        assertThat(tokens.authenticate(Optional.of("Bearer secret of olga"))).isInstanceOf(Judgement.Refused.class);
+        assertThat(tokens.authenticate(Optional.of("Bearer secret of the agent"))).isInstanceOf(Judgement.Known.class);
     }
 
     @Test
@@ -118,7 +119,7 @@ class TokenFileTest {
         write(TokenFileFormat.write(List.of(OLGA)).replaceAll("(?m)^", "# "));
         tokens.refresh();
         tokens.refresh();
-        assertThat(tokens.judge(Optional.of("Bearer secret of olga"))).isInstanceOf(Judgement.Refused.class);
+        assertThat(tokens.authenticate(Optional.of("Bearer secret of olga"))).isInstanceOf(Judgement.Refused.class);
     }
 
     @Test
@@ -128,8 +129,8 @@ class TokenFileTest {
                 StandardCharsets.ISO_8859_1);
         tokens.refresh();
         tokens.refresh();
-        assertThat(tokens.judge(Optional.of("Bearer secret of olga"))).isInstanceOf(Judgement.Refused.class);
-        assertThat(tokens.judge(Optional.of("Bearer secret of the agent"))).isInstanceOf(Judgement.Known.class);
+        assertThat(tokens.authenticate(Optional.of("Bearer secret of olga"))).isInstanceOf(Judgement.Refused.class);
+        assertThat(tokens.authenticate(Optional.of("Bearer secret of the agent"))).isInstanceOf(Judgement.Known.class);
     }
 
     @Test
@@ -139,11 +140,12 @@ class TokenFileTest {
         write(TokenFileFormat.write(List.of(OLGA)) + "}");
         tokens.refresh();
         tokens.refresh();
-        assertThat(tokens.judge(Optional.of("Bearer secret of the agent"))).isInstanceOf(Judgement.Refused.class);
+        assertThat(tokens.authenticate(Optional.of("Bearer secret of the agent")))
+                .isInstanceOf(Judgement.Refused.class);
         Files.move(backup, file, StandardCopyOption.REPLACE_EXISTING);
         tokens.refresh();
         tokens.refresh();
-        assertThat(tokens.judge(Optional.of("Bearer secret of the agent"))).isInstanceOf(Judgement.Known.class);
+        assertThat(tokens.authenticate(Optional.of("Bearer secret of the agent"))).isInstanceOf(Judgement.Known.class);
     }
 
     @ParameterizedTest
@@ -155,7 +157,7 @@ class TokenFileTest {
         write(after.formatted(1));
         tokens.refresh();
         tokens.refresh();
-        assertThat(tokens.judge(Optional.of("Bearer secret of olga"))).isInstanceOf(Judgement.Refused.class);
+        assertThat(tokens.authenticate(Optional.of("Bearer secret of olga"))).isInstanceOf(Judgement.Refused.class);
     }
 
     @Test
@@ -168,7 +170,8 @@ class TokenFileTest {
 
     @Test
     void an_agent_of_another_region_is_not_known_here() {
-        assertThat(new TokenFile(file, new Region("ap-south"), CLOCK).judge(Optional.of("Bearer secret of the agent")))
+        assertThat(new TokenFile(file, new Region("ap-south"), CLOCK)
+                .authenticate(Optional.of("Bearer secret of the agent")))
                 .isInstanceOf(Judgement.Refused.class);
     }
 
@@ -186,9 +189,10 @@ class TokenFileTest {
                 new TokenEntry(TokenEntry.digest("next"), "olga", OLGA.kind(), Optional.empty(), OLGA.roles(),
                         Optional.of(NOW.plusSeconds(1))))));
         var tokens = new TokenFile(file, new Region("eu-west"), CLOCK);
-        assertThat(tokens.judge(Optional.of("Bearer secret of olga"))).isInstanceOfSatisfying(Judgement.Refused.class,
+        assertThat(tokens.authenticate(Optional.of("Bearer secret of olga"))).isInstanceOfSatisfying(
+                Judgement.Refused.class,
                 refused -> assertThat(refused.detail()).contains("token of '", "expired at 2026-06-01"));
-        assertThat(tokens.judge(Optional.of("Bearer next"))).isInstanceOf(Judgement.Known.class);
+        assertThat(tokens.authenticate(Optional.of("Bearer next"))).isInstanceOf(Judgement.Known.class);
     }
 
     @Test
@@ -204,9 +208,9 @@ class TokenFileTest {
         write(TokenFileFormat.write(List.of(AGENT)));
         Files.setLastModifiedTime(file, FileTime.from(Instant.parse("2026-01-01T00:00:00Z")));
         tokens.refresh();
-        assertThat(tokens.judge(Optional.of("Bearer secret of olga"))).isInstanceOf(Judgement.Known.class);
+        assertThat(tokens.authenticate(Optional.of("Bearer secret of olga"))).isInstanceOf(Judgement.Known.class);
         tokens.refresh();
-        assertThat(tokens.judge(Optional.of("Bearer secret of olga"))).isInstanceOf(Judgement.Refused.class);
+        assertThat(tokens.authenticate(Optional.of("Bearer secret of olga"))).isInstanceOf(Judgement.Refused.class);
     }
 
     @Test
@@ -215,7 +219,7 @@ class TokenFileTest {
         write("{}");
         tokens.refresh();
         tokens.refresh();
-        assertThat(tokens.judge(Optional.of("Bearer secret of olga"))).isInstanceOf(Judgement.Known.class);
+        assertThat(tokens.authenticate(Optional.of("Bearer secret of olga"))).isInstanceOf(Judgement.Known.class);
     }
 
     @Test
@@ -248,7 +252,7 @@ class TokenFileTest {
         tokens.refresh();
         tokens.refresh();
 
-        assertThat(tokens.judge(Optional.of("Bearer secret of olga"))).isInstanceOf(Judgement.Refused.class);
-        assertThat(tokens.judge(Optional.of("Bearer new secret"))).isInstanceOf(Judgement.Known.class);
+        assertThat(tokens.authenticate(Optional.of("Bearer secret of olga"))).isInstanceOf(Judgement.Refused.class);
+        assertThat(tokens.authenticate(Optional.of("Bearer new secret"))).isInstanceOf(Judgement.Known.class);
     }
 }

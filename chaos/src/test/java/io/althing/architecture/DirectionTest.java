@@ -70,5 +70,5 @@ class DirectionTest {
                     "io.althing.http..", "io.althing.resource..", "io.althing.node..", "io.althing.cli..");
 
     @ArchTest
-    static final ArchRule packages_form_no_circles = slices().matching("io.althing.(*)..").should().beFreeOfCycles();
+    static final ArchRule packages_form_no_circles = slices().matching("io.althing.(**)").should().beFreeOfCycles();
 }

@@ -38,7 +38,7 @@ import io.althing.registry.Town;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.Registry;
 import io.althing.resource.StateResource;
-import io.althing.serving.FenceStore;
+import io.althing.serving.route.FenceStore;
 import io.althing.store.Consistency;
 import io.althing.store.Ed25519Check;
 import io.althing.store.WriteSet;

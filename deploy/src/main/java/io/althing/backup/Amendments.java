@@ -16,7 +16,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
-import io.althing.serving.FenceStore;
+import io.althing.serving.route.FenceStore;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,7 +15,7 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
-import io.althing.serving.FenceStore;
+import io.althing.serving.route.FenceStore;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

@@ -9,7 +9,6 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code althing agent}. */
 @Command(name = "agent", mixinStandardHelpOptions = true, description = "Run one agent: a region's gateway, its judgement of canaries, its vote.")
 final class AgentCommand implements Callable<Integer> {
     @Option(names = "--config", required = true, paramLabel = "FILE", description = "YAML or JSON")

@@ -2,6 +2,7 @@ package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
@@ -19,7 +20,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code althing alias …}. */
 @Command(name = "alias", mixinStandardHelpOptions = true, description = "Give versions names that can move, such as champion. They change nothing that is served.")
 final class AliasCommands {
     private static final int NOT_FOUND = 404;

@@ -1,21 +1,22 @@
 package io.althing.cli;
 
 import io.althing.cli.audit.AuditCommand;
+import io.althing.cli.canary.CanaryCommands;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
 import io.althing.keys.CurveProvider;
 import io.althing.node.Build;
 import io.althing.node.ConfigException;
-import io.althing.node.Machine;
 import io.althing.node.ProcessExit;
+import io.althing.node.StartupChecks;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.ServiceLoader;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
@@ -43,7 +44,7 @@ public final class Althing {
     private static final List<Class<?>> OWN = List.of(StatusCommand.class, ModelCommands.class, VersionCommands.class,
             ArtifactCommands.class, AliasCommands.class,
             RolloutCommands.class, RollbackCommand.class, VoteCommands.class, PolicyCommands.class,
-            RegionCommands.class,
+            RegionCommands.class, CanaryCommands.class,
             AuditCommand.class, ClusterCommands.class, BackupCommands.class, RestoreCommand.class, RecoverCommand.class,
             CertsCommands.class, TokenCommands.class, NodeCommand.class,
             AgentCommand.class,
@@ -217,7 +218,7 @@ public final class Althing {
         /** A native library that cannot be loaded mostly could not be unpacked. */
         private static String libraries(Throwable failure) {
             try {
-                Machine.requireLibraries();
+                StartupChecks.requireLibraries();
                 return "a library cannot be loaded: " + failure;
             } catch (ConfigException e) {
                 return String.valueOf(e.getMessage());

@@ -2,14 +2,15 @@ package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ArtifactFile;
 import io.althing.client.ExitCode;
+import io.althing.client.FileErrors;
 import io.althing.client.JsonNodes;
 import io.althing.client.RateLimit;
 import io.althing.client.TextTable;
-import io.althing.client.Trouble;
 import io.althing.client.UserError;
 import io.althing.client.WholePath;
 import io.althing.files.DurableFiles;
@@ -27,7 +28,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code althing artifact …}. */
 @Command(name = "artifact", mixinStandardHelpOptions = true, description = "List and fetch the files of a version, and store others, such as recorded requests.")
 final class ArtifactCommands {
     @Command(description = "List a version's files.")
@@ -113,7 +113,7 @@ final class ArtifactCommands {
             part.toFile().deleteOnExit();
             return new Arriving(part, to);
         } catch (IOException e) {
-            throw new UserError(ExitCode.USAGE, Trouble.with(to, e), e);
+            throw new UserError(ExitCode.USAGE, FileErrors.with(to, e), e);
         }
     }
 
@@ -122,7 +122,7 @@ final class ArtifactCommands {
             DurableFiles.inherit(file.to(), file.part());
             Files.move(file.part(), file.to(), StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw new UserError(ExitCode.USAGE, Trouble.with(file.to(), e), e);
+            throw new UserError(ExitCode.USAGE, FileErrors.with(file.to(), e), e);
         }
     }
 

@@ -7,6 +7,8 @@ import io.althing.backup.BackupRun;
 import io.althing.backup.Manifest;
 import io.althing.backup.Scratch;
 import io.althing.backup.VerifiedState;
+import io.althing.cli.options.ClusterOptions;
+import io.althing.cli.options.Output;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.TextTable;
@@ -22,7 +24,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code althing backup …}. */
 @Command(name = "backup", description = "Back a running cluster up: registry, audit log, and the files that the place lacks. Keys and tokens are left out.")
 final class BackupCommands implements Callable<Integer> {
     static final String WHICH = "one that `althing backup list` shows (default: the newest)";

@@ -6,8 +6,8 @@ import io.althing.backup.DirectoryStorage;
 import io.althing.backup.S3Storage;
 import io.althing.backup.Storage;
 import io.althing.client.ExitCode;
+import io.althing.client.FileErrors;
 import io.althing.client.JsonNodes;
-import io.althing.client.Trouble;
 import io.althing.client.UserError;
 import io.althing.codec.RecordJson;
 import io.althing.node.ConfigException;
@@ -39,7 +39,7 @@ final class BackupPlace {
         try (Storage storage = open()) {
             return work.on(new Backups(storage, progress));
         } catch (FileSystemException e) {
-            throw new UserError(ExitCode.REFUSED, Trouble.withDirectory(Path.of(String.valueOf(e.getFile())), e), e);
+            throw new UserError(ExitCode.REFUSED, FileErrors.withDirectory(Path.of(String.valueOf(e.getFile())), e), e);
         } catch (IOException | KeyValueFault e) {
             throw new UserError(ExitCode.REFUSED, String.valueOf(e.getMessage()), e);
         } catch (ConfigException e) {

@@ -3,7 +3,7 @@ package io.althing.cli;
 import io.althing.certs.CertificateAuthority;
 import io.althing.certs.NodeDirectory;
 import io.althing.client.ExitCode;
-import io.althing.client.Trouble;
+import io.althing.client.FileErrors;
 import io.althing.client.UserError;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
@@ -109,6 +109,6 @@ final class CertsCommands {
     }
 
     static UserError refused(IOException e) {
-        return new UserError(ExitCode.USAGE, Trouble.with(e), e);
+        return new UserError(ExitCode.USAGE, FileErrors.with(e), e);
     }
 }

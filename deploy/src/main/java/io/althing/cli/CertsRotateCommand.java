@@ -16,7 +16,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code althing certs rotate}. */
 @Command(name = "rotate", mixinStandardHelpOptions = true, description = {
         "Replace nodes' certificates and keys while they run; each node takes them up within seconds.",
         "To replace the authority as well: `--authority begin` (nodes trust the old and the new one), then rotate without it, then `--authority finish` (they trust the new one only). Between steps wait until every node shows the change in /metrics (althing_certificate_authorities, althing_certificate_expiry)."})

@@ -2,6 +2,7 @@ package io.althing.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.cli.options.Output;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.TextTable;
@@ -24,7 +25,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code althing certs show}. */
 @Command(name = "show", mixinStandardHelpOptions = true, description = "Show whose certificates these are and when they end. Exit code 1 if one has ended or ends within --within days.")
 final class CertsShowCommand implements Callable<Integer> {
     @Parameters(arity = "1..*", paramLabel = "PATH", description = "PEM files, or directories of them")

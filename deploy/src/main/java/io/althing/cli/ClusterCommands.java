@@ -2,12 +2,13 @@ package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.checkpoint.TrustVersions;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
+import io.althing.client.FileErrors;
 import io.althing.client.JsonNodes;
 import io.althing.client.TextTable;
-import io.althing.client.Trouble;
 import io.althing.client.UserError;
 import io.althing.local.ClusterHome;
 import io.althing.node.ConfigException;
@@ -146,7 +147,7 @@ final class ClusterCommands {
         } catch (IOException e) {
             cluster.progress("warning: " + home.endpoints() + " still names " + gone.node()
                     + "; write the addresses of another node of "
-                    + gone.region() + " there. The file could not be replaced: " + Trouble.with(e));
+                    + gone.region() + " there. The file could not be replaced: " + FileErrors.with(e));
         }
     }
 

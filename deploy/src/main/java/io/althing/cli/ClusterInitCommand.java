@@ -23,7 +23,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code althing cluster init}. */
 @Command(name = "init", mixinStandardHelpOptions = true, description = "Write everything a new cluster needs: keys, certificates, tokens, and for each machine a directory to copy there.")
 final class ClusterInitCommand implements Callable<Integer> {
     private static final int HIGHEST_PORT = 65_535;

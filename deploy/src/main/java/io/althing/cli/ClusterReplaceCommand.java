@@ -27,7 +27,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code althing cluster replace}. */
 @Command(name = "replace", description = "Replace a machine, running or gone: writes the new one's directory and guides until the old one has left. Repeat the command to go on after a failure.")
 final class ClusterReplaceCommand extends JoiningCommand {
     @Parameters(paramLabel = "NODE", description = "the node that leaves")

@@ -23,7 +23,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code althing cluster trust}. */
 @Command(name = "trust", mixinStandardHelpOptions = true, description = "Show the audit log's trust policy, or issue its next version with a new key or region.")
 final class ClusterTrustCommand implements Callable<Integer> {
     @Spec

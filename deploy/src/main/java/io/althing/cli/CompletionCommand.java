@@ -7,7 +7,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code althing completion}. */
 @Command(name = "completion", mixinStandardHelpOptions = true, description = "Print a script that completes commands and options in bash and zsh: source <(althing completion)")
 final class CompletionCommand implements Callable<Integer> {
     @Spec

@@ -1,5 +1,7 @@
 package io.althing.cli;
 
+import io.althing.cli.options.ClusterOptions;
+import io.althing.cli.options.Output;
 import io.althing.client.Contexts;
 import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
@@ -15,7 +17,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code althing context …}. */
 @Command(name = "context", mixinStandardHelpOptions = true, description = "Name the clusters you work with, and choose the one that commands mean.")
 final class ContextCommands {
     @Command(mixinStandardHelpOptions = true, description = "List the clusters; a * marks the one that commands mean.")

@@ -22,7 +22,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code althing demo}. */
 @Command(name = "demo", mixinStandardHelpOptions = true, description = "Tell the whole story with real processes and real models, and write target/demo/report.html. Exit code 0 only if every step held.")
 final class DemoCommand implements Callable<Integer> {
     private static final String CLUSTER = "demo";

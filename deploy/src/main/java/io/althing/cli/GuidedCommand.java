@@ -1,10 +1,11 @@
 package io.althing.cli;
 
 import io.althing.checkpoint.TrustVersions;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiProblemException;
 import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
-import io.althing.client.Trouble;
+import io.althing.client.FileErrors;
 import io.althing.client.UserError;
 import io.althing.local.ClusterHome;
 import io.althing.node.ConfigException;
@@ -49,7 +50,7 @@ abstract class GuidedCommand implements Callable<Integer> {
             throw new UserError(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new UserError(ExitCode.USAGE,
-                    Trouble.with(e instanceof FileSystemException named && named.getFile() != null
+                    FileErrors.with(e instanceof FileSystemException named && named.getFile() != null
                             ? Path.of(named.getFile())
                             : cluster.home(), e),
                     e);

@@ -2,6 +2,7 @@ package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.JsonNodes;
@@ -17,7 +18,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code althing model …}. */
 @Command(name = "model", mixinStandardHelpOptions = true, description = "Create and look at models.")
 final class ModelCommands {
     @Command(description = "Create a model.")

@@ -1,7 +1,7 @@
 package io.althing.cli;
 
 import io.althing.client.ExitCode;
-import io.althing.client.Trouble;
+import io.althing.client.FileErrors;
 import io.althing.client.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +34,7 @@ public record NamedDirectory(Path path) {
         try (Stream<Path> all = Files.list(path)) {
             return all.map(file -> file.getFileName().toString()).sorted().toList();
         } catch (IOException e) {
-            throw new UserError(ExitCode.USAGE, Trouble.withDirectory(path, e), e);
+            throw new UserError(ExitCode.USAGE, FileErrors.withDirectory(path, e), e);
         }
     }
 }

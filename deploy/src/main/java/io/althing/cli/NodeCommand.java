@@ -9,7 +9,6 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code althing node}. */
 @Command(name = "node", mixinStandardHelpOptions = true, description = "Run one node: a region's replica of the registry, with its API.")
 final class NodeCommand implements Callable<Integer> {
     @Option(names = "--config", required = true, paramLabel = "FILE", description = "YAML or JSON")

@@ -1,6 +1,7 @@
 package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiProblemException;
 import io.althing.client.ApiRequest;
@@ -37,7 +38,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code althing policy …}. */
 @Command(name = "policy", mixinStandardHelpOptions = true, description = "Check, propose and show policy files.")
 final class PolicyCommands {
     private static final int MOST_USERS = 1_000_000;

@@ -1,9 +1,10 @@
 package io.althing.cli;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ExitCode;
-import io.althing.client.TextTable;
 import io.althing.client.JsonNodes;
+import io.althing.client.TextTable;
 import io.althing.page.PolicyChanges;
 import io.althing.policy.WrittenPolicy;
 import io.althing.registry.GlobalPolicy;

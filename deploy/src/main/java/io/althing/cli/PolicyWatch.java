@@ -5,8 +5,8 @@ import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
+import io.althing.client.FileErrors;
 import io.althing.client.Listing;
-import io.althing.client.Trouble;
 import io.althing.client.UserError;
 import io.althing.files.AtRest;
 import io.althing.files.EditedText;
@@ -159,9 +159,9 @@ final class PolicyWatch {
             begun = true;
         } catch (IOException e) {
             if (!begun) {
-                throw new UserError(ExitCode.USAGE, Trouble.withDirectory(directory, e), e);
+                throw new UserError(ExitCode.USAGE, FileErrors.withDirectory(directory, e), e);
             }
-            failed.add(Trouble.withDirectory(directory, e));
+            failed.add(FileErrors.withDirectory(directory, e));
         }
         failed.stream().filter(line -> !unread.contains(line)).forEach(line -> say.accept(line + "; trying again"));
         unread = failed;
@@ -180,7 +180,7 @@ final class PolicyWatch {
         } catch (NoSuchFileException replaced) {
             // whoever replaces it has not put the new one there yet
         } catch (IOException e) {
-            failed.add(Trouble.with(file, e));
+            failed.add(FileErrors.with(file, e));
         }
         return Optional.empty();
     }

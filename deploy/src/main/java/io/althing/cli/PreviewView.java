@@ -1,5 +1,6 @@
 package io.althing.cli;
 
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.TextTable;

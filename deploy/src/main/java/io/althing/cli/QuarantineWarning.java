@@ -1,6 +1,7 @@
 package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.backup.BackupRun;
 import io.althing.backup.Manifest;
 import io.althing.backup.Restore;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
@@ -20,7 +21,6 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code althing recover}. */
 @Command(name = "recover", description = "When a majority is lost for good: back up the surviving node that has come furthest, and write a new cluster's directories from that. Changes no running process.")
 final class RecoverCommand implements Callable<Integer> {
     private static final Duration QUORUM = Duration.ofSeconds(5);

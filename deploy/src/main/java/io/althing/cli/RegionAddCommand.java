@@ -26,7 +26,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code althing region add}. */
 @Command(name = "add", description = "Open a region: makes its keys and its machine's directory, and guides until it takes part in rollouts. Repeat the command to go on after a failure.")
 final class RegionAddCommand extends JoiningCommand {
     @Parameters(paramLabel = "REGION")

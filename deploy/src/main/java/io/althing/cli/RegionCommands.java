@@ -2,13 +2,14 @@ package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
+import io.althing.client.FileErrors;
 import io.althing.client.JsonNodes;
-import io.althing.client.Trouble;
 import io.althing.client.UserError;
 import io.althing.node.KeyFiles;
 import io.althing.registry.Region;
@@ -25,7 +26,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code althing region …}. */
 @Command(name = "region", mixinStandardHelpOptions = true, description = "Show regions; add, hold, release and remove them.", subcommands = {
         RegionAddCommand.class, RegionDrainCommand.class, RegionRemoveCommand.class})
 final class RegionCommands {
@@ -161,7 +161,7 @@ final class RegionCommands {
         try {
             return KeyFiles.create(file);
         } catch (IOException e) {
-            throw new UserError(ExitCode.USAGE, Trouble.with(file, e), e);
+            throw new UserError(ExitCode.USAGE, FileErrors.with(file, e), e);
         }
     }
 

@@ -15,7 +15,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code althing region drain}. */
 @Command(name = "drain", description = "Take a region out of service: holds it, waits until its users have left, and stops its models. Repeat the command to go on after a failure.")
 final class RegionDrainCommand extends GuidedCommand {
     @Parameters(paramLabel = "REGION")

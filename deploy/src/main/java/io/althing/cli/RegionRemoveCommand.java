@@ -24,7 +24,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code althing region remove}. */
 @Command(name = "remove", description = "Retire a drained or absent region: its nodes, its wave and its cosigner. Repeat the command to go on after a failure.")
 final class RegionRemoveCommand extends GuidedCommand {
     @Parameters(paramLabel = "REGION")

@@ -5,18 +5,18 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.audit.EntryBundle;
 import io.althing.client.ExitCode;
+import io.althing.client.FileErrors;
 import io.althing.client.JsonNodes;
-import io.althing.client.Trouble;
 import io.althing.client.UserError;
 import io.althing.client.WholePath;
 import io.althing.codec.RecordJson;
 import io.althing.registry.IoSchema;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
-import io.althing.serving.ModelFile;
-import io.althing.serving.ModelLoadException;
-import io.althing.serving.ModelSchema;
-import io.althing.serving.TensorSpec;
+import io.althing.serving.oip.ModelSchema;
+import io.althing.serving.oip.TensorSpec;
+import io.althing.serving.onnx.ModelFile;
+import io.althing.serving.runtime.ModelLoadException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -67,7 +67,7 @@ final class RegisteredModel {
             }
             return own;
         } catch (IOException e) {
-            throw new UserError(ExitCode.USAGE, Trouble.with(file, e), e);
+            throw new UserError(ExitCode.USAGE, FileErrors.with(file, e), e);
         }
     }
 
@@ -107,7 +107,7 @@ final class RegisteredModel {
                         + " and register another version");
             }
         } catch (IOException e) {
-            throw new UserError(ExitCode.USAGE, Trouble.with(file, e), e);
+            throw new UserError(ExitCode.USAGE, FileErrors.with(file, e), e);
         }
     }
 
@@ -152,7 +152,7 @@ final class RegisteredModel {
                 }
             }
         } catch (IOException e) {
-            throw new UserError(ExitCode.USAGE, Trouble.withDirectory(folder, e), e);
+            throw new UserError(ExitCode.USAGE, FileErrors.withDirectory(folder, e), e);
         }
     }
 

@@ -2,6 +2,7 @@ package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.backup.Restore;
+import io.althing.cli.options.Output;
 import io.althing.client.UserError;
 import java.time.Clock;
 import java.util.Optional;
@@ -10,7 +11,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code althing restore}. */
 @Command(name = "restore", mixinStandardHelpOptions = true, description = "Write a new cluster's directories from a backup, for any machines and addresses. Starts nothing and asks no cluster.")
 final class RestoreCommand implements Callable<Integer> {
     @Mixin

@@ -5,7 +5,7 @@ import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.UserError;
-import io.althing.registry.rules.PolicyRules;
+import io.althing.registry.BasisPoints;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -134,7 +134,7 @@ final class RollbackNews {
         JsonNode canary = target.path("canary");
         int live = canary.path("mirrored").asBoolean() ? 0 : canary.path("weightBasisPoints").asInt();
         return target.path("stable").asText("nothing")
-                + (live == 0 ? "" : " and " + canary.path("version").asText() + " at " + PolicyRules.percent(live));
+                + (live == 0 ? "" : " and " + canary.path("version").asText() + " at " + BasisPoints.percent(live));
     }
 
     private String stop(JsonNode region) {

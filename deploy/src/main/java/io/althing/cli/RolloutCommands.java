@@ -2,6 +2,7 @@ package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiProblemException;
 import io.althing.client.ApiRequest;
@@ -25,7 +26,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code althing rollout …}. */
 @Command(name = "rollout", mixinStandardHelpOptions = true, description = "Request, watch and steer rollouts.")
 final class RolloutCommands {
     private static final int MOST_DAYS = 3650;

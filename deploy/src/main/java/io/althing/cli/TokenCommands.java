@@ -3,6 +3,7 @@ package io.althing.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ExitCode;

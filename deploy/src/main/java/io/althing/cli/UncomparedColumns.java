@@ -1,8 +1,8 @@
 package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.althing.foresight.RequestWatch;
-import io.althing.serving.Measures;
+import io.althing.earlywarning.RequestWatch;
+import io.althing.serving.oip.RequestMetrics;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,9 +52,10 @@ final class UncomparedColumns {
         if (input.path("datatype").asText().equals("BYTES")) {
             return Optional.of("the model's first input, " + name + ", holds texts");
         }
-        if (fewest > Measures.MOST_FEATURES) {
+        if (fewest > RequestMetrics.MOST_FEATURES) {
             return Optional
-                    .of("the model's first input, " + name + ", has more than " + Measures.MOST_FEATURES + " numbers");
+                    .of("the model's first input, " + name + ", has more than " + RequestMetrics.MOST_FEATURES
+                            + " numbers");
         }
         if (column.equals(RequestWatch.SCORE)) {
             return output.path("datatype").asText("FP32").matches("(FP|BF).*")

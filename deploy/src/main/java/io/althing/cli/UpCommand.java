@@ -23,7 +23,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code althing up}. */
 @Command(name = "up", mixinStandardHelpOptions = true, description = "Start three regions on this machine and leave them running; Ctrl-C stops them, the data stays.")
 final class UpCommand implements Callable<Integer> {
     static final List<Region> REGIONS = List.of(new Region("us-east"), new Region("eu-west"), new Region("ap-south"));

@@ -6,22 +6,23 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.ArtifactFile;
 import io.althing.client.ExitCode;
+import io.althing.client.FileErrors;
 import io.althing.client.JsonNodes;
 import io.althing.client.Listing;
-import io.althing.client.Trouble;
 import io.althing.client.UserError;
 import io.althing.codec.RecordJson;
+import io.althing.earlywarning.ReferenceBlob;
 import io.althing.files.EditedText;
-import io.althing.foresight.ReferenceBlob;
 import io.althing.registry.Blob;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
-import io.althing.serving.Examples;
+import io.althing.serving.runtime.Examples;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,7 +42,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code althing version …}. */
 @Command(name = "version", mixinStandardHelpOptions = true, description = "Register versions of a model.")
 final class VersionCommands {
     private static final String ONNX = "onnx";
@@ -142,7 +142,7 @@ final class VersionCommands {
             throw new UserError(ExitCode.USAGE, file + " is no reference profile (" + e.getMessage()
                     + "); make one with `althing canary profile`", e);
         } catch (IOException e) {
-            throw new UserError(ExitCode.USAGE, Trouble.with(file, e), e);
+            throw new UserError(ExitCode.USAGE, FileErrors.with(file, e), e);
         }
     }
 
@@ -266,7 +266,7 @@ final class VersionCommands {
             throw new UserError(ExitCode.USAGE, file + ", line " + e.getLocation().getLineNr() + ": "
                     + e.getOriginalMessage(), e);
         } catch (IOException e) {
-            throw new UserError(ExitCode.USAGE, Trouble.with(file, e), e);
+            throw new UserError(ExitCode.USAGE, FileErrors.with(file, e), e);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiRequest;
 import io.althing.client.JsonNodes;
 import io.althing.client.Listing;
@@ -15,7 +16,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code althing vote …}. */
 @Command(name = "vote", mixinStandardHelpOptions = true, description = "Open rollback votes, and see how regions voted.")
 final class VoteCommands {
     @Command(description = "List the rollback votes, the newest first.")

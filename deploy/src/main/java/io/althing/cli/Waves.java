@@ -1,6 +1,7 @@
 package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;

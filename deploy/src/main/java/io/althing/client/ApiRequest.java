@@ -40,7 +40,6 @@ public record ApiRequest(String method, String path, Body body, Map<String, Stri
         }
     }
 
-    /** Copies the headers. */
     public ApiRequest {
         headers = Map.copyOf(headers);
     }

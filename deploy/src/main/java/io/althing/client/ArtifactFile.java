@@ -46,7 +46,7 @@ public record ArtifactFile(Path file, String digest, long size) {
             }
             return new ArtifactFile(file, Sha256.of(digest.getMessageDigest()).value(), size);
         } catch (IOException e) {
-            throw new UserError(ExitCode.USAGE, Trouble.with(file, e), e);
+            throw new UserError(ExitCode.USAGE, FileErrors.with(file, e), e);
         }
     }
 

@@ -25,7 +25,6 @@ import java.util.stream.Stream;
  */
 public record Contexts(@JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> current,
         SortedMap<String, Context> contexts) {
-    /** Copies the map. */
     public Contexts {
         contexts = new TreeMap<>(contexts == null ? Map.of() : contexts);
     }
@@ -81,7 +80,7 @@ public record Contexts(@JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Str
         } catch (JsonProcessingException e) {
             throw new UserError(ExitCode.USAGE, file + ": " + e.getOriginalMessage(), e);
         } catch (IOException e) {
-            throw new UserError(ExitCode.USAGE, Trouble.with(file, e), e);
+            throw new UserError(ExitCode.USAGE, FileErrors.with(file, e), e);
         }
     }
 
@@ -105,7 +104,7 @@ public record Contexts(@JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Str
                 return changed;
             }
         } catch (IOException e) {
-            throw new UserError(ExitCode.USAGE, Trouble.with(lock, e), e);
+            throw new UserError(ExitCode.USAGE, FileErrors.with(lock, e), e);
         }
     }
 
@@ -115,7 +114,7 @@ public record Contexts(@JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Str
             JsonNodes.writeAtomically(Files.exists(file) ? file.toRealPath() : file, JsonNodes.pretty(this) + "\n",
                     false);
         } catch (IOException e) {
-            throw new UserError(ExitCode.USAGE, Trouble.with(file, e), e);
+            throw new UserError(ExitCode.USAGE, FileErrors.with(file, e), e);
         }
     }
 

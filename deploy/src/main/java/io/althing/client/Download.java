@@ -25,7 +25,7 @@ public final class Download {
         private static final long serialVersionUID = 1L;
 
         private Unwritable(Path file, IOException cause) {
-            super(ExitCode.REFUSED, Trouble.with(file, cause), cause);
+            super(ExitCode.REFUSED, FileErrors.with(file, cause), cause);
         }
     }
 

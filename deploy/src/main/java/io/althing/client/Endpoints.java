@@ -31,7 +31,6 @@ public record Endpoints(String cluster, List<RegionEndpoint> regions,
     private static final int HIGHEST_PORT = 65_535;
     private static final String NO_REGIONS = " names no regions: it is not a cluster's endpoints.json";
 
-    /** Copies the list. */
     public Endpoints {
         regions = List.copyOf(regions);
     }
@@ -79,7 +78,7 @@ public record Endpoints(String cluster, List<RegionEndpoint> regions,
         } catch (JsonProcessingException e) {
             throw new UserError(ExitCode.USAGE, file + ": " + e.getOriginalMessage(), e);
         } catch (IOException e) {
-            throw new UserError(ExitCode.USAGE, Trouble.with(file, e), e);
+            throw new UserError(ExitCode.USAGE, FileErrors.with(file, e), e);
         }
     }
 

@@ -1,8 +1,6 @@
 package io.althing.client;
 
-import io.althing.node.ProcessExit;
-
-/** What a command's exit code means; the processes' own codes are in {@link ProcessExit}. */
+/** What a command's exit code means; the processes' own codes are in {@code ProcessExit}. */
 public final class ExitCode {
     /** Done, or the answer is yes. */
     public static final int OK = 0;

@@ -43,7 +43,7 @@ public final class Tokens {
                     + (e.getLocation() == null ? "" : " in line " + e.getLocation().getLineNr())
                     + "; write it as {\"PRINCIPAL\": \"TOKEN\"}", e);
         } catch (IOException e) {
-            throw new UserError(ExitCode.USAGE, Trouble.with(file, e), e);
+            throw new UserError(ExitCode.USAGE, FileErrors.with(file, e), e);
         }
     }
 

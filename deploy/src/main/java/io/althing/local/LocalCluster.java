@@ -5,13 +5,13 @@ import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
+import io.althing.client.FileErrors;
 import io.althing.client.Tokens;
-import io.althing.client.Trouble;
 import io.althing.client.UserError;
 import io.althing.local.Processes.Running;
 import io.althing.node.ConfigException;
 import io.althing.node.DataLock;
-import io.althing.node.Machine;
+import io.althing.node.StartupChecks;
 import io.althing.registry.Region;
 import io.althing.relay.RegionLinks;
 import io.althing.relay.RegionLinks.Link;
@@ -116,8 +116,8 @@ public final class LocalCluster implements AutoCloseable {
                     + " in use; stop what listens there, or choose others with --base-port");
         }
         try {
-            Machine.requireLibraries();
-            Machine.requireWritable(files.home());
+            StartupChecks.requireLibraries();
+            StartupChecks.requireWritable(files.home());
             DataLock lock = DataLock.take(files.home(), "for this cluster");
             try {
                 files.prepare(clusterId, policies);
@@ -130,7 +130,7 @@ public final class LocalCluster implements AutoCloseable {
             throw new UserError(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new UserError(ExitCode.USAGE, "the cluster's files in " + files.home() + " cannot be written: "
-                    + Trouble.with(e), e);
+                    + FileErrors.with(e), e);
         }
     }
 

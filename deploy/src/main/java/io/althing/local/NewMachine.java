@@ -6,10 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.certs.CertificateAuthority;
 import io.althing.certs.NodeDirectory;
 import io.althing.client.ExitCode;
+import io.althing.client.FileErrors;
 import io.althing.client.GitIgnore;
 import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
-import io.althing.client.Trouble;
 import io.althing.client.UserError;
 import io.althing.client.WholePath;
 import io.althing.files.EditedText;
@@ -117,7 +117,7 @@ public final class NewMachine {
             });
             return issuer;
         } catch (IOException e) {
-            throw new UserError(ExitCode.USAGE, Trouble.with(e), e);
+            throw new UserError(ExitCode.USAGE, FileErrors.with(e), e);
         }
     }
 
@@ -297,7 +297,7 @@ public final class NewMachine {
         try {
             return TokenFileFormat.read(EditedText.read(file).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw new ConfigException(Trouble.with(file, e), e);
+            throw new ConfigException(FileErrors.with(file, e), e);
         } catch (IllegalArgumentException e) {
             throw new ConfigException("token file " + file + " is not usable: " + e.getMessage(), e);
         }

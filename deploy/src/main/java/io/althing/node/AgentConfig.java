@@ -2,9 +2,9 @@ package io.althing.node;
 
 import io.althing.client.Endpoints;
 import io.althing.registry.Region;
-import io.althing.serving.GatewaySettings;
-import io.althing.serving.ModelCommand;
-import io.althing.serving.UpstreamRuntime;
+import io.althing.serving.gateway.GatewaySettings;
+import io.althing.serving.upstream.ModelCommand;
+import io.althing.serving.upstream.UpstreamRuntime;
 import io.althing.telemetry.PrometheusSource;
 import java.net.URI;
 import java.nio.file.Path;

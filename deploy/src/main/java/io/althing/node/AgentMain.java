@@ -17,17 +17,17 @@ import io.althing.agent.link.RegistryLink;
 import io.althing.codec.RecordJson;
 import io.althing.registry.Region;
 import io.althing.registry.rules.RegionView;
-import io.althing.serving.ArtifactCache;
-import io.althing.serving.FileFenceStore;
-import io.althing.serving.Gateway;
-import io.althing.serving.GatewayParts;
-import io.althing.serving.GatewaySettings;
-import io.althing.serving.HttpRouter;
-import io.althing.serving.ModelRuntime;
-import io.althing.serving.ModelCommand;
-import io.althing.serving.ModelProcesses;
-import io.althing.serving.TrafficRouter;
-import io.althing.serving.UpstreamRuntime;
+import io.althing.serving.gateway.ArtifactCache;
+import io.althing.serving.gateway.Gateway;
+import io.althing.serving.gateway.GatewayParts;
+import io.althing.serving.gateway.GatewaySettings;
+import io.althing.serving.onnx.ModelProcesses;
+import io.althing.serving.route.FileFenceStore;
+import io.althing.serving.route.HttpRouter;
+import io.althing.serving.route.TrafficRouter;
+import io.althing.serving.runtime.ModelRuntime;
+import io.althing.serving.upstream.ModelCommand;
+import io.althing.serving.upstream.UpstreamRuntime;
 import io.althing.telemetry.FeedbackJoin;
 import io.althing.telemetry.PrometheusCluster;
 import io.althing.telemetry.PrometheusSource;
@@ -73,7 +73,7 @@ public final class AgentMain implements AutoCloseable {
     /** Many model servers close idle connections after 5 s, and a request that is on its way then is lost. */
     private static final String IDLE_SECONDS = "4";
 
-    private final Stack stack = new Stack();
+    private final CloseStack stack = new CloseStack();
 
     private AgentMain(AgentConfig config)
             throws ConfigException, PortException, OtherBuildException, IOException, JournalDamagedException {
@@ -81,17 +81,17 @@ public final class AgentMain implements AutoCloseable {
         System.setProperty("jdk.httpclient.keepalive.timeout", IDLE_SECONDS);
         DataFormat format = DataFormat.of(config.data(), DataFormat.AGENT);
         DataOwner.requireForAgent(config.data());
-        Machine.requireCipherSuites();
-        Machine.requireWritable(config.data());
-        Machine.requireClock(Instant.now(), config.key());
-        Machine.requirePort("the gateway", config.gateway().host(), config.gateway().port());
+        StartupChecks.requireCipherSuites();
+        StartupChecks.requireWritable(config.data());
+        StartupChecks.requireClock(Instant.now(), config.key());
+        StartupChecks.requirePort("the gateway", config.gateway().host(), config.gateway().port());
         if (config.operations().isPresent()) {
             GatewaySettings.Address own = config.operations().get().address();
-            Machine.requirePort("the operations listener", own.host(), own.port());
+            StartupChecks.requirePort("the operations listener", own.host(), own.port());
         }
         stack.push(DataLock.take(config.data()));
-        Machine.emptyTemporary(config.data());
-        Machine.requireLibraries();
+        StartupChecks.emptyTemporary(config.data());
+        StartupChecks.requireLibraries();
         if (!config.withoutEffect().isEmpty()) {
             LOG.warn("{} in the configuration has no effect: the service named by router runs the models; remove one or"
                     + " the other", String.join(", ", config.withoutEffect()));

@@ -141,7 +141,7 @@ record AuditKeys(NoteSigner log, TrustVersions trust, Optional<NoteSigner> cosig
      * What the node's cosigner signed so far, open as long as the stack is; empty if it has none. A cosigner that starts without a memory
      * first asks the other regions; see {@code RegionCosigner}.
      */
-    Optional<CosignStore> memory(NodeConfig config, Stack stack) throws IOException {
+    Optional<CosignStore> memory(NodeConfig config, CloseStack stack) throws IOException {
         if (cosigner.isEmpty()) {
             return Optional.empty();
         }

@@ -1,6 +1,6 @@
 package io.althing.node;
 
-import io.althing.client.Trouble;
+import io.althing.client.FileErrors;
 import io.althing.files.AtRest;
 import io.althing.files.Reread;
 import io.althing.registry.Sha256;
@@ -70,7 +70,7 @@ final class CertificateFiles {
                 digest.update(bytes);
                 digest.update((byte) bytes.length);
             } catch (IOException e) {
-                return new Content("", Optional.of(Trouble.with(file, e)));
+                return new Content("", Optional.of(FileErrors.with(file, e)));
             }
         }
         return new Content(Sha256.of(digest).value(), Optional.empty());

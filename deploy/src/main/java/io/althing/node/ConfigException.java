@@ -1,6 +1,6 @@
 package io.althing.node;
 
-import io.althing.client.Trouble;
+import io.althing.client.FileErrors;
 import java.io.IOException;
 
 /** A configuration no process can start with; the message names file, field and remedy. */
@@ -19,7 +19,7 @@ public final class ConfigException extends Exception {
 
     /** A full disk is no fault of the configuration: the same start succeeds once there is room. */
     ProcessExit exit() {
-        return getCause() instanceof IOException failure && Trouble.isFull(failure)
+        return getCause() instanceof IOException failure && FileErrors.isFull(failure)
                 ? ProcessExit.CRASHED
                 : ProcessExit.BAD_CONFIG;
     }

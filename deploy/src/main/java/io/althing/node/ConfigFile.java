@@ -3,7 +3,7 @@ package io.althing.node;
 import io.althing.audit.json.CanonicalJson;
 import io.althing.audit.json.Json;
 import io.althing.audit.json.MalformedException;
-import io.althing.client.Trouble;
+import io.althing.client.FileErrors;
 import io.althing.codec.RecordJson;
 import io.althing.files.EditedText;
 import io.althing.policy.YamlText;
@@ -90,7 +90,7 @@ public final class ConfigFile {
         } catch (MalformedException e) {
             throw new ConfigException(file + ": " + e.getMessage(), e);
         } catch (IOException e) {
-            throw new ConfigException(Trouble.with(file, e), e);
+            throw new ConfigException(FileErrors.with(file, e), e);
         }
     }
 

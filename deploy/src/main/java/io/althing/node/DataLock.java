@@ -1,6 +1,6 @@
 package io.althing.node;
 
-import io.althing.client.Trouble;
+import io.althing.client.FileErrors;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -35,7 +35,7 @@ public final class DataLock implements AutoCloseable {
             }
             channel.close();
         } catch (IOException e) {
-            throw new ConfigException("the data directory cannot be used: " + Trouble.with(file, e), e);
+            throw new ConfigException("the data directory cannot be used: " + FileErrors.with(file, e), e);
         }
         throw new ConfigException("another process runs on the data directory " + data
                 + "; stop it, or name a directory of its own " + where);

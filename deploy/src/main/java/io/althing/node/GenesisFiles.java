@@ -40,7 +40,6 @@ public record GenesisFiles(Genesis genesis, Map<Region, SigningKey> regionKeys, 
     /** What else these words name: the administrators' policy, a key file, and parts of the trust policy. */
     public static final Set<String> TAKEN = Set.of("global", "log", "regions", "none");
 
-    /** Takes copies of the maps. */
     public GenesisFiles {
         regionKeys = Map.copyOf(regionKeys);
         cosignerKeys = Map.copyOf(cosignerKeys);

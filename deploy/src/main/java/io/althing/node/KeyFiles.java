@@ -1,11 +1,11 @@
 package io.althing.node;
 
+import io.althing.client.FileErrors;
+import io.althing.client.GitIgnore;
+import io.althing.files.DurableFiles;
 import io.althing.files.EditedText;
 import io.althing.files.MountedSecret;
 import io.althing.keys.SigningKey;
-import io.althing.client.GitIgnore;
-import io.althing.client.Trouble;
-import io.althing.files.DurableFiles;
 import io.althing.web.SharedSecret;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -78,7 +78,7 @@ public final class KeyFiles {
         } catch (NoSuchFileException e) {
             throw new ConfigException("there is no key file " + file + "; `althing cluster init` makes the keys", e);
         } catch (IOException e) {
-            throw new ConfigException("key file " + Trouble.with(file, e), e);
+            throw new ConfigException("key file " + FileErrors.with(file, e), e);
         } catch (IllegalArgumentException e) {
             throw new ConfigException("key file " + file + " does not hold a key in base64: " + e.getMessage(), e);
         }
@@ -95,7 +95,7 @@ public final class KeyFiles {
             requirePrivate(file, "a token");
             return SharedSecret.in(file);
         } catch (IOException e) {
-            throw new ConfigException(what + Trouble.with(file, e), e);
+            throw new ConfigException(what + FileErrors.with(file, e), e);
         }
     }
 

@@ -7,11 +7,10 @@ import io.althing.artifacts.Confirmation;
 import io.althing.audit.witness.CosignStore;
 import io.althing.checkpoint.CheckpointMeters;
 import io.althing.checkpoint.CheckpointService;
-import io.althing.codec.BuildTooOld;
 import io.althing.codec.Codecs;
+import io.althing.console.AgentPages;
 import io.althing.controller.ControllerLoop;
 import io.althing.controller.ControllerSettings;
-import io.althing.console.AgentPages;
 import io.althing.events.Format;
 import io.althing.events.Webhook;
 import io.althing.events.Webhooks;
@@ -28,6 +27,7 @@ import io.althing.raft.RaftNode;
 import io.althing.raft.formation.StartRefused;
 import io.althing.raft.registry.JraftStore;
 import io.althing.raft.transport.TlsFiles;
+import io.althing.registry.BuildTooOld;
 import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
@@ -75,11 +75,11 @@ import org.slf4j.LoggerFactory;
 public final class NodeMain implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeMain.class);
 
-    private final Stack stack;
+    private final CloseStack stack;
     private final ApiServer server;
 
     static NodeMain start(NodeConfig config, NodeSeams seams, Consumer<FatalError> onFatal) throws Exception {
-        Stack stack = new Stack();
+        CloseStack stack = new CloseStack();
         try {
             return new NodeMain(stack, config, seams, onFatal);
         } catch (Exception e) {
@@ -90,7 +90,7 @@ public final class NodeMain implements AutoCloseable {
         }
     }
 
-    private NodeMain(Stack stack, NodeConfig config, NodeSeams seams, Consumer<FatalError> onFatal)
+    private NodeMain(CloseStack stack, NodeConfig config, NodeSeams seams, Consumer<FatalError> onFatal)
             throws ConfigException, PortException, WrongKeyException, DivergedException, OtherBuildException,
             IOException,
             StartRefused, InterruptedException {
@@ -98,14 +98,14 @@ public final class NodeMain implements AutoCloseable {
         DataFormat format = DataFormat.of(config.data(), DataFormat.NODE);
         DataOwner.requireForNode(config.data());
         Clock clock = Clock.systemUTC();
-        Machine.requireCipherSuites();
-        Machine.requireWritable(config.data());
-        Machine.requireOpenFiles();
+        StartupChecks.requireCipherSuites();
+        StartupChecks.requireWritable(config.data());
+        StartupChecks.requireOpenFiles();
         Genesis genesis = GenesisFiles.read(config.genesis());
-        Machine.requireClock(clock.instant(), config.genesis());
-        Machine.requirePort("the API", config.api().host(), config.api().port());
-        Machine.emptyTemporary(config.data());
-        Machine.requireLibraries();
+        StartupChecks.requireClock(clock.instant(), config.genesis());
+        StartupChecks.requirePort("the API", config.api().host(), config.api().port());
+        StartupChecks.emptyTemporary(config.data());
+        StartupChecks.requireLibraries();
         Codecs codecs = Codecs.create();
         AuditKeys keys = AuditKeys.read(config, genesis);
         Divergence divergence = Divergence.in(config.data());
@@ -146,7 +146,7 @@ public final class NodeMain implements AutoCloseable {
         controller.start();
 
         var region = new Region(config.region());
-        var voice = new Confirmation.Voice(region, new NodeId(config.node()));
+        var voice = new Confirmation.Reporter(region, new NodeId(config.node()));
         stack.push(new ArtifactReplicator(store, artifacts, voice, ArtifactReplicator.Plan.from(peers)));
         checks.every(ArtifactSweep.EVERY, "artifacts that nobody needs",
                 new ArtifactSweep(store, artifacts, voice, clock));

@@ -1,7 +1,7 @@
 package io.althing.node;
 
 import io.althing.registry.Sha256;
-import io.althing.serving.ArtifactSource;
+import io.althing.serving.gateway.ArtifactSource;
 import io.althing.web.Http;
 import io.althing.web.Peers;
 import java.io.IOException;

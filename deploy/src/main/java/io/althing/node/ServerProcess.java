@@ -1,6 +1,6 @@
 package io.althing.node;
 
-import io.althing.client.Trouble;
+import io.althing.client.FileErrors;
 import io.althing.raft.FatalError;
 import java.nio.file.AccessDeniedException;
 import java.time.Duration;
@@ -35,7 +35,7 @@ final class ServerProcess {
         Exit exit = new Exit();
         Runtime.getRuntime().addShutdownHook(new Thread(stopping::stopAndWait, "stop"));
         endWithLauncher(stopping);
-        try (Stack stack = new Stack()) {
+        try (CloseStack stack = new CloseStack()) {
             stack.push(start.start(fatal -> fence(what, fatal, exit, stopping)));
             stopping.up();
             LOG.info("{} is up", what);
@@ -48,7 +48,7 @@ final class ServerProcess {
                 LOG.info("{} was stopped before it was up ({})", what, e.toString());
             } else {
                 Exception why = e instanceof AccessDeniedException denied
-                        ? new ConfigException(Trouble.with(denied), denied)
+                        ? new ConfigException(FileErrors.with(denied), denied)
                         : e;
                 exit.reason = exits.apply(why);
                 report(what, why, exit.reason);

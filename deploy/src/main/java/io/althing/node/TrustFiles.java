@@ -3,7 +3,7 @@ package io.althing.node;
 import io.althing.audit.note.NoteKey;
 import io.althing.audit.note.TrustPolicy;
 import io.althing.checkpoint.TrustVersions;
-import io.althing.client.Trouble;
+import io.althing.client.FileErrors;
 import io.althing.files.DurableFiles;
 import io.althing.files.EditedText;
 import java.io.IOException;
@@ -52,7 +52,7 @@ public record TrustFiles(Path directory) {
             throw new ConfigException("there is no directory " + directory
                     + " with the audit log's trust policy; `althing cluster init` makes it beside genesis.json", e);
         } catch (FileSystemException e) {
-            throw new ConfigException(Trouble.with(e), e);
+            throw new ConfigException(FileErrors.with(e), e);
         } catch (IOException | IllegalArgumentException e) {
             throw new ConfigException(directory + ": " + e.getMessage(), e);
         }

@@ -34,7 +34,6 @@ public record ReportRow(long index, String date, String time, String who, String
     private static final Pattern UTC = Pattern.compile("([0-9-]+)T([0-9:.]+)Z");
     private static final Pattern OPAQUE = Pattern.compile("[0-9a-f]{64}|[A-Za-z0-9+/]{43}=|[A-Za-z0-9+/]{86}==");
 
-    /** Copies the list. */
     public ReportRow {
         events = List.copyOf(events);
     }

@@ -58,7 +58,7 @@ class ClusterInitTest {
         AgentConfig agent = AgentConfig.read(moved.resolve("agent.json"));
         String token = Files.readString(agent.token()).strip();
         assertThat(new TokenFile(node.tokens(), new Region(node.region()), InstantSource.system())
-                .judge(Optional.of("Bearer " + token))
+                .authenticate(Optional.of("Bearer " + token))
                 .toString())
                 .contains("agent-eu-west");
         assertThat(PolicyFile.read(agent.policy())).isInstanceOf(PolicyFile.Result.ForRegion.class);

@@ -2,6 +2,7 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiRequest;
 import io.althing.client.Contexts;
 import io.althing.client.Endpoints;

@@ -10,7 +10,7 @@ import io.althing.client.ArtifactFile;
 import io.althing.client.Endpoints;
 import io.althing.client.Tokens;
 import io.althing.codec.RecordJson;
-import io.althing.foresight.ReferenceBlob;
+import io.althing.earlywarning.ReferenceBlob;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.backup.Restore;
-import io.althing.serving.FenceStore;
+import io.althing.serving.route.FenceStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,12 +3,12 @@ package io.althing.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.codec.RecordJson;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Event;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout.Phase;
 import io.althing.registry.RolloutId;
-import io.althing.registry.ServingTarget;
 import io.althing.registry.Signature;
 import io.althing.registry.VersionId;
 import java.io.IOException;
@@ -42,7 +42,7 @@ class NarrationTest {
 
     @Test
     void of_a_version_that_gets_copies_it_is_said_that_users_get_none_of_its_answers() throws Exception {
-        var share = new ServingTarget.CanaryShare(ROLLOUT, new VersionId("v2"), 5_000, "salt", true);
+        var share = new CanaryShare(ROLLOUT, new VersionId("v2"), 5_000, "salt", true);
         Event target = new Event.TargetChanged(new ModelName("digits"), US, Optional.of(new VersionId("v1")),
                 Optional.of(share), "step 0");
         assertThat(said("target-changed", target))

@@ -2,7 +2,7 @@ package io.althing.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.client.Trouble;
+import io.althing.client.FileErrors;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.AccessDeniedException;
@@ -30,7 +30,7 @@ class ExitForTest {
     @Test
     void a_start_on_a_full_disk_says_so_and_is_worth_a_restart(@TempDir Path data) {
         var full = new IOException("No space left on device");
-        assertThat(Trouble.withDirectory(data, full)).endsWith("the disk is full; make room");
+        assertThat(FileErrors.withDirectory(data, full)).endsWith("the disk is full; make room");
         assertThat(NodeMain.exitFor(new ConfigException("", full))).isEqualTo(ProcessExit.CRASHED);
     }
 
@@ -44,7 +44,7 @@ class ExitForTest {
     @Test
     void a_data_directory_of_another_user_needs_a_person(@TempDir Path data) {
         var denied = new AccessDeniedException(data.toString());
-        assertThat(Trouble.withDirectory(data, denied)).endsWith("change its permissions");
+        assertThat(FileErrors.withDirectory(data, denied)).endsWith("change its permissions");
         assertThat(NodeMain.exitFor(new ConfigException("", denied))).isEqualTo(ProcessExit.BAD_CONFIG);
     }
 }

@@ -12,7 +12,6 @@ import java.util.List;
  * @param clock whether a deadline is running, so that time has to be told to the log
  */
 public record Plan(List<Due> due, List<Reason> reasons, boolean clock) {
-    /** Copies the lists. */
     public Plan {
         due = List.copyOf(due);
         reasons = List.copyOf(reasons);

@@ -1,6 +1,5 @@
 package io.althing.audit;
 
-import io.althing.audit.verify.AuditVerifier;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -15,7 +14,7 @@ public final class ColdRefill {
      * Fills up what is missing; what is there and equal stays.
      *
      * @param from
-     *            a log that {@link AuditVerifier} found whole
+     *            a log that {@code AuditVerifier} found whole
      * @param bundles
      *            how many, from the first on, all of them full
      * @return how many files were missing

@@ -15,7 +15,6 @@ public record CompactRange(long size, List<Hash> hashes) {
 
     /** What appending one leaf does: the new edge, and the subtrees it completed, leaf first. */
     public record Growth(CompactRange range, List<TreeNode> nodes) {
-        /** Copies the list. */
         public Growth {
             nodes = List.copyOf(nodes);
         }

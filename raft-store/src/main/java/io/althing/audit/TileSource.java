@@ -1,12 +1,11 @@
 package io.althing.audit;
 
-import io.althing.audit.verify.AuditVerifier;
 import java.io.IOException;
 import java.util.Optional;
 
 /**
  * A log's static files as C2SP tlog-tiles lays them out: a directory, a web server, a store. Any content may be false; that is for
- * {@link AuditVerifier} to find. Safe for use by one thread at a time unless an implementation says more.
+ * {@code AuditVerifier} to find. Safe for use by one thread at a time unless an implementation says more.
  */
 public interface TileSource {
     /** The bytes of {@code checkpoint}; empty if there is none. */

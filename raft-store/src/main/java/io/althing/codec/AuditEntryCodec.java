@@ -12,7 +12,6 @@ import io.althing.registry.Outcome;
 import io.althing.registry.Proposal;
 import io.althing.registry.Sha256;
 import io.althing.registry.rules.EntryLinks;
-import io.althing.store.AuditReplay;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +27,7 @@ import java.util.function.Supplier;
  * <p>Where there is something to say: {@code blobs}, the digests of the bulky parts that came with it; {@code undoes}, the {@code index} of
  * each entry whose effect it takes back; {@code outcomeOf}, the {@code index} of each entry whose effect or outcome in a region it
  * reports. Numbers are whole, fractions decimal strings; people and services stand under pseudonymous ids. With its blobs, the entries
- * give the audited state back: {@link AuditReplay}.
+ * give the audited state back: {@code AuditReplay}.
  */
 public final class AuditEntryCodec {
     private static final int SCHEMA = 1;

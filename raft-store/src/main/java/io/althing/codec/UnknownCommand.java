@@ -1,5 +1,7 @@
 package io.althing.codec;
 
+import io.althing.registry.BuildTooOld;
+
 /** A command, or another case of a choice, that this build does not know: a newer one wrote it. */
 public final class UnknownCommand extends BuildTooOld {
     private static final long serialVersionUID = 1;

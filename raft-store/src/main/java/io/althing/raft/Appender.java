@@ -15,14 +15,14 @@ final class Appender<R> {
     private final Node node;
     private final NodeView view;
     private final InstantSource clock;
-    private final Groups<R> groups;
+    private final GroupCommit<R> groups;
 
-    /** @param afterMostWaited as {@link Groups} needs it */
+    /** @param afterMostWaited as {@link GroupCommit} needs it */
     Appender(Node node, NodeView view, InstantSource clock, Consumer<Runnable> afterMostWaited) {
         this.node = node;
         this.view = view;
         this.clock = clock;
-        this.groups = new Groups<>(payload -> append(payload, ANY_TERM), afterMostWaited);
+        this.groups = new GroupCommit<>(payload -> append(payload, ANY_TERM), afterMostWaited);
     }
 
     /** Whether this node leads, as far as it knows. */
@@ -30,7 +30,7 @@ final class Appender<R> {
         return node.isLeader(false);
     }
 
-    /** Appends it at once if it is urgent, else as {@link Groups} do. */
+    /** Appends it at once if it is urgent, else as {@link GroupCommit} do. */
     CompletableFuture<Outcome<R>> append(byte[] payload, boolean urgent) {
         return urgent ? append(payload, ANY_TERM) : groups.append(payload);
     }

@@ -15,13 +15,13 @@ import java.util.function.Supplier;
 final class BuildLevels {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-    private final IdentityService desk;
+    private final IdentityService identities;
     private final RaftLinks links;
     private final Supplier<Levels> here;
 
     /** @param here the cluster's level as applied here, and this build's */
-    BuildLevels(IdentityService desk, RaftLinks links, Supplier<Levels> here) {
-        this.desk = desk;
+    BuildLevels(IdentityService identities, RaftLinks links, Supplier<Levels> here) {
+        this.identities = identities;
         this.links = links;
         this.here = here;
     }
@@ -48,10 +48,10 @@ final class BuildLevels {
     }
 
     private CompletableFuture<Optional<String>> lacking(int level, Member member) {
-        if (member.equals(desk.identity().self())) {
+        if (member.equals(identities.identity().self())) {
             return CompletableFuture.completedFuture(lacking(level, member, here.get().ofBuild()));
         }
-        return links.ask(member, desk.question(), PATIENCE)
+        return links.ask(member, identities.question(), PATIENCE)
                 .thenApply(answer -> answer.getMember().equals(member.toString())
                         ? lacking(level, member, of(answer))
                         : Optional.of("at " + member.address() + " answers '" + answer.getMember() + "'"))

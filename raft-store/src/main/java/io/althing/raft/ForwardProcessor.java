@@ -30,7 +30,7 @@ final class ForwardProcessor<R> implements RpcProcessor<ForwardRequest> {
      *
      * @param objection why the payload must not enter the log when that member sends it; empty if it may
      */
-    record Gate(NonMembers strangers, BiFunction<byte[], Member, Optional<String>> objection) {}
+    record Gate(NonMembers nonMembers, BiFunction<byte[], Member, Optional<String>> objection) {}
 
     /** @param appender absent until Raft has started */
     ForwardProcessor(String cluster, Supplier<Optional<Appender<R>>> appender, ResultCodec<R> codec,
@@ -49,7 +49,7 @@ final class ForwardProcessor<R> implements RpcProcessor<ForwardRequest> {
             context.sendResponse(not(ForwardResponse.Outcome.NOT_LEADER, "not started, or of another cluster"));
             return;
         }
-        if (gate.strangers.turnedAway(request.getSender(), "its proposals")) {
+        if (gate.nonMembers.turnedAway(request.getSender(), "its proposals")) {
             context.sendResponse(not(ForwardResponse.Outcome.NOT_LEADER, NonMembers.why(request.getSender())));
             return;
         }

@@ -9,7 +9,7 @@ import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
-import io.althing.codec.BuildTooOld;
+import io.althing.registry.BuildTooOld;
 import io.althing.store.KeyValueFault;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,13 +23,13 @@ final class JraftMachine<R> extends StateMachineAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(JraftMachine.class);
 
     private final ReplicatedStateMachine<R> machine;
-    private final Surroundings to;
+    private final Dependencies to;
 
     /**
      * @param results completes proposals, one thread, in order
      * @param background hashes snapshot files
      */
-    record Surroundings(NodeView view, AppliedIndex applied, Executor results, Executor background, Events events) {}
+    record Dependencies(NodeView view, AppliedIndex applied, Executor results, Executor background, Events events) {}
 
     /** Where this node's changes of role and its end are told. */
     interface Events {
@@ -45,7 +45,7 @@ final class JraftMachine<R> extends StateMachineAdapter {
         void fatal(FatalError error);
     }
 
-    JraftMachine(ReplicatedStateMachine<R> machine, Surroundings to) {
+    JraftMachine(ReplicatedStateMachine<R> machine, Dependencies to) {
         this.machine = machine;
         this.to = to;
     }

@@ -28,16 +28,17 @@ final class MembershipChanges {
     private static final Duration NUDGE = Duration.ofMillis(250);
 
     private final NodeImpl node;
-    private final IdentityService desk;
+    private final IdentityService identities;
     private final RaftLinks links;
     private final BuildLevels levels;
     private final Runnable barrier;
     private final AtomicBoolean changing = new AtomicBoolean();
 
     /** @param barrier appends an entry that changes nothing */
-    MembershipChanges(NodeImpl node, IdentityService desk, RaftLinks links, BuildLevels levels, Runnable barrier) {
+    MembershipChanges(NodeImpl node, IdentityService identities, RaftLinks links, BuildLevels levels,
+            Runnable barrier) {
         this.node = node;
-        this.desk = desk;
+        this.identities = identities;
         this.links = links;
         this.levels = levels;
         this.barrier = barrier;
@@ -47,7 +48,7 @@ final class MembershipChanges {
         if (find(member.node()).isPresent()) {
             return refuse("node '" + member.node() + "' is a member already");
         }
-        return exclusively(() -> links.ask(member, desk.question(), IDENTITY_TIMEOUT)
+        return exclusively(() -> links.ask(member, identities.question(), IDENTITY_TIMEOUT)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(new AdminFailure(Kind.REFUSED,
                         member + " does not answer (" + RaftFailures.cause(failure).getMessage()
                                 + "); start it first, then add it")))
@@ -58,7 +59,7 @@ final class MembershipChanges {
     private Optional<AdminFailure> objection(Member member, IdentityResponse answer) {
         try {
             if (!answer.getMember().equals(member.toString())
-                    || !answer.getCluster().equals(desk.identity().cluster())) {
+                    || !answer.getCluster().equals(identities.identity().cluster())) {
                 return Optional
                         .of(new AdminFailure(Kind.REFUSED, "at " + member.address() + " answers '" + answer.getMember()
                                 + "' of cluster '" + answer.getCluster() + "', not " + member));
@@ -68,7 +69,7 @@ final class MembershipChanges {
                 return Optional.of(new AdminFailure(Kind.REFUSED,
                         "node '" + member.node() + "' cannot be added: " + tooOld.get() + ", then add it"));
             }
-            if (!desk.meet(member.node(), Incarnation.of(answer.getIncarnation().toByteArray()))) {
+            if (!identities.meet(member.node(), Incarnation.of(answer.getIncarnation().toByteArray()))) {
                 return Optional.of(new AdminFailure(Kind.REFUSED, "node '" + member.node()
                         + "' has been part of this cluster with other data; start it under a new node id"));
             }
@@ -95,7 +96,7 @@ final class MembershipChanges {
 
     /** Fails if the member answers that its build is too old; one that does not answer will not catch up either. */
     private CompletableFuture<Void> youngEnough(Member member) {
-        return links.ask(member, desk.question(), IDENTITY_TIMEOUT).handle((answer, silent) -> answer == null
+        return links.ask(member, identities.question(), IDENTITY_TIMEOUT).handle((answer, silent) -> answer == null
                 ? Optional.<String>empty()
                 : levels.tooOld(answer))
                 .thenCompose(tooOld -> tooOld.map(why -> MembershipChanges

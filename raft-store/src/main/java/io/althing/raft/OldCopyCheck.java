@@ -36,7 +36,7 @@ final class OldCopyCheck {
     private static final Logger LOG = LoggerFactory.getLogger(OldCopyCheck.class);
 
     private final RaftNodeConfig config;
-    private final IdentityService desk;
+    private final IdentityService identities;
     private final StorageFactory storage;
     private final ProgressBook book;
     private final Consumer<FatalError> fence;
@@ -47,10 +47,10 @@ final class OldCopyCheck {
     private volatile Optional<RaftLinks> links = Optional.empty();
 
     /** @throws StartRefused if the directory was found to be an old copy before */
-    OldCopyCheck(RaftNodeConfig config, IdentityService desk, StorageFactory storage, Consumer<FatalError> fence)
+    OldCopyCheck(RaftNodeConfig config, IdentityService identities, StorageFactory storage, Consumer<FatalError> fence)
             throws IOException, StartRefused {
         this.config = config;
-        this.desk = desk;
+        this.identities = identities;
         this.storage = storage;
         this.fence = fence;
         this.book = new ProgressBook(config.dataDir().resolve("raft").resolve("progress"));
@@ -99,7 +99,7 @@ final class OldCopyCheck {
         }
         Progress own = book.now();
         return links.orElseThrow()
-                .ask(peer, desk.question().toBuilder().setProgress(own).build(), config.settings().timing().rpc())
+                .ask(peer, identities.question().toBuilder().setProgress(own).build(), config.settings().timing().rpc())
                 .thenAccept(answer -> {
                     if (answer.getMember().equals(peer.toString())) {
                         hear(peer, answer.getIncarnation(), answer.getProgress());
@@ -110,7 +110,7 @@ final class OldCopyCheck {
 
     /** Who this node is, and for a node that tells its progress, this one's. */
     IdentityResponse answer(IdentityRequest question) throws IOException {
-        IdentityResponse answer = desk.answer(question);
+        IdentityResponse answer = identities.answer(question);
         if (!question.hasProgress()) {
             return answer;
         }
@@ -125,7 +125,7 @@ final class OldCopyCheck {
     }
 
     private void hear(Member peer, ByteString incarnation, Progress theirs) {
-        Run known = theirs.getOthersOrDefault(desk.identity().incarnation().hex(), Run.getDefaultInstance());
+        Run known = theirs.getOthersOrDefault(identities.identity().incarnation().hex(), Run.getDefaultInstance());
         ProgressBook.missing(book.now().getRunsList(), known).ifPresent(what -> refuse(peer, what));
         heard.add(peer);
         if (book.note(Incarnation.of(incarnation.toByteArray()).hex(), theirs.getRunsList())) {

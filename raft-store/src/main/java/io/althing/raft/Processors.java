@@ -96,19 +96,19 @@ final class Processors {
 
     /** Hears only candidates that this node's newest configuration knows, and that do not know this node to be an old copy. */
     private static final class MembersVote extends RequestVoteRequestProcessor {
-        private final NonMembers strangers;
+        private final NonMembers nonMembers;
         private final OldCopyCheck copies;
 
-        MembersVote(Executor executor, NonMembers strangers, OldCopyCheck copies) {
+        MembersVote(Executor executor, NonMembers nonMembers, OldCopyCheck copies) {
             super(executor);
             this.copies = copies;
-            this.strangers = strangers;
+            this.nonMembers = nonMembers;
         }
 
         @Override
         public @Nullable Message processRequest0(RaftServerService service, RequestVoteRequest request,
                 RpcRequestClosure done) {
-            if (strangers.turnedAway(request.getServerId(), "its call for votes")) {
+            if (nonMembers.turnedAway(request.getServerId(), "its call for votes")) {
                 return refuse(done, request.getServerId());
             }
             var unused = copies.mayVoteWith(PeerNames.member(PeerId.parsePeer(request.getServerId())))
@@ -126,17 +126,17 @@ final class Processors {
 
     /** Lets only members tell this node to stand for election. */
     private static final class MembersTimeoutNow extends TimeoutNowRequestProcessor {
-        private final NonMembers strangers;
+        private final NonMembers nonMembers;
 
-        MembersTimeoutNow(Executor executor, NonMembers strangers) {
+        MembersTimeoutNow(Executor executor, NonMembers nonMembers) {
             super(executor);
-            this.strangers = strangers;
+            this.nonMembers = nonMembers;
         }
 
         @Override
         public @Nullable Message processRequest0(RaftServerService service, TimeoutNowRequest request,
                 RpcRequestClosure done) {
-            return strangers.turnedAway(request.getServerId(), "its call to stand for election")
+            return nonMembers.turnedAway(request.getServerId(), "its call to stand for election")
                     ? refuse(done, request.getServerId())
                     : super.processRequest0(service, request, done);
         }
@@ -157,7 +157,7 @@ final class Processors {
         @Override
         public @Nullable Message processRequest0(RaftServerService service, ReadIndexRequest request,
                 RpcRequestClosure done) {
-            if (reads.strangers.turnedAway(request.getServerId(), "its reads")) {
+            if (reads.nonMembers.turnedAway(request.getServerId(), "its reads")) {
                 return refuse(done, request.getServerId());
             }
             if (!reads.membershipStable.getAsBoolean()) {
@@ -222,7 +222,7 @@ final class Processors {
      *
      * @param clock this machine's own
      */
-    record Reads(NodeView view, LongSupplier nanos, BooleanSupplier membershipStable, NonMembers strangers,
+    record Reads(NodeView view, LongSupplier nanos, BooleanSupplier membershipStable, NonMembers nonMembers,
             OldCopyCheck copies, InstantSource clock) {}
 
     static void register(RpcServer server, Executor executor, Reads reads, RpcProcessor<?> forward) {
@@ -231,9 +231,9 @@ final class Processors {
         server.registerProcessor(append);
         server.registerProcessor(new GetFileRequestProcessor(executor));
         server.registerProcessor(new InstallSnapshotRequestProcessor(executor));
-        server.registerProcessor(new MembersVote(executor, reads.strangers, reads.copies));
+        server.registerProcessor(new MembersVote(executor, reads.nonMembers, reads.copies));
         server.registerProcessor(new ClockPing(reads.clock));
-        server.registerProcessor(new MembersTimeoutNow(executor, reads.strangers));
+        server.registerProcessor(new MembersTimeoutNow(executor, reads.nonMembers));
         server.registerProcessor(new MembersReadIndex(executor, reads));
         server.registerProcessor(new Identity(reads.copies, executor));
         server.registerProcessor(forward);

@@ -1,7 +1,7 @@
 package io.althing.raft;
 
-import io.althing.codec.BuildTooOld;
 import io.althing.raft.formation.Member;
+import io.althing.registry.BuildTooOld;
 import io.althing.registry.FeatureLevel;
 import io.althing.store.Levels;
 import io.althing.store.LogRecord;

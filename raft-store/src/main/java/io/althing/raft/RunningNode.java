@@ -1,12 +1,12 @@
 package io.althing.raft;
 
-import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.RaftServiceFactory;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import io.althing.raft.ProposalClosure.Outcome;
 import io.althing.raft.formation.Formation;
@@ -87,19 +87,19 @@ final class RunningNode<R> {
         openTransport();
         Path raftDir = config.dataDir().resolve("raft");
         Formation formation = new Formation(config, raftDir, machine.levels().ofBuild());
-        IdentityService desk = formation.open(hooks.random());
+        IdentityService identities = formation.open(hooks.random());
         boolean started = false;
         try {
-            OldCopyCheck copies = new OldCopyCheck(config, desk, storage, this::fence);
+            OldCopyCheck copies = new OldCopyCheck(config, identities, storage, this::fence);
             TransportNodeOptions options = JraftOptions.node(config.settings(), transport, raftDir, seeds);
             options.wrapClients(client -> new CandidateClient(client, call -> mayCall(call, copies)));
             listen(copies);
             RaftLinks asking = new RaftLinks(transport, options, executors.rpc());
             links = asking;
-            boolean fresh = formation.complete(desk,
+            boolean fresh = formation.complete(identities,
                     (peer, question) -> asking.ask(peer, question, config.settings().timing().rpc()), stopping);
             Files.createDirectories(raftDir);
-            NodeImpl node = startRaft(options, desk, asking);
+            NodeImpl node = startRaft(options, identities, asking);
             if (!view.fenced()) {
                 watch(copies, node, asking);
             }
@@ -180,13 +180,13 @@ final class RunningNode<R> {
 
     private Optional<RpcServer> tryListen(OldCopyCheck copies) {
         RpcServer listening = transport.newServer();
-        NonMembers strangers = new NonMembers(storage::isMember, System::nanoTime);
+        NonMembers nonMembers = new NonMembers(storage::isMember, System::nanoTime);
         Processors.register(listening, executors.rpc(),
-                new Processors.Reads(view, System::nanoTime, storage::membershipStable, strangers, copies,
+                new Processors.Reads(view, System::nanoTime, storage::membershipStable, nonMembers, copies,
                         hooks.clock()),
                 new ForwardProcessor<>(config.genesis().clusterId(),
                         () -> Optional.ofNullable(raft.get()).map(Raft::appender), codec,
-                        new ForwardProcessor.Gate(strangers, machine::objection), executors.rpc()));
+                        new ForwardProcessor.Gate(nonMembers, machine::objection), executors.rpc()));
         try {
             return listening.init(null) ? Optional.of(listening) : Optional.empty();
         } catch (RuntimeException e) {
@@ -195,10 +195,10 @@ final class RunningNode<R> {
         }
     }
 
-    private NodeImpl startRaft(NodeOptions options, IdentityService desk, RaftLinks asking) throws StartRefused {
+    private NodeImpl startRaft(NodeOptions options, IdentityService identities, RaftLinks asking) throws StartRefused {
         options.setServiceFactory(storage);
         options.setFsm(new JraftMachine<>(machine,
-                new JraftMachine.Surroundings(view, applied, executors.results(), executors.background(), events)));
+                new JraftMachine.Dependencies(view, applied, executors.results(), executors.background(), events)));
         PeerId self = PeerNames.peer(config.self());
         NodeManager.getInstance().addAddress(self.getEndpoint());
         NodeImpl node;
@@ -220,13 +220,13 @@ final class RunningNode<R> {
                             + " (`althing cluster replace` leads through this)",
                     e);
         }
-        Appender<R> appender = new Appender<>(node, view, clock, task -> later(Groups.MOST_WAITED, task));
+        Appender<R> appender = new Appender<>(node, view, clock, task -> later(GroupCommit.MOST_WAITED, task));
         Proposer<R> proposer = new Proposer<>(node, appender, asking, codec,
                 new Proposer.Pulse(view, System::nanoTime, this::tickLater));
         Reader<R> reader = new Reader<>(node, proposer,
                 new Reader.Sources(view, applied, storage::membershipStable, executors.results(), System::nanoTime));
-        raft.set(new Raft<>(node, appender, proposer, reader, new MembershipChanges(node, desk, asking,
-                new BuildLevels(desk, asking, machine::levels), () -> {
+        raft.set(new Raft<>(node, appender, proposer, reader, new MembershipChanges(node, identities, asking,
+                new BuildLevels(identities, asking, machine::levels), () -> {
                     var unused = appender.append(new byte[0], Appender.ANY_TERM);
                 }), new CommitNews(node, appender::moreFollow)));
         var unusedClocks = executors.ticker().scheduleWithFixedDelay(this::compareClocks, 0,

@@ -13,7 +13,6 @@ import java.util.Optional;
  */
 public record AccessToken(Sha256 sha256, String holder, Actor.Kind kind, List<Actor.Role> roles,
         Optional<Actor.Limits> limits, Optional<Instant> expires, Instant issuedAt, long revision) {
-    /** Copies the roles. */
     public AccessToken {
         roles = List.copyOf(roles);
     }

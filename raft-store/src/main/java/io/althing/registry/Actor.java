@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param limits to what the roles are limited; empty if they hold everywhere
  */
 public record Actor(String id, Kind kind, Optional<Region> region, List<Role> roles,
-        @Most(64) String method, @Most(256) Optional<String> onBehalfOf, Optional<Limits> limits) {
+        @MaxSize(64) String method, @MaxSize(256) Optional<String> onBehalfOf, Optional<Limits> limits) {
     /**
      * Where roles hold.
      *
@@ -25,7 +25,6 @@ public record Actor(String id, Kind kind, Optional<Region> region, List<Role> ro
      * @param regions in which what regions serve may be changed; empty for all
      */
     public record Limits(List<String> models, List<Region> regions) {
-        /** Copies the lists. */
         public Limits {
             models = List.copyOf(models);
             regions = List.copyOf(regions);

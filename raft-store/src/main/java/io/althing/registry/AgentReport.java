@@ -13,13 +13,12 @@ import java.util.Optional;
  * @param rolledBack the rollouts whose canary it rolled back while the target still has it
  * @param unused whether it analyses canaries and no user has come
  */
-public record AgentReport(@Most(64) String name, @Most(64) String journal, Optional<Sha256> policy,
-        @Most(MOST) List<Target> serves,
-        @Most(MOST) List<RolloutId> doubts, @Most(MOST) List<RolloutId> rolledBack, boolean unused) {
+public record AgentReport(@MaxSize(64) String name, @MaxSize(64) String journal, Optional<Sha256> policy,
+        @MaxSize(MOST) List<Target> serves,
+        @MaxSize(MOST) List<RolloutId> doubts, @MaxSize(MOST) List<RolloutId> rolledBack, boolean unused) {
     /** The longest that each list may be. */
     public static final int MOST = 200;
 
-    /** Copies the lists. */
     public AgentReport {
         serves = List.copyOf(serves);
         doubts = List.copyOf(doubts);

@@ -1,7 +1,6 @@
 package io.althing.registry;
 
 import io.althing.registry.evidence.LogWealth;
-import io.althing.registry.rules.PolicyRanges;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -17,7 +16,7 @@ import java.util.function.Function;
  * How large whatever is asked of the registry may be. The edge refuses by these bounds before anything is written, the leader before it
  * takes what another node sends on, and the registry before it weighs anything: so no request can cost more than a little time and memory.
  *
- * <p>Unless {@link Most} says otherwise: texts of {@value #TEXT} characters, {@value #ITEMS} items, whole numbers that every JSON reader
+ * <p>Unless {@link MaxSize} says otherwise: texts of {@value #TEXT} characters, {@value #ITEMS} items, whole numbers that every JSON reader
  * keeps (±(2^53 - 1)), decimal numbers as {@link PolicyRanges#written} has them, times from 1970 to 9999, blobs of {@value #BLOB} bytes.
  */
 public final class Bounds {
@@ -54,7 +53,7 @@ public final class Bounds {
     private record Part(String name, Function<Object, Object> reader, long most) {
         static Part of(RecordComponent component) {
             return new Part(component.getName(), Records.reader(component),
-                    Optional.ofNullable(component.getAnnotation(Most.class)).map(Most::value).orElse(0L));
+                    Optional.ofNullable(component.getAnnotation(MaxSize.class)).map(MaxSize::value).orElse(0L));
         }
     }
 

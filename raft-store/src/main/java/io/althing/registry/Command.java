@@ -67,13 +67,14 @@ public sealed interface Command {
 
     /** Records a change of the replicas' membership after it took effect. */
     @CommandRule(by = By.ADMIN, effect = Effect.SAFE)
-    record RecordMembership(NodeId node, Region region, String peer, MembershipChange change, @Most(1000) String reason)
+    record RecordMembership(NodeId node, Region region, String peer, MembershipChange change,
+            @MaxSize(1000) String reason)
             implements
                 OfCluster {}
 
     /** Gives the model's targets this entry's index, so that gateways that followed a lost part of the log take them. */
     @CommandRule(by = By.ADMIN, effect = Effect.FORWARD, since = FeatureLevel.REGIONS)
-    record RenewTargets(ModelName model, @Most(1000) String reason) implements OfCluster {}
+    record RenewTargets(ModelName model, @MaxSize(1000) String reason) implements OfCluster {}
 
     /** What happened to a member. */
     enum MembershipChange {
@@ -104,7 +105,7 @@ public sealed interface Command {
      * @param expiresMillis when it ends, milliseconds since 1970; empty if never
      */
     @CommandRule(by = By.ADMIN, effect = Effect.GROWS)
-    record IssueToken(Sha256 sha256, @Most(128) String holder, Actor.Kind kind, List<Actor.Role> roles,
+    record IssueToken(Sha256 sha256, @MaxSize(128) String holder, Actor.Kind kind, List<Actor.Role> roles,
             Optional<Actor.Limits> limits, Optional<Long> expiresMillis) implements OfCluster {}
 
     /**
@@ -113,7 +114,7 @@ public sealed interface Command {
      * @param publicKeys Ed25519, raw 32 bytes in base64, the newest first; two while one follows the other
      */
     @CommandRule(by = By.ADMIN, effect = Effect.SAFE)
-    record SetRegionKeys(Region region, @Most(2) List<String> publicKeys) implements OfCluster {}
+    record SetRegionKeys(Region region, @MaxSize(2) List<String> publicKeys) implements OfCluster {}
 
     @CommandRule(by = By.ADMIN, effect = Effect.SAFE)
     record RevokeToken(Sha256 sha256) implements OfCluster {}
@@ -124,7 +125,7 @@ public sealed interface Command {
      * @param next the first audit entry that it was not told of
      */
     @CommandRule(by = By.NODE, effect = Effect.SAFE)
-    record NoteDelivery(@Most(64) String webhook, long next) implements OfCluster {}
+    record NoteDelivery(@MaxSize(64) String webhook, long next) implements OfCluster {}
 
     @CommandRule(by = By.OPERATOR, effect = Effect.GROWS)
     record CreateModel(ModelName model, String description, String owner) implements OfModel {}
@@ -137,7 +138,7 @@ public sealed interface Command {
 
     @CommandRule(by = By.OPERATOR, effect = Effect.GROWS)
     record RegisterVersion(ModelName model, VersionId version, String description,
-            @Most(400) List<Artifact> artifacts, IoSchema ioSchema, Lineage lineage,
+            @MaxSize(400) List<Artifact> artifacts, IoSchema ioSchema, Lineage lineage,
             SortedMap<String, String> metrics) implements OfModel {}
 
     /** A region says that it holds every artifact of the version and checked the digests. */
@@ -154,7 +155,7 @@ public sealed interface Command {
 
     /** A version that failed may be rolled out and gone back to again. */
     @CommandRule(by = By.OPERATOR, effect = Effect.FORWARD)
-    record LiftQuarantine(ModelName model, VersionId version, @Most(1000) String reason) implements OfModel {}
+    record LiftQuarantine(ModelName model, VersionId version, @MaxSize(1000) String reason) implements OfModel {}
 
     @CommandRule(by = By.OPERATOR, effect = Effect.FORWARD)
     record MoveAlias(ModelName model, AliasName alias, VersionId version) implements OfModel {}
@@ -216,7 +217,7 @@ public sealed interface Command {
     /** A region's word on the candidate. */
     @CommandRule(by = By.REGION, effect = Effect.SAFE)
     record VoteOnCandidate(long policySet, long attempt, Region region, boolean accept,
-            @Most(PolicySet.Objection.MOST) List<PolicySet.Objection> objections,
+            @MaxSize(PolicySet.Objection.MOST) List<PolicySet.Objection> objections,
             Signature signature) implements OfPolicies, OfRegion {}
 
     /**
@@ -227,7 +228,7 @@ public sealed interface Command {
      */
     @CommandRule(by = By.OPERATOR, effect = Effect.FORWARD)
     record RequestRollout(RolloutId rollout, ModelName model, VersionId version, List<Region> regions,
-            @Most(1000) String reason, Optional<GitCommit> commit) implements Command, OnModel, InRegions {
+            @MaxSize(1000) String reason, Optional<GitCommit> commit) implements Command, OnModel, InRegions {
         /** One that no committed file asks for. */
         public RequestRollout(RolloutId rollout, ModelName model, VersionId version, List<Region> regions,
                 String reason) {
@@ -260,7 +261,7 @@ public sealed interface Command {
      */
     @CommandRule(by = By.REGION, effect = Effect.FORWARD)
     record ReportStepPassed(RolloutId rollout, Region region, int step, RegionEvidence evidence, boolean promotable,
-            @Most(1000) String basis, Signature signature) implements Command, OfRegion {
+            @MaxSize(1000) String basis, Signature signature) implements Command, OfRegion {
         /** One without figures. */
         public ReportStepPassed(RolloutId rollout, Region region, int step, RegionEvidence evidence,
                 boolean promotable, Signature signature) {
@@ -269,18 +270,18 @@ public sealed interface Command {
     }
 
     @CommandRule(by = By.OPERATOR, effect = Effect.SAFE)
-    record PauseRollout(RolloutId rollout, @Most(1000) String reason) implements Command, OnRollout {}
+    record PauseRollout(RolloutId rollout, @MaxSize(1000) String reason) implements Command, OnRollout {}
 
     @CommandRule(by = By.OPERATOR, effect = Effect.FORWARD)
-    record ResumeRollout(RolloutId rollout, @Most(1000) String reason) implements Command, OnRollout {}
+    record ResumeRollout(RolloutId rollout, @MaxSize(1000) String reason) implements Command, OnRollout {}
 
     /** A person passes the untimed pauses in which regions of the rollout wait. */
     @CommandRule(by = By.OPERATOR, effect = Effect.FORWARD)
-    record PromoteRollout(RolloutId rollout, @Most(1000) String reason) implements Command, OnRollout {}
+    record PromoteRollout(RolloutId rollout, @MaxSize(1000) String reason) implements Command, OnRollout {}
 
     /** Stops an unfinished rollout and returns to stable. */
     @CommandRule(by = By.OPERATOR, effect = Effect.SAFE)
-    record AbortRollout(RolloutId rollout, @Most(1000) String reason) implements Command, OnRollout {}
+    record AbortRollout(RolloutId rollout, @MaxSize(1000) String reason) implements Command, OnRollout {}
 
     /**
      * Emergency rollback: takes one version of the model back at once, with or without a rollout, without a vote.
@@ -291,7 +292,7 @@ public sealed interface Command {
      */
     @CommandRule(by = By.OPERATOR, effect = Effect.SAFE)
     record RollbackModel(ModelName model, Optional<VersionId> version, Optional<VersionId> to, List<Region> regions,
-            @Most(1000) String reason)
+            @MaxSize(1000) String reason)
             implements
                 Command,
                 OnModel,
@@ -304,7 +305,7 @@ public sealed interface Command {
      */
     @CommandRule(by = By.OPERATOR, effect = Effect.SAFE)
     record StopServing(ModelName model, List<Region> regions,
-            @Most(1000) String reason) implements Command, OnModel, InRegions {}
+            @MaxSize(1000) String reason) implements Command, OnModel, InRegions {}
 
     /**
      * A region says what its gateways serve.
@@ -312,7 +313,7 @@ public sealed interface Command {
      * @param concern why it took the canary back by itself, if a person must look into that before the rollout goes on; else empty
      */
     @CommandRule(by = By.REGION, effect = Effect.SAFE)
-    record ReportActual(ModelName model, Region region, ServingTarget.Actual actual, @Most(1000) String concern,
+    record ReportActual(ModelName model, Region region, ServingTarget.Actual actual, @MaxSize(1000) String concern,
             Signature signature)
             implements
                 Command,
@@ -325,7 +326,7 @@ public sealed interface Command {
      * @param why what is wrong and what to do, for people
      */
     @CommandRule(by = By.REGION, effect = Effect.SAFE)
-    record ReportUnservable(ModelName model, Region region, long index, VersionId version, @Most(1000) String why,
+    record ReportUnservable(ModelName model, Region region, long index, VersionId version, @MaxSize(1000) String why,
             Signature signature)
             implements
                 Command,
@@ -337,7 +338,7 @@ public sealed interface Command {
      * @param basis the figures, for people
      */
     @CommandRule(by = By.REGION, effect = Effect.SAFE)
-    record ReportFinding(RolloutId rollout, Region region, Finding finding, @Most(1000) String basis,
+    record ReportFinding(RolloutId rollout, Region region, Finding finding, @MaxSize(1000) String basis,
             Signature signature) implements Command, OfRegion {}
 
     /**
@@ -375,7 +376,7 @@ public sealed interface Command {
 
     /** A person asks the regions to vote on a rollback, each by its own checks. */
     @CommandRule(by = By.OPERATOR, effect = Effect.SAFE, since = FeatureLevel.REGIONS)
-    record CallRollbackVote(RolloutId rollout, @Most(1000) String reason) implements Command, OnRollout {}
+    record CallRollbackVote(RolloutId rollout, @MaxSize(1000) String reason) implements Command, OnRollout {}
 
     /** A region reports the next rollback of its journal. */
     @CommandRule(by = By.REGION, effect = Effect.SAFE, since = FeatureLevel.REGIONS)
@@ -388,15 +389,16 @@ public sealed interface Command {
      * @param publicKey Ed25519, raw 32 bytes in base64
      */
     @CommandRule(by = By.ADMIN, effect = Effect.GROWS, since = FeatureLevel.REGIONS)
-    record AddRegion(Region region, @Most(256) String publicKey, @Most(1000) String reason) implements OfPresence {}
+    record AddRegion(Region region, @MaxSize(256) String publicKey,
+            @MaxSize(1000) String reason) implements OfPresence {}
 
     /** Removes a region that has no nodes, and is absent or drained. */
     @CommandRule(by = By.ADMIN, effect = Effect.SAFE, since = FeatureLevel.REGIONS)
-    record RemoveRegion(Region region, @Most(1000) String reason) implements OfPresence {}
+    record RemoveRegion(Region region, @MaxSize(1000) String reason) implements OfPresence {}
 
     /** One of the two people's statements that make a region absent. */
     @CommandRule(by = By.OPERATOR, effect = Effect.SAFE, since = FeatureLevel.REGIONS)
-    record DeclareRegionAbsent(Region region, @Most(1000) String reason) implements OfPresence {}
+    record DeclareRegionAbsent(Region region, @MaxSize(1000) String reason) implements OfPresence {}
 
     /** A rollout has waited for a silent region as long as the global policy allows, or a region that is absent or on hold has rollouts still to leave. */
     @CommandRule(by = By.CONTROLLER, effect = Effect.SAFE, since = FeatureLevel.REGIONS)
@@ -404,14 +406,14 @@ public sealed interface Command {
 
     /** An absent region counts again and is on hold; for any other, a request to make it absent is withdrawn. */
     @CommandRule(by = By.ADMIN, effect = Effect.SAFE, since = FeatureLevel.REGIONS)
-    record ReturnRegion(Region region, @Most(1000) String reason) implements OfPresence {}
+    record ReturnRegion(Region region, @MaxSize(1000) String reason) implements OfPresence {}
 
     /** The region keeps its stable versions and takes part in no rollout. */
     @CommandRule(by = By.OPERATOR, effect = Effect.SAFE, since = FeatureLevel.REGIONS)
-    record HoldRegion(Region region, @Most(1000) String reason) implements OfPresence {}
+    record HoldRegion(Region region, @MaxSize(1000) String reason) implements OfPresence {}
 
     @CommandRule(by = By.OPERATOR, effect = Effect.FORWARD, since = FeatureLevel.REGIONS)
-    record ReleaseRegion(Region region, @Most(1000) String reason) implements OfPresence {}
+    record ReleaseRegion(Region region, @MaxSize(1000) String reason) implements OfPresence {}
 
     /** An agent of the region runs and reaches a quorum. */
     @CommandRule(by = By.REGION, effect = Effect.SAFE, since = FeatureLevel.REGIONS)
@@ -424,10 +426,10 @@ public sealed interface Command {
      * @param silent the revisions of the agents that have left a roll call unanswered for as long as a lease lasts
      */
     @CommandRule(by = By.REGION, effect = Effect.SAFE, since = FeatureLevel.REGIONS)
-    record ReportAgent(Region region, AgentReport report, long call, @Most(16) List<Long> silent,
+    record ReportAgent(Region region, AgentReport report, long call, @MaxSize(16) List<Long> silent,
             Signature signature) implements OfPresence, OfRegion {}
 
     /** A named agent is gone for good. */
     @CommandRule(by = By.OPERATOR, effect = Effect.SAFE, since = FeatureLevel.REGIONS)
-    record ForgetAgent(Region region, @Most(64) String name) implements OfPresence {}
+    record ForgetAgent(Region region, @MaxSize(64) String name) implements OfPresence {}
 }

@@ -9,7 +9,6 @@ import java.util.Optional;
  * @param stable what the region itself is to serve
  */
 public record Conflict(ModelName model, Optional<VersionId> stable, VersionId promoted, List<Region> promotedIn) {
-    /** Copies the list. */
     public Conflict {
         promotedIn = List.copyOf(promotedIn);
     }

@@ -213,7 +213,7 @@ public sealed interface Event {
             Optional<Signature> signature) implements Event {}
 
     record TargetChanged(ModelName model, Region region, Optional<VersionId> stable,
-            Optional<ServingTarget.CanaryShare> canary, String why) implements Event {}
+            Optional<CanaryShare> canary, String why) implements Event {}
 
     /** @param signature by the region's key */
     record ActualReported(ModelName model, Region region, ServingTarget.Actual actual, Signature signature)

@@ -14,8 +14,8 @@ import java.util.TreeMap;
  * @param regionKeys each seed region's Ed25519 public key, raw 32 bytes in base64
  * @param logKey the audit log's Ed25519 public key, raw 32 bytes in base64
  */
-public record Genesis(String clusterId, String origin, @Most(32) List<Member> seeds,
-        @Most(32) SortedMap<Region, String> regionKeys,
+public record Genesis(String clusterId, String origin, @MaxSize(32) List<Member> seeds,
+        @MaxSize(32) SortedMap<Region, String> regionKeys,
         String logKey) {
     /** One process of the registry and where its peers find it. */
     public record Member(NodeId node, Region region, String peer) {}

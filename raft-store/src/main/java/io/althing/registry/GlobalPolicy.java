@@ -17,7 +17,6 @@ public record GlobalPolicy(List<List<Region>> waves, Barrier barrier, long bakeM
     /** Five minutes. */
     public static final long REGION_LOST_AFTER = 300_000;
 
-    /** Copies the waves. */
     public GlobalPolicy {
         waves = waves.stream().map(List::copyOf).toList();
     }
@@ -77,7 +76,6 @@ public record GlobalPolicy(List<List<Region>> waves, Barrier barrier, long bakeM
             BigDecimal alpha,
             BigDecimal alphaVote, long deadlineMillis, OnSilence onSilence, int untrustedRegions,
             Optional<Integer> needed, AbortScope abortScope) {
-        /** Copies the collections. */
         public RollbackVoteRules {
             votes = Collections.unmodifiableSortedMap(new TreeMap<>(votes));
             veto = veto.stream().sorted().distinct().toList();

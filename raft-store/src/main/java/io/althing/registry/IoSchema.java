@@ -4,7 +4,6 @@ import java.util.List;
 
 /** What goes into a model and what comes out, in the words of the Open Inference Protocol v2. */
 public record IoSchema(List<Tensor> inputs, List<Tensor> outputs) {
-    /** Copies the lists. */
     public IoSchema {
         inputs = List.copyOf(inputs);
         outputs = List.copyOf(outputs);

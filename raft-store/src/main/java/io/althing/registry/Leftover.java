@@ -13,7 +13,6 @@ import java.util.Optional;
  */
 public record Leftover(ModelName model, Region region, List<VersionId> unconfirmed, Optional<VersionId> kept,
         boolean emptied, Optional<ServingTarget.Fault> skipped) {
-    /** Copies the list. */
     public Leftover {
         unconfirmed = List.copyOf(unconfirmed);
     }

@@ -17,7 +17,6 @@ import java.util.TreeMap;
  */
 public record Lineage(Optional<Sha256> dataset, Optional<String> trainer, Optional<VersionId> parent,
         Optional<String> run, Optional<String> code, SortedMap<String, String> parameters) {
-    /** Copies the parameters. */
     public Lineage {
         parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
     }

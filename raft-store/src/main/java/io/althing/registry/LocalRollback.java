@@ -6,4 +6,4 @@ package io.althing.registry;
  * @param harmful whether the version failed the region's analysis
  * @param why for people
  */
-public record LocalRollback(JournalRef journal, RolloutId rollout, boolean harmful, @Most(1000) String why) {}
+public record LocalRollback(JournalRef journal, RolloutId rollout, boolean harmful, @MaxSize(1000) String why) {}

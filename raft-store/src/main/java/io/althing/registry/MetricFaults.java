@@ -1,6 +1,5 @@
 package io.althing.registry;
 
-import io.althing.registry.rules.PolicyRules.Fault;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,16 +16,16 @@ public final class MetricFaults {
 
     private final MetricRule metric;
     private final String path;
-    private final List<Fault> faults;
+    private final List<FieldFault> faults;
 
-    private MetricFaults(MetricRule metric, String path, List<Fault> faults) {
+    private MetricFaults(MetricRule metric, String path, List<FieldFault> faults) {
         this.metric = metric;
         this.path = path;
         this.faults = faults;
     }
 
-    public static List<Fault> of(List<MetricRule> metrics) {
-        var faults = new ArrayList<Fault>();
+    public static List<FieldFault> of(List<MetricRule> metrics) {
+        var faults = new ArrayList<FieldFault>();
         Set<String> names = new HashSet<>();
         for (int i = 0; i < metrics.size(); i++) {
             MetricRule metric = metrics.get(i);
@@ -40,18 +39,18 @@ public final class MetricFaults {
             one.boundaries();
         }
         if (metrics.stream().flatMap(m -> m.labelWindowMillis().stream()).distinct().count() > 1) {
-            faults.add(new Fault(METRICS, "different labelWindows",
+            faults.add(new FieldFault(METRICS, "different labelWindows",
                     "must all be the same: a request is judged once, when all its labels had time to come"));
         }
         if (!metrics.isEmpty() && metrics.stream().allMatch(m -> m.mode() == MetricRule.Mode.DRY_RUN)) {
-            faults.add(new Fault(METRICS, metrics.size() + " in all",
+            faults.add(new FieldFault(METRICS, metrics.size() + " in all",
                     "are all dry runs, so nothing would decide; let one of them count"));
         }
         return faults;
     }
 
     private void fault(String field, Object value, String problem) {
-        faults.add(new Fault(path + field, value.toString(), problem));
+        faults.add(new FieldFault(path + field, value.toString(), problem));
     }
 
     private void name() {

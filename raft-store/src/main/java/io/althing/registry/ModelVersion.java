@@ -19,7 +19,6 @@ import java.util.TreeMap;
 public record ModelVersion(ModelName model, VersionId version, String description, List<Artifact> artifacts,
         IoSchema ioSchema, Lineage lineage, SortedMap<String, String> metrics, List<Region> verifiedIn, boolean ready,
         Optional<String> quarantine, Instant createdAt, long revision) {
-    /** Copies the collections. */
     public ModelVersion {
         artifacts = List.copyOf(artifacts);
         metrics = Collections.unmodifiableSortedMap(new TreeMap<>(metrics));

@@ -6,7 +6,6 @@ import java.util.List;
 public sealed interface Outcome {
     /** It holds; these things happened, in this order. */
     record Accepted(List<Event> events) implements Outcome {
-        /** Copies the list. */
         public Accepted {
             events = List.copyOf(events);
         }

@@ -18,7 +18,6 @@ import java.util.TreeMap;
 public record PolicySet(long number, long attempt, SortedMap<Region, Sha256> files, Sha256 global,
         List<Region> changed,
         State state, long deadline, List<PolicyVote> votes, long revision) {
-    /** Copies the collections. */
     public PolicySet {
         files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
         changed = List.copyOf(changed);
@@ -32,7 +31,6 @@ public record PolicySet(long number, long attempt, SortedMap<Region, Sha256> fil
 
     /** One region's word on a candidate. */
     public record PolicyVote(Region region, boolean accept, List<Objection> objections, Signature signature) {
-        /** Copies the list. */
         public PolicyVote {
             objections = List.copyOf(objections);
         }
@@ -46,7 +44,8 @@ public record PolicySet(long number, long attempt, SortedMap<Region, Sha256> fil
      * @param value what it says
      * @param bound what the objecting region accepts, and the field of its own file that says so
      */
-    public record Objection(Region region, @Most(256) String field, @Most(256) String value, @Most(256) String bound) {
+    public record Objection(Region region, @MaxSize(256) String field, @MaxSize(256) String value,
+            @MaxSize(256) String bound) {
         /** So many fit into one vote: two for each region of the largest cluster. */
         public static final int MOST = 64;
     }

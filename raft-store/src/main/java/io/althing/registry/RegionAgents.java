@@ -12,7 +12,6 @@ import java.util.Optional;
  * @param members the first leads, unless it is silent; then all are
  */
 public record RegionAgents(Region region, long term, Optional<Sha256> policy, List<Member> members) {
-    /** Copies the list. */
     public RegionAgents {
         members = List.copyOf(members);
     }

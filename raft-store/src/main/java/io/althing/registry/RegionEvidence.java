@@ -12,8 +12,7 @@ import java.util.List;
  * @param promote its log-wealth against "harm beyond the promote bound", the smallest over gating metrics
  */
 public record RegionEvidence(long check, LogWealth rollback, LogWealth promote,
-        @Most(32) List<Metric> metrics) {
-    /** Copies the list. */
+        @MaxSize(32) List<Metric> metrics) {
     public RegionEvidence {
         metrics = List.copyOf(metrics);
     }
@@ -26,10 +25,9 @@ public record RegionEvidence(long check, LogWealth rollback, LogWealth promote,
      * @param share of alpha, before normalisation
      * @param components log-wealth of each of the seven bets against "no harm"
      */
-    public record Metric(@Most(128) String name, MetricRule.Kind kind, @Most(256) String boundary,
-            @Most(1) BigDecimal share,
+    public record Metric(@MaxSize(128) String name, MetricRule.Kind kind, @MaxSize(256) String boundary,
+            @MaxSize(1) BigDecimal share,
             List<LogWealth> components, ArmCounts canary, ArmCounts stable) {
-        /** Copies the list. */
         public Metric {
             components = List.copyOf(components);
         }

@@ -19,7 +19,6 @@ public record RegionPolicy(Region region, String owner, Strategy strategy, List<
         Gates gates, Rollback rollback, Partition partition, Accepts accepts, Optional<Validation> validation,
         List<Tester> testers, Optional<Monitoring> monitoring, Optional<Retention> retention,
         List<SignalRule> signals, Selector selector, List<RegionPolicy> forModels) {
-    /** Copies the lists. */
     public RegionPolicy {
         steps = List.copyOf(steps);
         testers = List.copyOf(testers);
@@ -108,7 +107,6 @@ public record RegionPolicy(Region region, String owner, Strategy strategy, List<
     /** How the canary is judged. */
     public record Analysis(long intervalMillis, long minSampleSize, long maxDurationMillis, BigDecimal alphaRollback,
             BigDecimal alphaPromote, OnInconclusive onInconclusive, OnNoData onNoData, List<MetricRule> metrics) {
-        /** Copies the metrics. */
         public Analysis {
             metrics = List.copyOf(metrics);
         }
@@ -135,7 +133,6 @@ public record RegionPolicy(Region region, String owner, Strategy strategy, List<
     public record Gates(int approvals, long approvalDeadlineMillis, List<Region> requiresPromoted,
             Actor.Role approverRole, List<Region> requiresMonitored, Optional<Integer> maxVersionSkew,
             List<Window> windows) {
-        /** Copies the lists. */
         public Gates {
             requiresPromoted = List.copyOf(requiresPromoted);
             requiresMonitored = List.copyOf(requiresMonitored);
@@ -161,7 +158,6 @@ public record RegionPolicy(Region region, String owner, Strategy strategy, List<
      *        at once
      */
     public record Rollback(long recoveryWindowMillis, List<Integer> minor) {
-        /** Copies the list. */
         public Rollback {
             minor = List.copyOf(minor);
         }
@@ -183,7 +179,6 @@ public record RegionPolicy(Region region, String owner, Strategy strategy, List<
     /** Bounds this region sets on the other regions' files. */
     public record Accepts(Optional<Integer> maxFirstWeightBasisPoints, Optional<Long> minFirstPauseMillis,
             Optional<BigDecimal> maxRollbackAlpha, List<Strategy> forbidStrategies, boolean requireApproval) {
-        /** Copies the list. */
         public Accepts {
             forbidStrategies = forbidStrategies.stream().sorted().distinct().toList();
         }
@@ -194,8 +189,7 @@ public record RegionPolicy(Region region, String owner, Strategy strategy, List<
      *
      * @param dataset artifact with recorded requests and their labels
      */
-    public record Validation(Sha256 dataset, @Most(32) List<Requirement> require) {
-        /** Copies the list. */
+    public record Validation(Sha256 dataset, @MaxSize(32) List<Requirement> require) {
         public Validation {
             require = List.copyOf(require);
         }
@@ -239,7 +233,6 @@ public record RegionPolicy(Region region, String owner, Strategy strategy, List<
         /** Every model. */
         public static final Selector ALL = new Selector(List.of("*"), List.of());
 
-        /** Copies the lists. */
         public Selector {
             models = List.copyOf(models);
             tags = List.copyOf(tags);

@@ -16,14 +16,12 @@ import java.util.Optional;
  */
 public record RegionRecord(Region region, List<String> publicKeys, boolean absent, boolean paused, Optional<String> why,
         Optional<Declaration> declaration, long revision) {
-    /** Copies the list. */
     public RegionRecord {
         publicKeys = List.copyOf(publicKeys);
     }
 
     /** @param people who stand behind it, see {@link Actor#people} */
     public record Declaration(String by, List<String> people, String reason, Instant at) {
-        /** Copies the list. */
         public Declaration {
             people = List.copyOf(people);
         }

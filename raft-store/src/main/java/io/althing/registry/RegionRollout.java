@@ -31,7 +31,6 @@ public record RegionRollout(RolloutId rollout, Region region, Phase phase, Optio
         boolean promotable, long lastCheck,
         int policy, boolean validated, List<Finding> findings, boolean slow, boolean gradual, Recovery recovery,
         String why, long revision) {
-    /** Copies the list. */
     public RegionRollout {
         findings = List.copyOf(findings);
     }

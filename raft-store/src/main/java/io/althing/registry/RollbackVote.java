@@ -21,7 +21,6 @@ public record RollbackVote(RollbackVoteId id, RolloutId rollout, ModelName model
         List<Region> voters, long deadline, Optional<Sha256> checkCounts, boolean minor, Result result,
         Optional<Counts> counts,
         Instant openedAt, Optional<String> calledBy, long revision) {
-    /** Copies the list. */
     public RollbackVote {
         voters = List.copyOf(voters);
     }

@@ -26,7 +26,6 @@ public record Rollout(RolloutId id, ModelName model, VersionId version, Kind kin
         Optional<Long> approvalDeadline,
         Optional<RollbackVoteId> rollbackVote, String why, Instant requestedAt, Optional<GitCommit> commit,
         long revision) {
-    /** Copies the collections. */
     public Rollout {
         scope = List.copyOf(scope);
         requesters = List.copyOf(requesters);
@@ -76,7 +75,6 @@ public record Rollout(RolloutId id, ModelName model, VersionId version, Kind kin
      * @param role the role that it is the word of, if regions want others, too; empty if it counts for every region
      */
     public record Approval(String by, List<String> people, String comment, Instant at, Optional<Actor.Role> role) {
-        /** Copies the list. */
         public Approval {
             people = List.copyOf(people);
         }

@@ -1,6 +1,5 @@
 package io.althing.registry;
 
-import io.althing.registry.rules.PolicyRules;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -16,29 +15,6 @@ import java.util.stream.Stream;
  */
 public record ServingTarget(ModelName model, Region region, Optional<VersionId> stable, Optional<CanaryShare> canary,
         long index, Optional<Actual> actual, Optional<Fault> fault) {
-    /**
-     * The canary's part of the traffic.
-     *
-     * @param mirrored whether it only gets copies, and callers never its answers
-     */
-    public record CanaryShare(RolloutId rollout, VersionId version, int weightBasisPoints, String salt,
-            boolean mirrored) {
-        /** A share whose callers get the canary's answers. */
-        public CanaryShare(RolloutId rollout, VersionId version, int weightBasisPoints, String salt) {
-            this(rollout, version, weightBasisPoints, salt, false);
-        }
-
-        /** The share of users who get the canary's answers, in basis points. */
-        public int live() {
-            return mirrored ? 0 : weightBasisPoints;
-        }
-
-        /** The share as people write it. */
-        public String share() {
-            return (mirrored ? "copies of " : "") + PolicyRules.percent(weightBasisPoints);
-        }
-    }
-
     /** Why a version cannot be served, for people. */
     public record Fault(VersionId version, String why) {}
 
@@ -96,7 +72,7 @@ public record ServingTarget(ModelName model, Region region, Optional<VersionId> 
     }
 
     /** The first field of a report on this target that says anything else than it or less of its canary; empty if it may be true. */
-    public Optional<String> untrue(Actual report) {
+    public Optional<String> contradictedField(Actual report) {
         if (!report.stable().equals(stable)) {
             return Optional.of("stable");
         }
@@ -112,7 +88,7 @@ public record ServingTarget(ModelName model, Region region, Optional<VersionId> 
     /** The target as people write it. */
     public String words() {
         return stable.map(VersionId::value).orElse("nothing")
-                + canary.map(c -> " and " + c.version() + " at " + PolicyRules.percent(c.weightBasisPoints()))
+                + canary.map(c -> " and " + c.version() + " at " + BasisPoints.percent(c.weightBasisPoints()))
                         .orElse("");
     }
 

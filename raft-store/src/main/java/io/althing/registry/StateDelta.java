@@ -5,7 +5,6 @@ import java.util.Optional;
 
 /** What an accepted command changes, in order. */
 public record StateDelta(List<Change<?>> changes) {
-    /** Copies the list. */
     public StateDelta {
         changes = List.copyOf(changes);
     }

@@ -16,7 +16,6 @@ public record Window(Kind kind, String schedule, long durationMillis, String tim
     /** Seconds: no time zone changes its clocks by more at once. */
     private static final long MOST_SKIPPED = 86_400;
 
-    /** Copies the list. */
     public Window {
         offsets = List.copyOf(offsets);
     }

@@ -47,7 +47,6 @@ public interface AuditSearch {
      *            Stays valid while the log grows.
      */
     record Page(List<EntryRecord> entries, Optional<Long> next) {
-        /** Copies the list. */
         public Page {
             entries = List.copyOf(entries);
         }

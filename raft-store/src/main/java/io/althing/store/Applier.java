@@ -5,12 +5,12 @@ import io.althing.audit.Hash;
 import io.althing.audit.MerkleTree;
 import io.althing.audit.TreeHead;
 import io.althing.codec.AuditEntryCodec;
-import io.althing.codec.BuildTooOld;
 import io.althing.codec.Codecs;
 import io.althing.codec.ProposalCodec;
 import io.althing.codec.StateCodec;
 import io.althing.registry.Applied;
 import io.althing.registry.Bounds;
+import io.althing.registry.BuildTooOld;
 import io.althing.registry.Clock;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Outcome;
@@ -52,7 +52,7 @@ public final class Applier {
     private final StateCodec states;
     private final DecodedRows rows;
     private final AuditEntryCodec entries;
-    private final Evaluator judge;
+    private final Evaluator evaluator;
     private final RowCache cache = new RowCache();
     private final RecentMarks recent = new RecentMarks();
     private final Set<Table<?>> changed = new HashSet<>();
@@ -77,7 +77,7 @@ public final class Applier {
         this.states = codecs.states();
         this.rows = new DecodedRows(states);
         this.entries = codecs.entries();
-        this.judge = new Evaluator(registry, entries);
+        this.evaluator = new Evaluator(registry, entries);
         this.mark = applied(store);
         this.edge = store.get(KeyLayout.EDGE).map(CompactRange::fromBytes).orElse(CompactRange.EMPTY);
         this.cold = store.get(KeyLayout.COLD).map(b -> ByteBuffer.wrap(b).getLong()).orElse(0L);
@@ -237,7 +237,7 @@ public final class Applier {
             Optional<RequestMemory> before = known.mayHold(key) ? batch.get(Table.REQUESTS, key) : Optional.empty();
             return before.isPresent()
                     ? again(before.get(), decoded.get())
-                    : answered(judge.judge(batch, decoded.get(), at, edge.size()), at, clock, key);
+                    : answered(evaluator.evaluate(batch, decoded.get(), at, edge.size()), at, clock, key);
         }
 
         private Optional<ProposalCodec.Decoded> decoded() {

@@ -2,9 +2,9 @@ package io.althing.store;
 
 import io.althing.audit.EntryBundle;
 import io.althing.codec.AuditEntryCodec;
-import io.althing.codec.BuildTooOld;
 import io.althing.codec.ProposalCodec;
 import io.althing.registry.Applied;
+import io.althing.registry.BuildTooOld;
 import io.althing.registry.Clock;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
@@ -44,7 +44,7 @@ final class Evaluator {
     }
 
     /** @param auditSize the place its audit entry would have */
-    Evaluation judge(BatchState batch, ProposalCodec.Decoded decoded, Applied at, long auditSize) {
+    Evaluation evaluate(BatchState batch, ProposalCodec.Decoded decoded, Applied at, long auditSize) {
         var one = new Hearing(batch, decoded, at, auditSize);
         return decoded.proposal().command() instanceof Command.Tick ? one.tick() : one.judged();
     }
@@ -88,7 +88,7 @@ final class Evaluator {
                             .filter(Evaluator::fits).findFirst();
         }
 
-        private Optional<Evaluation> attempt(Supplier<Registry.Verdict> verdict) {
+        private Optional<Evaluation> attempt(Supplier<Registry.Decision> verdict) {
             try {
                 return Optional.of(inBytes(verdict.get()));
             } catch (KeyValueFault | BuildTooOld notTheRequest) {
@@ -101,7 +101,7 @@ final class Evaluator {
             }
         }
 
-        private Evaluation inBytes(Registry.Verdict verdict) {
+        private Evaluation inBytes(Registry.Decision verdict) {
             List<EncodedRow<?>> rows = encoded(verdict.delta().changes());
             List<Event> events = verdict.outcome() instanceof Outcome.Accepted accepted ? accepted.events() : List.of();
             Optional<byte[]> entry = entries.entry(proposal, at, verdict.outcome(),

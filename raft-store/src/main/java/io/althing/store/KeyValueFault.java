@@ -1,6 +1,6 @@
 package io.althing.store;
 
-import io.althing.codec.BuildTooOld;
+import io.althing.registry.BuildTooOld;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.althing.store;
 
-import io.althing.codec.BuildTooOld;
 import io.althing.codec.Codecs;
+import io.althing.registry.BuildTooOld;
 import io.althing.registry.NodeId;
 import io.althing.registry.Proposal;
 import io.althing.registry.RegistryState;

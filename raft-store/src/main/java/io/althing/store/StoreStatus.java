@@ -22,7 +22,6 @@ import java.util.Optional;
 public record StoreStatus(NodeId node, Optional<NodeId> leader, boolean leads, long term, long lastIndex,
         long appliedIndex, Duration leaderSilence, long auditSize, Sha256 chainDigest, List<MemberStatus> members,
         Levels levels, boolean fenced) {
-    /** Copies the list. */
     public StoreStatus {
         members = List.copyOf(members);
     }

@@ -133,7 +133,7 @@ class PolicyAgreementTest {
         List<RegionPolicy> files = List.of(waiting(Town.AP, Town.US), waiting(Town.US, Town.AP),
                 Papers.regionPolicy(Town.EU));
         assertThat(PolicyRules.faults(files, Papers.global().policy(), Town.REGIONS))
-                .extracting(PolicyRules.Fault::field)
+                .extracting(FieldFault::field)
                 .containsExactly("ap-south: spec.gates.requires", "us-east: spec.gates.requires");
     }
 

@@ -26,7 +26,7 @@ class RolloutStoryTest {
         assertThat(waits(id, Town.EU)).isEqualTo("wave");
         town.advance(id, Town.AP);
         town.advance(id, Town.US);
-        assertThat(town.target(Town.AP).canary()).map(ServingTarget.CanaryShare::weightBasisPoints).contains(1_000);
+        assertThat(town.target(Town.AP).canary()).map(CanaryShare::weightBasisPoints).contains(1_000);
         assertThat(waits(id, Town.AP)).isEqualTo("pause");
         town.passes(2_000);
         assertThat(waits(id, Town.AP)).isEqualTo("unconfirmed");

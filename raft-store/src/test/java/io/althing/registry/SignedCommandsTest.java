@@ -97,7 +97,7 @@ class SignedCommandsTest {
                 List.of(new StateDelta.Change<>(table, row.key(), Optional.of(row.value()))))));
     }
 
-    private Registry.Verdict verdict(Act act, Command command) {
+    private Registry.Decision verdict(Act act, Command command) {
         var proposal = new Proposal("request", Town.agent(act.region()), new NodeId("node-a"), Optional.empty(),
                 command);
         return registry.apply(act.state(), proposal, new Applied(1_000, Instant.EPOCH, Instant.EPOCH));

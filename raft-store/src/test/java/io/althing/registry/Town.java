@@ -164,7 +164,7 @@ public final class Town {
         index++;
         var proposal = new Proposal("request-" + index, actor, new NodeId("node-a"), revision, command);
         asked.add(proposal);
-        Registry.Verdict verdict = registry.apply(state, proposal, new Applied(index, now, now));
+        Registry.Decision verdict = registry.apply(state, proposal, new Applied(index, now, now));
         state.take(verdict.delta());
         last = verdict.outcome() instanceof Outcome.Accepted accepted ? accepted.events() : List.of();
         WITNESS.get().accept(command, last);
@@ -286,8 +286,8 @@ public final class Town {
         ServingTarget target = target(region);
         if (!target.confirmed()) {
             does(agent(region), new Command.ReportActual(DIGITS, region, new ServingTarget.Actual(target.index(),
-                    target.stable(), target.canary().map(ServingTarget.CanaryShare::version),
-                    target.canary().map(ServingTarget.CanaryShare::weightBasisPoints).orElse(0), now),
+                    target.stable(), target.canary().map(CanaryShare::version),
+                    target.canary().map(CanaryShare::weightBasisPoints).orElse(0), now),
                     "", signed(region)));
         }
     }

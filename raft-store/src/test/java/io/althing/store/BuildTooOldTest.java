@@ -3,10 +3,10 @@ package io.althing.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.althing.codec.BuildTooOld;
 import io.althing.codec.Codecs;
 import io.althing.codec.UnknownCommand;
 import io.althing.codec.UnknownCommands;
+import io.althing.registry.BuildTooOld;
 import io.althing.registry.Command;
 import io.althing.registry.NodeId;
 import io.althing.registry.Proposal;

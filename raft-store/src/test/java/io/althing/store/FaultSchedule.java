@@ -21,7 +21,6 @@ public record FaultSchedule(String name, List<Fault> faults) {
         LEADER_STOPS
     }
 
-    /** Copies the list. */
     public FaultSchedule {
         faults = List.copyOf(faults);
     }

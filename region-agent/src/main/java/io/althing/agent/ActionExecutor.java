@@ -13,6 +13,7 @@ import io.althing.agent.plan.Recovery;
 import io.althing.agent.plan.SafetyPlan;
 import io.althing.agent.plan.TargetPlan;
 import io.althing.canary.Arm;
+import io.althing.registry.BasisPoints;
 import io.althing.registry.Blob;
 import io.althing.registry.Command;
 import io.althing.registry.JournalRef;
@@ -21,14 +22,14 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
+import io.althing.registry.Signature;
 import io.althing.registry.VersionId;
-import io.althing.registry.rules.PolicyRules;
 import io.althing.registry.rules.RegionView;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.ArmOverride;
-import io.althing.serving.RouteTarget;
-import io.althing.serving.RouterCapabilities;
-import io.althing.serving.RouterUnavailableException;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.ArmOverride;
+import io.althing.serving.route.RouteTarget;
+import io.althing.serving.route.RouterCapabilities;
+import io.althing.serving.route.RouterUnavailableException;
 import io.althing.telemetry.ArmWindow;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,12 +50,13 @@ final class ActionExecutor {
             "not-watching");
 
     /** What lies on the agent's desk besides. */
-    record Desk(Inbox inbox, RegistrySession contacts, RolloutAnalyses analyses, Map<RolloutId, Recovery> recovering,
-            Troubles troubles, Lease lease, OwnPolicy policy) {}
+    record Dependencies(Inbox inbox, RegistrySession session, RolloutAnalyses analyses,
+            Map<RolloutId, Recovery> recovering,
+            RetryingTasks retries, Lease lease, OwnPolicy policy) {}
 
     private final Region region;
     private final AgentParts parts;
-    private final Desk desk;
+    private final Dependencies dependencies;
     private final Map<ModelName, LocalState.Placed> placed = new HashMap<>();
     private final SettledRequests settled = new SettledRequests();
     /** Under which ids things are said that were refused before. */
@@ -67,13 +69,13 @@ final class ActionExecutor {
     private final FetchedBlobs blobs;
     private Outbox outbox;
 
-    ActionExecutor(Region region, AgentParts parts, Desk desk) {
+    ActionExecutor(Region region, AgentParts parts, Dependencies dependencies) {
         this.region = region;
         this.parts = parts;
-        this.desk = desk;
-        this.installations = new Installations(parts, desk.inbox(), lanes);
-        this.rehearsals = new Rehearsals(parts, desk.inbox(), lanes, installations);
-        this.blobs = new FetchedBlobs(parts, desk.inbox(), lanes);
+        this.dependencies = dependencies;
+        this.installations = new Installations(parts, dependencies.inbox(), lanes);
+        this.rehearsals = new Rehearsals(parts, dependencies.inbox(), lanes, installations);
+        this.blobs = new FetchedBlobs(parts, dependencies.inbox(), lanes);
         this.outbox = Outbox.of(parts.journal().entries());
     }
 
@@ -89,9 +91,9 @@ final class ActionExecutor {
             case AgentAction.ApplyTarget apply -> readings
                     .allowed(apply.target(), placed(apply.target()), view)
                     .ifPresent(target -> applyOrNote(target, view, now));
-            case AgentAction.ReadRouter read -> read(read.model(), desk.contacts().contact().allowsForward(now));
-            case AgentAction.StartAnalysis start -> desk.analyses().start(start, now);
-            case AgentAction.StopAnalysis stop -> desk.analyses().stop(stop);
+            case AgentAction.ReadRouter read -> read(read.model(), dependencies.session().contact().allowsForward(now));
+            case AgentAction.StartAnalysis start -> dependencies.analyses().start(start, now);
+            case AgentAction.StopAnalysis stop -> dependencies.analyses().stop(stop);
             case AgentAction.LocalRollback back -> goBack(back, now);
             case AgentAction.Acknowledge known -> told(known.sequence(), known.how());
             case AgentAction.Fetch fetch -> blobs.fetch(fetch.digest(), now);
@@ -104,20 +106,20 @@ final class ActionExecutor {
 
     private void goBack(AgentAction.LocalRollback back, AgentTime now) {
         LOG.warn("version {} of model {} is rolled back in this region: {}", back.version(), back.model(), back.why());
-        Optional<RolloutAnalysis> analysis = desk.analyses().find(back.rollout());
+        Optional<RolloutAnalysis> analysis = dependencies.analyses().find(back.rollout());
         Optional<Command.OpenRollbackVote> failedAnalysis = back.cause() == JournalAct.Cause.FAILED_ANALYSIS
-                ? analysis.map(j -> failedAnalysis(back, j))
+                ? analysis.map(running -> failedAnalysis(back, running))
                 : Optional.empty();
         parts.journal().append(new JournalAct.WentBack(back.model(), back.rollout(), back.version(), back.cause(),
                 back.why(), failedAnalysis));
         outbox = Outbox.of(parts.journal().entries());
-        LocalState.Placed now0 = placed.get(back.model());
+        LocalState.Placed current = placed.get(back.model());
         if (back.rest() == 0) {
             analysis.ifPresent(RolloutAnalysis::close);
         }
-        if (now0 != null) {
-            ActualWeights actual = now0.actual();
-            desk.analyses().lookBefore(back.model(), actual, now);
+        if (current != null) {
+            ActualWeights actual = current.actual();
+            dependencies.analyses().checkBeforeChange(back.model(), actual, now);
             var less = new RouteTarget(back.model(), Math.max(0, actual.index()), actual.stable(),
                     actual.canary().filter(share -> back.rest() > 0 && !readings.gone(back.rollout()))
                             .map(share -> share.at(back.rest())));
@@ -131,7 +133,8 @@ final class ActionExecutor {
         AnalysisState state = analysis.state();
         return new Command.OpenRollbackVote(Ids.rollbackVote(back.rollout(), region, state.evidence().check()),
                 back.rollout(), region, state.evidence(), back.why(), state.minor(), analysis.checkCounts(parts.json()),
-                JournalRef.of(parts.journal().id(), back.rollout(), parts.journal().nextSequence()), Signer.UNSIGNED);
+                JournalRef.of(parts.journal().id(), back.rollout(), parts.journal().nextSequence()),
+                Signature.UNSIGNED);
     }
 
     /** A confirmed target has no deadline, so a router that has left it and takes no orders counts as one that refuses the target. */
@@ -154,10 +157,10 @@ final class ActionExecutor {
         if (target.canary().isEmpty() && target.stable().equals(before.stable())) {
             // users do not wait for the last check of a canary that goes
             route(target, rollsOut, now);
-            desk.analyses().lookBefore(target.model(), before, now);
+            dependencies.analyses().checkBeforeChange(target.model(), before, now);
             return;
         }
-        desk.analyses().lookBefore(target.model(), before, now);
+        dependencies.analyses().checkBeforeChange(target.model(), before, now);
         before.canary().filter(share -> TargetPlan.gains(share, target)).flatMap(share -> harm(share.rollout(), before))
                 .ifPresentOrElse(back -> goBack(back, now), () -> route(target, rollsOut, now));
     }
@@ -165,17 +168,17 @@ final class ActionExecutor {
     /** What the last check found cannot wait for the next plan: that sees no canary once the version is the stable one. */
     private Optional<AgentAction.LocalRollback> harm(RolloutId rollout, ActualWeights actual) {
         boolean known = outbox.all().stream().anyMatch(letter -> letter.act().rollout().equals(rollout));
-        return desk.analyses().find(rollout)
+        return dependencies.analyses().find(rollout)
                 .flatMap(analysis -> SafetyPlan.rollback(analysis.state(), analysis.matter().policy(), actual))
                 .filter(back -> !known && back.cause() == JournalAct.Cause.FAILED_ANALYSIS);
     }
 
     private void route(RouteTarget planned, boolean rollsOut, AgentTime now) {
-        if (desk.lease().named() && overtaken(planned, rollsOut, now)) {
+        if (dependencies.lease().named() && overtaken(planned, rollsOut, now)) {
             return;
         }
         ActualWeights before = placed(planned);
-        RouteTarget target = desk.contacts().view()
+        RouteTarget target = dependencies.session().view()
                 .flatMap(view -> readings.wouldUndo(parts.router(), planned, before, view)).orElse(planned);
         ActualWeights result = readings.send(parts.router(), target);
         place(result, parts.clock().now());
@@ -184,7 +187,7 @@ final class ActionExecutor {
         LOG.atLevel(level).log("model {} is served as stable {}{} (index {})", result.model(),
                 result.stable().map(Object::toString).orElse("none"),
                 result.canary().map(share -> " and canary " + share.version() + " with "
-                        + PolicyRules.percent(share.weightBasisPoints())).orElse(""),
+                        + BasisPoints.percent(share.weightBasisPoints())).orElse(""),
                 result.index());
     }
 
@@ -224,9 +227,9 @@ final class ActionExecutor {
         lanes.add(AgentAction.ReadRouter.LANE);
         parts.background().execute(() -> {
             RouterReadings.Reading reading = RouterReadings.read(parts.router(), model);
-            desk.inbox().post(() -> {
+            dependencies.inbox().post(() -> {
                 lanes.remove(AgentAction.ReadRouter.LANE);
-                reading.found().ifPresent(served -> desk.troubles().over(RouterReadings.learning(model)));
+                reading.found().ifPresent(served -> dependencies.retries().over(RouterReadings.learning(model)));
                 if (before != null && before.equals(placed.get(model))) {
                     compare(before, reading, quorum, parts.clock().now());
                 }
@@ -238,7 +241,7 @@ final class ActionExecutor {
         placed.put(before.actual().model(), before.read(now));
         readings.note(before.actual(), reading);
         reading.found().filter(readings::completes)
-                .ifPresent(served -> desk.troubles().over(AgentAction.moving(served.model())));
+                .ifPresent(served -> dependencies.retries().over(AgentAction.moving(served.model())));
         Optional<ActualWeights> late = readings.carriedOut(before.actual(), reading);
         if (late.isPresent() || !quorum) {
             late.ifPresent(served -> place(served, now));
@@ -254,7 +257,7 @@ final class ActionExecutor {
     /** A router that applies something else than it was asked for says why. A node without a quorum may have an old target. */
     private void refused(RouteTarget target, ActualWeights result, AgentTime now) {
         if (result.refusal().isPresent() && target.index() < result.index()
-                && !desk.contacts().contact().linearizable()) {
+                && !dependencies.session().contact().linearizable()) {
             return;
         }
         if (result.refusal().isPresent() && target.stable().isEmpty() && result.stable().isPresent()) {
@@ -279,13 +282,14 @@ final class ActionExecutor {
         Optional<VersionId> stable = LocalState.actual(placed, watch.model()).stable();
         Optional<RegionView.Part> own = view.rollouts().stream()
                 .filter(part -> part.rollout().id().equals(watch.rollout())).findFirst();
-        own.ifPresent(part -> desk.analyses().observe(watch.model(), part.policy()));
+        own.ifPresent(part -> dependencies.analyses().observe(watch.model(), part.policy()));
         parts.observations().watch(watch.model(), watch.rollout(),
                 own.map(part -> part.rollout().version()).filter(version -> !stable.equals(Optional.of(version))));
         parts.observations().outsideRollouts(watch.model());
-        boolean unused = desk.analyses().find(watch.rollout()).filter(a -> a.hindrances().nobodyCame()).isPresent();
-        desk.recovering().put(watch.rollout(), new Recovery(now.nanos(),
-                desk.analyses().totals(watch.rollout()), unused, ArmWindow.EMPTY));
+        boolean unused = dependencies.analyses().find(watch.rollout()).filter(a -> a.hindrances().nobodyCame())
+                .isPresent();
+        dependencies.recovering().put(watch.rollout(), new Recovery(now.nanos(),
+                dependencies.analyses().totals(watch.rollout()), unused, ArmWindow.EMPTY));
     }
 
     private void tell(AgentAction.Tell tell, RegionView view) {
@@ -295,14 +299,14 @@ final class ActionExecutor {
         Command signed = parts.signer().signed(view.clusterId(),
                 tell.command() instanceof Command.OpenRollbackVote asked ? fitting(asked, view) : tell.command());
         String id = anew.getOrDefault(tell.requestId(), tell.requestId());
-        CompletableFuture<RegistryAnswer<Long>> told = desk.lease().term()
+        CompletableFuture<RegistryAnswer<Long>> told = dependencies.lease().term()
                 .filter(term -> signed instanceof Command.ReportStepPassed || signed instanceof Command.ReportFinding)
                 .map(term -> parts.link().tell(Ids.inTerm(id, term), signed, term))
                 .orElseGet(() -> parts.link().tell(id, signed));
         lanes.add(tell.lane());
-        desk.inbox().when(told, answer -> {
+        dependencies.inbox().when(told, answer -> {
             lanes.remove(tell.lane());
-            desk.policy().heard(tell.command(), answer);
+            dependencies.policy().heard(tell.command(), answer);
             heard(tell, answer);
         });
     }
@@ -319,10 +323,10 @@ final class ActionExecutor {
             case RegistryAnswer.Rejected<Long> rejected when rejected.passing() || ahead(tell, rejected) -> {
                 AgentTime now = parts.clock().now();
                 anew.put(tell.requestId(), Ids.anew(tell.requestId(), now.wall()));
-                desk.troubles().refused(tell.subject(), answer.words(), now);
+                dependencies.retries().refused(tell.subject(), answer.words(), now);
             }
             case RegistryAnswer.Accepted<Long> accepted -> {
-                desk.troubles().over(tell.subject());
+                dependencies.retries().over(tell.subject());
                 settled.add(tell.requestId());
                 boolean routine = tell.command() instanceof Command.SendHeartbeat
                         || tell.command() instanceof Command.ReportAgent;
@@ -330,20 +334,20 @@ final class ActionExecutor {
                 if (tell.letter() > 0) {
                     told(tell.letter(), answer.words());
                 }
-                desk.contacts().wrote(accepted.value());
+                dependencies.session().wrote(accepted.value());
             }
             case RegistryAnswer.Rejected<Long> rejected -> {
-                desk.troubles().over(tell.subject());
+                dependencies.retries().over(tell.subject());
                 settled.add(tell.requestId());
                 LOG.atLevel(OVERTAKEN.contains(rejected.rule()) ? Level.INFO : Level.WARN).log("{} of {} {}", what,
                         region, answer.words());
                 if (tell.letter() > 0 && rejected.rule().equals("replayed")) {
                     told(tell.letter(), answer.words());
                 }
-                desk.contacts().want();
+                dependencies.session().want();
             }
-            case RegistryAnswer.NotNow<Long> notNow -> desk.contacts().lost(what + " " + answer.words());
-            case RegistryAnswer.Unknown<Long> unknown -> desk.contacts().lost(what + " " + answer.words());
+            case RegistryAnswer.NotNow<Long> notNow -> dependencies.session().lost(what + " " + answer.words());
+            case RegistryAnswer.Unknown<Long> unknown -> dependencies.session().lost(what + " " + answer.words());
         }
     }
 
@@ -390,6 +394,6 @@ final class ActionExecutor {
     }
 
     LocalState.Asked asked() {
-        return new LocalState.Asked(lanes, settled.at(desk.contacts().view().map(RegionView::index).orElse(0L)));
+        return new LocalState.Asked(lanes, settled.at(dependencies.session().view().map(RegionView::index).orElse(0L)));
     }
 }

@@ -3,7 +3,7 @@ package io.althing.agent;
 import io.althing.agent.journal.Journal;
 import io.althing.agent.link.RegistryLink;
 import io.althing.codec.RecordJson;
-import io.althing.serving.TrafficRouter;
+import io.althing.serving.route.TrafficRouter;
 import java.util.concurrent.Executor;
 
 /**

@@ -4,13 +4,13 @@ import io.althing.agent.plan.AnalysisState;
 import io.althing.agent.plan.Team;
 import io.althing.canary.Effect;
 import io.althing.canary.MetricCounts;
-import io.althing.foresight.CheckForest;
-import io.althing.foresight.EarlyWarning;
-import io.althing.foresight.RequestWatch;
+import io.althing.earlywarning.CheckForest;
+import io.althing.earlywarning.EarlyWarning;
+import io.althing.earlywarning.RequestWatch;
 import io.althing.registry.MetricRule;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
-import io.althing.serving.ActualWeights;
+import io.althing.serving.route.ActualWeights;
 import io.althing.telemetry.Telemetry;
 import java.time.Instant;
 import java.util.List;
@@ -29,7 +29,6 @@ import java.util.Optional;
 public record AgentStatus(Region region, Instant at, Link link, long index, JournalState journal,
         List<ActualWeights> serving, Map<ModelName, Double> traffic, List<Analysis> analyses, List<String> policyFaults,
         List<String> troubles, Optional<Member> member, Optional<String> publicKey) {
-    /** Copies the lists. */
     public AgentStatus {
         serving = List.copyOf(serving);
         traffic = Map.copyOf(traffic);
@@ -66,7 +65,6 @@ public record AgentStatus(Region region, Instant at, Link link, long index, Jour
      */
     public record Analysis(AnalysisState state, boolean wentBack, List<Point> path, List<Metric> metrics,
             Outlook outlook, Telemetry.Shares counted) {
-        /** Copies the lists. */
         public Analysis {
             path = List.copyOf(path);
             metrics = List.copyOf(metrics);
@@ -94,8 +92,7 @@ public record AgentStatus(Region region, Instant at, Link link, long index, Jour
             Optional<Requests> requests) {}
 
     /** What requests look like: how many units were seen, and each comparison. */
-    public record Requests(long units, List<RequestWatch.Finding> findings) {
-        /** Copies the list. */
+    public record Requests(long units, List<RequestWatch.Drift> findings) {
         public Requests {
             findings = List.copyOf(findings);
         }

@@ -5,7 +5,7 @@ import io.althing.canary.Check;
 import io.althing.canary.CheckCounts;
 import io.althing.canary.EvidenceReplay;
 import io.althing.canary.JoinedChecks;
-import io.althing.foresight.Trace;
+import io.althing.earlywarning.Trace;
 import io.althing.registry.MetricRule;
 import io.althing.registry.RegionEvidence;
 import io.althing.registry.RegionPolicy;
@@ -29,14 +29,14 @@ final class CheckHistory {
     private final SortedMap<Long, LogWealth> wealth = new TreeMap<>();
 
     /** @param earlier checks that were reported by somebody who does not remember them */
-    CheckHistory(RolloutAnalysis.Matter matter, List<CheckCounts> checks, long earlier) {
-        this.policy = matter.policy();
-        this.alpha = matter.alpha();
+    CheckHistory(RolloutAnalysis.Subject subject, List<CheckCounts> checks, long earlier) {
+        this.policy = subject.policy();
+        this.alpha = subject.alpha();
         this.checks = new ArrayList<>(checks);
         this.earlier = earlier;
-        this.toFailed = Foresight.FAILED.toDouble()
-                - LogWealth.of(-StrictMath.log(matter.settings().alpha().rollback().doubleValue())).toDouble();
-        EvidenceReplay.replay(matter.settings(), List.of(), checks).forEach(this::note);
+        this.toFailed = RolloutHistory.FAILED.toDouble()
+                - LogWealth.of(-StrictMath.log(subject.settings().alpha().rollback().doubleValue())).toDouble();
+        EvidenceReplay.replay(subject.settings(), List.of(), checks).forEach(this::note);
     }
 
     void add(Check check) {
@@ -72,7 +72,7 @@ final class CheckHistory {
         return List.copyOf(path.values());
     }
 
-    /** Without the metrics of a dry run, since signals are made of it. The evidence is scaled so that any alpha fails at {@link Foresight#FAILED}. */
+    /** Without the metrics of a dry run, since signals are made of it. The evidence is scaled so that any alpha fails at {@link RolloutHistory#FAILED}. */
     Trace trace() {
         Set<String> gating = Gating.metrics(policy).stream().map(MetricRule::name).collect(Collectors.toSet());
         return new Trace(checks.stream().map(check -> check.only(gating)).toList(), List.copyOf(wealth.values()));

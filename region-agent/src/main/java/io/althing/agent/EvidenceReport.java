@@ -2,8 +2,8 @@ package io.althing.agent;
 
 import io.althing.agent.plan.AnalysisState;
 import io.althing.canary.ArmCounts;
-import io.althing.canary.Evidence;
 import io.althing.canary.Check;
+import io.althing.canary.Evidence;
 import io.althing.canary.MetricCounts;
 import io.althing.canary.MetricEvidence;
 import io.althing.canary.Verdict;
@@ -73,17 +73,17 @@ final class EvidenceReport {
      * @param doubted whether a metric looks worse than allowed, and no proof of a margin covers that
      * @param late whether the policy's {@code maxDuration} is over
      */
-    static AnalysisState.Finding finding(Verdict verdict, boolean doubted, boolean late) {
+    static AnalysisState.AnalysisResult finding(Verdict verdict, boolean doubted, boolean late) {
         if (verdict instanceof Verdict.Promote && doubted) {
-            return late ? AnalysisState.Finding.INCONCLUSIVE : AnalysisState.Finding.CONTINUE;
+            return late ? AnalysisState.AnalysisResult.INCONCLUSIVE : AnalysisState.AnalysisResult.CONTINUE;
         }
         return switch (verdict) {
-            case Verdict.Rollback v -> AnalysisState.Finding.ROLLBACK;
-            case Verdict.Promote v -> AnalysisState.Finding.PROMOTE;
-            case Verdict.Continue v -> AnalysisState.Finding.CONTINUE;
-            case Verdict.Inconclusive v -> AnalysisState.Finding.INCONCLUSIVE;
-            case Verdict.Invalid v -> AnalysisState.Finding.INVALID;
-            case Verdict.NoData v -> AnalysisState.Finding.NO_DATA;
+            case Verdict.Rollback v -> AnalysisState.AnalysisResult.ROLLBACK;
+            case Verdict.Promote v -> AnalysisState.AnalysisResult.PROMOTE;
+            case Verdict.Continue v -> AnalysisState.AnalysisResult.CONTINUE;
+            case Verdict.Inconclusive v -> AnalysisState.AnalysisResult.INCONCLUSIVE;
+            case Verdict.Invalid v -> AnalysisState.AnalysisResult.INVALID;
+            case Verdict.NoData v -> AnalysisState.AnalysisResult.NO_DATA;
         };
     }
 }

@@ -1,20 +1,20 @@
 package io.althing.agent;
 
-import io.althing.serving.Rehearsal;
 import io.althing.canary.ReferenceProfile;
 import io.althing.codec.RecordJson;
-import io.althing.foresight.ReferenceBlob;
+import io.althing.earlywarning.ReferenceBlob;
 import io.althing.registry.Artifact;
 import io.althing.registry.Blob;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Sha256;
 import io.althing.registry.VersionId;
-import io.althing.serving.ArtifactCache;
-import io.althing.serving.Examples;
-import io.althing.serving.Gateway;
-import io.althing.serving.ModelLoadException;
-import io.althing.serving.ModelSchema;
+import io.althing.serving.gateway.ArtifactCache;
+import io.althing.serving.gateway.Gateway;
+import io.althing.serving.gateway.Rehearsal;
+import io.althing.serving.oip.ModelSchema;
+import io.althing.serving.runtime.Examples;
+import io.althing.serving.runtime.ModelLoadException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

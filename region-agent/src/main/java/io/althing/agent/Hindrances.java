@@ -32,7 +32,7 @@ final class Hindrances {
     private static final int COPIES_PER_LATE = 100;
     private static final int FEW = 10;
 
-    private final RolloutAnalysis.Matter matter;
+    private final RolloutAnalysis.Subject subject;
     /** The versions whose latest answers had no latencies; a check without answers changes nothing. */
     private final Set<Arm> untimed = EnumSet.noneOf(Arm.class);
     private LabelTrust labels;
@@ -67,8 +67,8 @@ final class Hindrances {
      */
     record Kept(String why, Optional<ArmCounts> failures) {}
 
-    Hindrances(RolloutAnalysis.Matter matter, LabelTrust labels) {
-        this.matter = matter;
+    Hindrances(RolloutAnalysis.Subject subject, LabelTrust labels) {
+        this.subject = subject;
         this.labels = labels;
     }
 
@@ -128,18 +128,18 @@ final class Hindrances {
     void newStep(int step, Optional<Check> interrupted, long arrived, Observations.Counting counting) {
         unvalued = Optional.empty();
         bypassed = true;
-        failures = PolicyTraits.monitors(matter.policy(), step)
+        failures = PolicyTraits.monitors(subject.policy(), step)
                 ? failures.filter(kept -> interrupted.isPresent()).or(() -> Optional.of(new Failures(ArmCounts.NONE)))
                 : Optional.empty();
         boolean compares = !mirrors(step) && failures.isEmpty();
         toReplace = interrupted.filter(check -> compares)
                 .map(check -> Math.max(arrived,
                         counting == Observations.Counting.UNITS ? check.totals().stepCanary() : 0))
-                .map(users -> Math.min(users, matter.policy().analysis().minSampleSize())).orElse(0L);
+                .map(users -> Math.min(users, subject.policy().analysis().minSampleSize())).orElse(0L);
     }
 
     private boolean mirrors(int step) {
-        return PolicyTraits.step(matter.policy(), step, RegionPolicy.Step.Mirror.class).isPresent();
+        return PolicyTraits.step(subject.policy(), step, RegionPolicy.Step.Mirror.class).isPresent();
     }
 
     /** The first of those that show only beside the counts so far, for people. */
@@ -149,7 +149,7 @@ final class Hindrances {
     }
 
     private Optional<ArmCounts> errorsOfStable(Check.Totals totals) {
-        return Gating.metrics(matter.policy()).stream()
+        return Gating.metrics(subject.policy()).stream()
                 .filter(rule -> MetricNames.source(rule) == MetricNames.Source.REQUESTS)
                 .flatMap(rule -> totals.cumulative().stream().filter(counts -> counts.metric().equals(rule.name())))
                 .findFirst().map(MetricCounts::stable);
@@ -157,17 +157,17 @@ final class Hindrances {
 
     /** A business metric without a margin asks for no proof, so its step would pass unjudged once the values of its users are lost. */
     private Stream<MetricRule> withoutMargin() {
-        return Gating.metrics(matter.policy()).stream().filter(
+        return Gating.metrics(subject.policy()).stream().filter(
                 rule -> MetricNames.source(rule) == MetricNames.Source.BUSINESS && rule.promoteWithin().isEmpty());
     }
 
     private Optional<String> usersOfAnOutage() {
-        return unvalued.filter(lost -> lost.others() < matter.policy().analysis().minSampleSize())
+        return unvalued.filter(lost -> lost.others() < subject.policy().analysis().minSampleSize())
                 .flatMap(lost -> withoutMargin().findFirst()
                         .map(rule -> lost.users() + " users of the canary came while"
                                 + " the stable version turned users away, and are no evidence for " + rule.name()
                                 + "; the step waits for "
-                                + (matter.policy().analysis().minSampleSize() - lost.others())
+                                + (subject.policy().analysis().minSampleSize() - lost.others())
                                 + " new ones: if too few come, start the rollout again"));
     }
 
@@ -186,7 +186,7 @@ final class Hindrances {
     /** The analysis goes on after a restart. Most of the users lost then are no evidence in later steps either, unless the step was mirrored. */
     void resumed(Optional<RunningStep> running) {
         lostValues = running.filter(was -> mirrors(was.step())).isEmpty()
-                && Gating.needs(matter.policy(), MetricNames.Source.BUSINESS);
+                && Gating.needs(subject.policy(), MetricNames.Source.BUSINESS);
         Optional<Kept> kept = running.flatMap(RunningStep::hindered);
         missing = kept.map(Kept::why);
         failures = kept.flatMap(Kept::failures).map(Failures::new);
@@ -198,7 +198,7 @@ final class Hindrances {
     }
 
     /** What the reason adds after a restart, until the canary has failed or each business metric is proven. */
-    String lostValues(AnalysisState.Finding found) {
+    String lostValues(AnalysisState.AnalysisResult found) {
         boolean open = switch (found) {
             case NONE, ROLLBACK, INVALID -> false;
             case CONTINUE, INCONCLUSIVE, NO_DATA, PARTIAL, DOUBTFUL -> true;
@@ -222,7 +222,7 @@ final class Hindrances {
     private Optional<String> replaced(Visits.Count users) {
         long replaced = users.replaced();
         return replaced >= FEW && replaced * USERS_PER_REPLACED > users.arrivals()
-                && Gating.needs(matter.policy(), MetricNames.Source.BUSINESS)
+                && Gating.needs(subject.policy(), MetricNames.Source.BUSINESS)
                         ? Optional.of("the canary is too slow or fails too often to be judged by business metrics: "
                                 + replaced + " of its "
                                 + users.arrivals() + " users got the stable version's answer;"
@@ -232,7 +232,7 @@ final class Hindrances {
 
     private Optional<String> crossed(Visits.Crossed count) {
         return count.both() >= FEW && count.both() * USERS_PER_REPLACED > count.users()
-                && Gating.needs(matter.policy(), MetricNames.Source.BUSINESS)
+                && Gating.needs(subject.policy(), MetricNames.Source.BUSINESS)
                         ? Optional.of("business metrics cannot be compared: the router gave both versions to "
                                 + count.both() + " of " + count.users()
                                 + " users; let it keep each unit on one version, then start the rollout anew")
@@ -266,7 +266,7 @@ final class Hindrances {
     }
 
     private Optional<String> withoutLatencies() {
-        return !untimed.isEmpty() && Gating.needs(matter.policy(), MetricNames.Source.LATENCIES)
+        return !untimed.isEmpty() && Gating.needs(subject.policy(), MetricNames.Source.LATENCIES)
                 ? Optional.of("requests were counted, but no latencies")
                 : Optional.empty();
     }
@@ -283,7 +283,7 @@ final class Hindrances {
 
     /** That latency in milliseconds, for each metric of latency. */
     Map<String, Double> ceilings() {
-        return lastBucket.map(edge -> matter.policy().analysis().metrics().stream()
+        return lastBucket.map(edge -> subject.policy().analysis().metrics().stream()
                 .filter(rule -> MetricNames.source(rule) == MetricNames.Source.LATENCIES)
                 .collect(Collectors.toMap(MetricRule::name, rule -> millis(edge)))).orElse(Map.of());
     }
@@ -294,7 +294,7 @@ final class Hindrances {
 
     private Optional<String> beyond(Duration edge, List<MetricCounts> ofStep) {
         double millis = millis(edge);
-        return Gating.metrics(matter.policy()).stream()
+        return Gating.metrics(subject.policy()).stream()
                 .filter(rule -> MetricNames.source(rule) == MetricNames.Source.LATENCIES)
                 .filter(rule -> ofStep.stream().anyMatch(counts -> counts.metric().equals(rule.name())
                         && Level.of(AnalysisSettings.metric(rule).kind(), counts.canary()).orElse(0) > millis))
@@ -311,8 +311,8 @@ final class Hindrances {
     /** The first of them, for people. */
     Optional<String> first(Supplier<List<MetricCounts>> ofStep) {
         return missing.or(() -> lastBucket.flatMap(edge -> beyond(edge, ofStep.get())))
-                .or(() -> Gating.needs(matter.policy(), MetricNames.Source.LABELS)
-                        ? labels.doubt(matter.model(), unequal)
+                .or(() -> Gating.needs(subject.policy(), MetricNames.Source.LABELS)
+                        ? labels.doubt(subject.model(), unequal)
                         : Optional.empty());
     }
 }

@@ -1,7 +1,7 @@
 package io.althing.agent;
 
 import io.althing.registry.ModelName;
-import io.althing.serving.LabelMatch;
+import io.althing.serving.oip.LabelMatch;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.LabelCounts;
 import java.util.Optional;

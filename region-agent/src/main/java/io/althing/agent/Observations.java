@@ -4,7 +4,7 @@ import io.althing.registry.Blob;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.ActualWeights;
+import io.althing.serving.route.ActualWeights;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.FeedbackJoin;
@@ -38,7 +38,7 @@ public interface Observations {
     /**
      * Whether the numbers of the next check are at hand; requests may be under way, or another server is asked in the background, so ask again.
      */
-    default boolean atHand(ModelName model, RolloutId rollout) {
+    default boolean isAvailable(ModelName model, RolloutId rollout) {
         return true;
     }
 
@@ -158,7 +158,7 @@ public interface Observations {
             }
 
             @Override
-            public boolean atHand(ModelName model, RolloutId rollout) {
+            public boolean isAvailable(ModelName model, RolloutId rollout) {
                 return telemetry.due(model, rollout);
             }
 

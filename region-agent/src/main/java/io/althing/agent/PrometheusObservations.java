@@ -6,7 +6,7 @@ import io.althing.registry.Blob;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.ActualWeights;
+import io.althing.serving.route.ActualWeights;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.PrometheusSource;
@@ -132,7 +132,7 @@ public final class PrometheusObservations implements Observations {
     }
 
     @Override
-    public boolean atHand(ModelName model, RolloutId rollout) {
+    public boolean isAvailable(ModelName model, RolloutId rollout) {
         Question<ArmWindows> open = checks.get(rollout);
         if (open != null && !open.answer().isDone()) {
             return false;

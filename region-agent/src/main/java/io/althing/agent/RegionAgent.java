@@ -12,7 +12,7 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.rules.RegionView;
-import io.althing.serving.ActualWeights;
+import io.althing.serving.route.ActualWeights;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -48,13 +48,13 @@ public final class RegionAgent implements AutoCloseable {
     private final AgentSettings settings;
     private final AgentParts parts;
     private final Inbox inbox;
-    private final RegistrySession contacts;
+    private final RegistrySession session;
     private final OwnPolicy policy;
     private final Lease lease;
     private final RolloutAnalyses analyses;
-    private final ActionExecutor doing;
+    private final ActionExecutor executor;
     private final Map<RolloutId, Recovery> recovering = new HashMap<>();
-    private final Troubles troubles = new Troubles();
+    private final RetryingTasks retries = new RetryingTasks();
     private final AtomicBoolean woken = new AtomicBoolean();
     /** No rollout runs and the last pass found nothing to do: until something is heard, another would find nothing either. */
     private boolean settled;
@@ -70,16 +70,16 @@ public final class RegionAgent implements AutoCloseable {
         this.settings = settings;
         this.parts = parts;
         this.inbox = new Inbox(() -> waker.run());
-        this.contacts = new RegistrySession(parts.link(), inbox, settings.refresh(), parts.clock().now());
+        this.session = new RegistrySession(parts.link(), inbox, settings.refresh(), parts.clock().now());
         this.policy = new OwnPolicy(settings.files(), settings.region(), parts.background());
         this.analyses = new RolloutAnalyses(settings.region(), parts.observations(), parts.json(), settings.files(),
-                new RolloutAnalyses.Learned(new Foresight(parts.json(), settings.files(), parts.background()),
+                new RolloutAnalyses.Learned(new RolloutHistory(parts.json(), settings.files(), parts.background()),
                         parts.host(),
                         parts.background()));
         this.watchedAt = parts.clock().now().nanos();
         this.lease = new Lease(settings.name(), parts.journal().id());
-        this.doing = new ActionExecutor(settings.region(), parts,
-                new ActionExecutor.Desk(inbox, contacts, analyses, recovering, troubles, lease, policy));
+        this.executor = new ActionExecutor(settings.region(), parts,
+                new ActionExecutor.Dependencies(inbox, session, analyses, recovering, retries, lease, policy));
     }
 
     /**
@@ -89,7 +89,7 @@ public final class RegionAgent implements AutoCloseable {
      */
     public void listen(Runnable wake) {
         waker = wake;
-        parts.link().onEvent(() -> inbox.post(contacts::want));
+        parts.link().onEvent(() -> inbox.post(session::want));
     }
 
     /** Starts the agent's thread and listens to the registry's events. To be called once. */
@@ -121,31 +121,31 @@ public final class RegionAgent implements AutoCloseable {
     /** One pass over everything that is due; what fails in it keeps nothing else from happening. For the agent's own thread, or a test's. */
     public void tick() {
         AgentTime now = parts.clock().now();
-        troubles.always("reading the policy file", now, () -> settled &= !policy.refresh(now));
-        troubles.always("writing the journal", now, parts.journal()::flush);
+        retries.always("reading the policy file", now, () -> settled &= !policy.refresh(now));
+        retries.always("writing the journal", now, parts.journal()::flush);
         settled &= !hear(now);
-        troubles.attempt("asking the registry", now, () -> contacts.askIfDue(now, settled));
+        retries.attempt("asking the registry", now, () -> session.askIfDue(now, settled));
         settled &= !hear(now);
         if (settled) {
             show(now, SHOW_AT_REST);
             return;
         }
-        contacts.view().ifPresent(view -> analyses.passes(now,
-                contacts.contact().linearizable() ? AgentPlan.waiting(view, now.wall()) : analyses.all().keySet()));
-        analyses.checkIfDue(this::actual, troubles, now);
+        session.view().ifPresent(view -> analyses.passes(now,
+                session.contact().linearizable() ? AgentPlan.waiting(view, now.wall()) : analyses.all().keySet()));
+        analyses.checkIfDue(this::actual, retries, now);
         watchRecovery(now);
         Set<AgentAction> done = new HashSet<>();
         for (int round = 0; round < MOST_ROUNDS; round++) {
             boolean acted = round(now, done);
-            troubles.always("noting what is served", now, () -> noteServing(now));
+            retries.always("noting what is served", now, () -> noteServing(now));
             boolean heard = hear(now);
-            troubles.attempt("asking the registry", now, () -> contacts.askIfDue(now, false));
+            retries.attempt("asking the registry", now, () -> session.askIfDue(now, false));
             if (!acted && !heard && !hear(now)) {
                 break;
             }
         }
-        settled = done.isEmpty() && !lease.named() && troubles.all().isEmpty() && doing.outbox().waiting().isEmpty()
-                && contacts.view().filter(view -> view.rollouts().isEmpty()).isPresent();
+        settled = done.isEmpty() && !lease.named() && retries.all().isEmpty() && executor.outbox().waiting().isEmpty()
+                && session.view().filter(view -> view.rollouts().isEmpty()).isPresent();
         note(now);
         show(now, analyses.all().isEmpty() ? SHOW_AT_REST : SHOW);
     }
@@ -166,7 +166,7 @@ public final class RegionAgent implements AutoCloseable {
     }
 
     private List<ActualWeights> serving() {
-        return doing.placed().values().stream().map(LocalState.Placed::actual)
+        return executor.placed().values().stream().map(LocalState.Placed::actual)
                 .sorted(Comparator.comparing(served -> served.model().value())).toList();
     }
 
@@ -180,23 +180,23 @@ public final class RegionAgent implements AutoCloseable {
     }
 
     private boolean hear(AgentTime now) {
-        return inbox.takeAll(letter -> troubles.always("taking in an answer", now, letter));
+        return inbox.takeAll(letter -> retries.always("taking in an answer", now, letter));
     }
 
     private boolean round(AgentTime now, Set<AgentAction> done) {
-        Optional<RegionView> view = contacts.view();
+        Optional<RegionView> view = session.view();
         if (view.isEmpty()) {
             return false;
         }
-        lease.watch(view.get(), contacts.contact(), now);
+        lease.watch(view.get(), session.contact(), now);
         analyses.shareWith(lease.agents());
         learnTraffic(view.get(), now);
-        troubles.attempt("reading stored analyses", now, () -> analyses.recall(view.get()));
+        retries.attempt("reading stored analyses", now, () -> analyses.recall(view.get()));
         LocalState local = localState();
         AgentPlan plan = AgentPlan.plan(view.get(), local, now);
-        troubles.planned(plan.faults(), now);
-        troubles.toTell(Stream.concat(plan.actions().stream().map(AgentAction::subject),
-                doing.asked().lanes().stream().map(AgentAction.TELLING::concat)).collect(Collectors.toSet()));
+        retries.planned(plan.faults(), now);
+        retries.toTell(Stream.concat(plan.actions().stream().map(AgentAction::subject),
+                executor.asked().lanes().stream().map(AgentAction.TELLING::concat)).collect(Collectors.toSet()));
         boolean acted = false;
         boolean rolledBack = false;
         for (AgentAction action : failingMovesLast(plan)) {
@@ -214,23 +214,23 @@ public final class RegionAgent implements AutoCloseable {
     /** Whether a move was planned beside a stable version that has left since, and might bring it back. */
     private boolean outdated(AgentAction action, LocalState planned) {
         return action instanceof AgentAction.ApplyTarget move && !planned.actual(move.target().model()).stable()
-                .equals(LocalState.actual(doing.placed(), move.target().model()).stable());
+                .equals(LocalState.actual(executor.placed(), move.target().model()).stable());
     }
 
     /** A router that hangs for one model must not keep the traffic of the others from moving. */
     private List<AgentAction> failingMovesLast(AgentPlan plan) {
         return plan.actions().stream().sorted(Comparator.comparing(
-                action -> action instanceof AgentAction.ApplyTarget && troubles.has(action.subject()))).toList();
+                action -> action instanceof AgentAction.ApplyTarget && retries.has(action.subject()))).toList();
     }
 
     /** Traffic is moved at every pass until it has moved, for a rollback must not wait; what else failed is tried after a pause. */
     private void act(AgentAction action, RegionView view, AgentTime now) {
         if (action instanceof AgentAction.LocalRollback || action instanceof AgentAction.ApplyTarget) {
-            troubles.always(action.subject(), now, () -> doing.act(action, view, now));
+            retries.always(action.subject(), now, () -> executor.act(action, view, now));
         } else if (action instanceof AgentAction.Tell) {
-            troubles.begin(action.subject(), now, () -> doing.act(action, view, now));
+            retries.begin(action.subject(), now, () -> executor.act(action, view, now));
         } else {
-            troubles.attempt(action.subject(), now, () -> doing.act(action, view, now));
+            retries.attempt(action.subject(), now, () -> executor.act(action, view, now));
         }
     }
 
@@ -239,13 +239,13 @@ public final class RegionAgent implements AutoCloseable {
                 .filter(target -> target.stable().isPresent()
                         && target.actual().flatMap(ServingTarget.Actual::stable).isPresent())
                 .map(ServingTarget::model).collect(Collectors.toSet()));
-        if (contacts.contact().linearizable()) {
+        if (session.contact().linearizable()) {
             parts.router().awaitOnly(view.targets().stream().map(ServingTarget::model).collect(Collectors.toSet()));
         }
         for (ServingTarget target : view.targets()) {
-            if (!doing.placed().containsKey(target.model())) {
-                troubles.attempt(RouterReadings.learning(target.model()), now,
-                        () -> doing.place(parts.router().actual(target.model()), now));
+            if (!executor.placed().containsKey(target.model())) {
+                retries.attempt(RouterReadings.learning(target.model()), now,
+                        () -> executor.place(parts.router().actual(target.model()), now));
             }
         }
         recovering.keySet().removeIf(rollout -> view.rollouts().stream().map(RegionView.Part::part)
@@ -255,16 +255,17 @@ public final class RegionAgent implements AutoCloseable {
 
     /** Nobody else steers the router of an agent without a name. */
     private ActualWeights actual(ModelName model) {
-        ActualWeights placed = LocalState.actual(doing.placed(), model);
-        return lease.named() ? doing.readings().counted(placed) : placed;
+        ActualWeights placed = LocalState.actual(executor.placed(), model);
+        return lease.named() ? executor.readings().counted(placed) : placed;
     }
 
     private LocalState localState() {
-        Installations versions = doing.installations();
-        return new LocalState(settings.region(), policy.good(), contacts.contact(), doing.placed(), versions.hosted(),
+        Installations versions = executor.installations();
+        return new LocalState(settings.region(), policy.good(), session.contact(), executor.placed(), versions.hosted(),
                 versions.unservable(), versions.failing(), versions.unproven(),
-                analyses.states(), doing.outbox(), recovering, doing.blobs(), doing.asked(), doing.rehearsals(),
-                doing.testers(), lease.rollCall());
+                analyses.states(), executor.outbox(), recovering, executor.blobs(), executor.asked(),
+                executor.rehearsals(),
+                executor.testers(), lease.rollCall());
     }
 
     private void watchRecovery(AgentTime now) {
@@ -272,9 +273,9 @@ public final class RegionAgent implements AutoCloseable {
             return;
         }
         watchedAt = now.nanos();
-        contacts.view().ifPresent(view -> view.rollouts().stream().filter(
+        session.view().ifPresent(view -> view.rollouts().stream().filter(
                 part -> recovering.containsKey(part.rollout().id()))
-                .forEach(part -> troubles.attempt("watching users of model " + part.rollout().model(), now,
+                .forEach(part -> retries.attempt("watching users of model " + part.rollout().model(), now,
                         () -> recovering.computeIfPresent(part.rollout().id(), (id, recovery) -> recovery
                                 .plus(parts.observations().outsideRollouts(part.rollout().model()))))));
     }
@@ -283,25 +284,25 @@ public final class RegionAgent implements AutoCloseable {
         LocalState local = localState();
         boolean up = local.contact().linearizable();
         var link = new AgentStatus.Link(up, now.since(local.contact().freshAt()).toMillis(),
-                up ? Optional.empty() : contacts.trouble());
+                up ? Optional.empty() : session.trouble());
         List<AgentStatus.Analysis> shown = analyses.all().values().stream()
                 .map(analysis -> new AgentStatus.Analysis(analysis.state(), local.wentBack(analysis.matter().rollout()),
                         analysis.path(), analysis.metrics(), analyses.outlook(analysis).shown(),
                         parts.observations().shares(analysis.matter().model(), analysis.matter().rollout())))
                 .sorted(Comparator.comparing(a -> a.state().rollout())).toList();
-        return new AgentStatus(settings.region(), now.wall(), link, contacts.view().map(RegionView::index).orElse(0L),
+        return new AgentStatus(settings.region(), now.wall(), link, session.view().map(RegionView::index).orElse(0L),
                 journalState(local, now), serving(),
                 local.placed().keySet().stream()
                         .collect(Collectors.toMap(model -> model, parts.observations()::requestsPerSecond)),
                 shown, policy.faults(),
-                Stream.of(troubles.all().stream(), doing.installations().unserved(), doing.readings().troubles(),
+                Stream.of(retries.all().stream(), executor.installations().unserved(), executor.readings().troubles(),
                         astray(local), lease.troubles(policy.good()))
                         .flatMap(sentences -> sentences).toList(),
                 lease.shown(now), parts.signer().publicKey());
     }
 
     private Stream<String> astray(LocalState local) {
-        return contacts.view().stream().flatMap(view -> local.placed().values().stream()
+        return session.view().stream().flatMap(view -> local.placed().values().stream()
                 .flatMap(placed -> RouterReadings.astray(view, placed.actual()).stream())).sorted();
     }
 

@@ -2,7 +2,7 @@ package io.althing.agent;
 
 import io.althing.agent.plan.LocalState;
 import io.althing.registry.RegionPolicy;
-import io.althing.serving.Rehearsal;
+import io.althing.serving.gateway.Rehearsal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -6,7 +6,7 @@ import io.althing.agent.plan.AnalysisState;
 import io.althing.canary.CheckCounts;
 import io.althing.canary.MetricCounts;
 import io.althing.codec.RecordJson;
-import io.althing.foresight.RequestWatch;
+import io.althing.earlywarning.RequestWatch;
 import io.althing.registry.Blob;
 import io.althing.registry.Finding;
 import io.althing.registry.MetricRule;
@@ -15,7 +15,7 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.rules.RegionView;
-import io.althing.serving.ActualWeights;
+import io.althing.serving.route.ActualWeights;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.Snapshot;
 import io.althing.telemetry.Telemetry;
@@ -45,11 +45,11 @@ final class RolloutAnalyses {
     private final RecordJson json;
     private final AgentFiles files;
     private final AnalysisMemories memories;
-    private final Foresight foresight;
+    private final RolloutHistory history;
     private final Executor beside;
     private final VersionHost host;
     private final Map<RolloutId, RolloutAnalysis> analyses = new HashMap<>();
-    private final Map<RolloutId, Outlook> outlooks = new HashMap<>();
+    private final Map<RolloutId, EarlyWarnings> outlooks = new HashMap<>();
     private final Map<RolloutId, Telemetry.Shares> counted = new HashMap<>();
     /** What was stored at the last check, where the policy reacts to drift. */
     private final Map<RolloutId, Checked> stored = new HashMap<>();
@@ -62,7 +62,7 @@ final class RolloutAnalyses {
      *
      * @param beside does what may take long
      */
-    record Learned(Foresight foresight, VersionHost host, Executor beside) {}
+    record Learned(RolloutHistory history, VersionHost host, Executor beside) {}
 
     /** A memory whose users are packed only when it is written: a rollback must not wait for that. */
     private record Checked(RolloutAnalysis.Memory rest, Optional<Snapshot> counted) {
@@ -79,7 +79,7 @@ final class RolloutAnalyses {
         this.observations = observations;
         this.json = json;
         this.files = files;
-        this.foresight = learned.foresight();
+        this.history = learned.history();
         this.beside = learned.beside();
         this.memories = new AnalysisMemories(files, new Computing(beside));
         this.host = learned.host();
@@ -121,9 +121,9 @@ final class RolloutAnalyses {
     }
 
     private RolloutAnalysis begin(AgentAction.StartAnalysis action) {
-        var matter = new RolloutAnalysis.Matter(action.model(), action.rollout(), region, action.policy(), alpha);
+        var subject = new RolloutAnalysis.Subject(action.model(), action.rollout(), region, action.policy(), alpha);
         observe(action.model(), action.policy());
-        return remembered(matter).orElseGet(() -> new RolloutAnalysis(matter, action.lastCheck()));
+        return remembered(subject).orElseGet(() -> new RolloutAnalysis(subject, action.lastCheck()));
     }
 
     /** The model's labels and values are counted by this policy from now on. */
@@ -140,7 +140,7 @@ final class RolloutAnalyses {
         for (RegionView.Part part : view.rollouts()) {
             RolloutId id = part.rollout().id();
             if (recalled.contains(id) && !before.contains(id) && !analyses.containsKey(id)) {
-                remembered(new RolloutAnalysis.Matter(part.rollout().model(), id, region, part.policy(), alpha))
+                remembered(new RolloutAnalysis.Subject(part.rollout().model(), id, region, part.policy(), alpha))
                         .ifPresent(analysis -> {
                             observe(part.rollout().model(), part.policy());
                             analyses.put(id, analysis);
@@ -149,25 +149,25 @@ final class RolloutAnalyses {
         }
     }
 
-    private Optional<RolloutAnalysis> remembered(RolloutAnalysis.Matter matter) {
+    private Optional<RolloutAnalysis> remembered(RolloutAnalysis.Subject subject) {
         try {
-            Optional<RolloutAnalysis.Memory> kept = memory(matter.rollout());
+            Optional<RolloutAnalysis.Memory> kept = memory(subject.rollout());
             if (kept.isEmpty()) {
                 return Optional.empty();
             }
             RolloutAnalysis.Memory memory = kept.get();
-            LOG.info("the analysis of rollout {} continues after check {}", matter.rollout(),
+            LOG.info("the analysis of rollout {} continues after check {}", subject.rollout(),
                     memory.checks().isEmpty() ? 0 : memory.checks().getLast().index());
-            RolloutAnalysis analysis = RolloutAnalysis.resume(matter, memory);
-            memory.counted().ifPresent(who -> observations.resume(matter.model(), matter.rollout(), who));
+            RolloutAnalysis analysis = RolloutAnalysis.resume(subject, memory);
+            memory.counted().ifPresent(who -> observations.resume(subject.model(), subject.rollout(), who));
             if (analysis.totals().stream().anyMatch(counts -> counts.canary().n() > 0)) {
-                observations.hadRequests(matter.rollout());
+                observations.hadRequests(subject.rollout());
             }
             memory.requests().ifPresent(seen -> outlook(analysis).resume(RequestWatch.restore(json, seen.bytes())));
             return Optional.of(analysis);
         } catch (IOException | RecordJson.Problem | IllegalArgumentException e) {
             LOG.warn("the stored analysis of rollout {} cannot be read ({}); the analysis starts again",
-                    matter.rollout(), e.getMessage());
+                    subject.rollout(), e.getMessage());
             return Optional.empty();
         }
     }
@@ -209,15 +209,15 @@ final class RolloutAnalyses {
     }
 
     /** Takes the checks that are due for what is served. */
-    void checkIfDue(Function<ModelName, ActualWeights> actual, Troubles troubles, AgentTime now) {
+    void checkIfDue(Function<ModelName, ActualWeights> actual, RetryingTasks retries, AgentTime now) {
         for (RolloutAnalysis analysis : analyses.values()) {
-            troubles.attempt(
+            retries.attempt(
                     "checking rollout " + analysis.matter().rollout() + " of model " + analysis.matter().model(),
                     now, () -> {
                         rememberRequests(analysis);
-                        ActualWeights force = actual.apply(analysis.matter().model());
-                        if (analysis.due(now) && runs(analysis, force) && atHand(analysis)) {
-                            check(analysis, observations::ofRollout, force, now);
+                        ActualWeights weights = actual.apply(analysis.matter().model());
+                        if (analysis.due(now) && runs(analysis, weights) && isAvailable(analysis)) {
+                            check(analysis, observations::ofRollout, weights, now);
                         }
                     });
         }
@@ -228,13 +228,13 @@ final class RolloutAnalyses {
                 && actual.canary().filter(share -> share.rollout().equals(analysis.matter().rollout())).isPresent();
     }
 
-    private boolean atHand(RolloutAnalysis analysis) {
-        return observations.atHand(analysis.matter().model(), analysis.matter().rollout());
+    private boolean isAvailable(RolloutAnalysis analysis) {
+        return observations.isAvailable(analysis.matter().model(), analysis.matter().rollout());
     }
 
     /** Takes a last check under the weight that is about to change, lest its arrivals be held against the next. */
-    void lookBefore(ModelName model, ActualWeights actual, AgentTime now) {
-        analyses.values().stream().filter(j -> j.matter().model().equals(model) && runs(j, actual))
+    void checkBeforeChange(ModelName model, ActualWeights actual, AgentTime now) {
+        analyses.values().stream().filter(analysis -> analysis.matter().model().equals(model) && runs(analysis, actual))
                 .forEach(analysis -> check(analysis, observations::atOnce, actual, now));
     }
 
@@ -282,9 +282,9 @@ final class RolloutAnalyses {
     }
 
     /** What else the rollout's checks and requests tell. */
-    Outlook outlook(RolloutAnalysis analysis) {
+    EarlyWarnings outlook(RolloutAnalysis analysis) {
         return outlooks.computeIfAbsent(analysis.matter().rollout(),
-                rollout -> new Outlook(analysis.matter(), foresight, beside));
+                rollout -> new EarlyWarnings(analysis.matter(), history, beside));
     }
 
     private void remember(RolloutAnalysis analysis) {
@@ -316,7 +316,7 @@ final class RolloutAnalyses {
         counted.remove(action.rollout());
         stored.remove(action.rollout());
         if (analysis != null) {
-            foresight.finished(action.rollout(), analysis.trace());
+            history.finished(action.rollout(), analysis.trace());
         }
         observations.forget(action.model(), action.rollout());
         memories.forget(action.rollout());

@@ -1,10 +1,10 @@
 package io.althing.agent;
 
-import io.althing.agent.plan.Gating;
 import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.AnalysisState;
 import io.althing.agent.plan.CheckRecord;
 import io.althing.agent.plan.Feed;
+import io.althing.agent.plan.Gating;
 import io.althing.canary.CanaryAnalysis;
 import io.althing.canary.CanarySettings;
 import io.althing.canary.Check;
@@ -13,8 +13,8 @@ import io.althing.canary.MetricCounts;
 import io.althing.canary.StepStart;
 import io.althing.canary.Verdict;
 import io.althing.codec.RecordJson;
-import io.althing.foresight.RequestWatch;
-import io.althing.foresight.Trace;
+import io.althing.earlywarning.RequestWatch;
+import io.althing.earlywarning.Trace;
 import io.althing.policy.AnalysisSettings;
 import io.althing.registry.Blob;
 import io.althing.registry.Finding;
@@ -41,8 +41,8 @@ import java.util.Optional;
  */
 final class RolloutAnalysis {
     /** What is judged, where, and by which policy. */
-    record Matter(ModelName model, RolloutId rollout, Region region, RegionPolicy policy, SharedAlpha alpha) {
-        Matter(ModelName model, RolloutId rollout, Region region, RegionPolicy policy) {
+    record Subject(ModelName model, RolloutId rollout, Region region, RegionPolicy policy, SharedAlpha alpha) {
+        Subject(ModelName model, RolloutId rollout, Region region, RegionPolicy policy) {
             this(model, rollout, region, policy, new SharedAlpha(1));
         }
 
@@ -57,7 +57,7 @@ final class RolloutAnalysis {
 
     private static final int HALF = 5_000;
 
-    private final Matter matter;
+    private final Subject subject;
     private final CanaryAnalysis analysis;
     private final CheckHistory history;
     private final Hindrances hindrances;
@@ -81,17 +81,17 @@ final class RolloutAnalysis {
     private long chosenAt;
 
     /** @param earlierChecks checks at this rollout that were reported by somebody who does not remember them */
-    RolloutAnalysis(Matter matter, long earlierChecks) {
-        this(matter, new CanaryAnalysis(matter.settings()), List.of(), earlierChecks, LabelTrust.NONE);
+    RolloutAnalysis(Subject subject, long earlierChecks) {
+        this(subject, new CanaryAnalysis(subject.settings()), List.of(), earlierChecks, LabelTrust.NONE);
     }
 
-    private RolloutAnalysis(Matter matter, CanaryAnalysis analysis, List<CheckCounts> checks, long earlierChecks,
+    private RolloutAnalysis(Subject subject, CanaryAnalysis analysis, List<CheckCounts> checks, long earlierChecks,
             LabelTrust labels) {
-        this.matter = matter;
+        this.subject = subject;
         this.analysis = analysis;
-        this.history = new CheckHistory(matter, checks, earlierChecks);
-        this.hindrances = new Hindrances(matter, labels);
-        this.time = new AnalysisTime(analysis, PolicyTraits.awaited(matter.policy()));
+        this.history = new CheckHistory(subject, checks, earlierChecks);
+        this.hindrances = new Hindrances(subject, labels);
+        this.time = new AnalysisTime(analysis, PolicyTraits.awaited(subject.policy()));
     }
 
     private void note(Check check) {
@@ -112,7 +112,6 @@ final class RolloutAnalysis {
     record Memory(int schema, RolloutId rollout, Blob analysis, List<CheckCounts> checks, long earlierChecks,
             Optional<Blob> requests, LabelTrust labels, Optional<Blob> counted, Optional<RunningStep> running,
             Optional<Instant> at) {
-        /** Copies the list. */
         Memory {
             checks = List.copyOf(checks);
         }
@@ -123,14 +122,15 @@ final class RolloutAnalysis {
      *
      * @throws IllegalArgumentException if it is of another rollout or policy
      */
-    static RolloutAnalysis resume(Matter matter, Memory memory) {
-        if (!memory.rollout().equals(matter.rollout())) {
+    static RolloutAnalysis resume(Subject subject, Memory memory) {
+        if (!memory.rollout().equals(subject.rollout())) {
             throw new IllegalArgumentException("the memory is of rollout " + memory.rollout());
         }
-        var analysis = new RolloutAnalysis(matter, CanaryAnalysis.restore(matter.settings(), memory.analysis().bytes()),
+        var analysis = new RolloutAnalysis(subject,
+                CanaryAnalysis.restore(subject.settings(), memory.analysis().bytes()),
                 memory.checks(), memory.earlierChecks(), memory.labels());
         if (!memory.checks().isEmpty()) {
-            Feed.size(analysis.analysis, matter.policy());
+            Feed.size(analysis.analysis, subject.policy());
             analysis.judgeAsIn(memory.checks().getLast().step());
             analysis.note(analysis.analysis.again(memory.checks().getLast(), memory.at().orElse(Instant.EPOCH)));
         }
@@ -142,7 +142,7 @@ final class RolloutAnalysis {
     }
 
     Memory memory() {
-        return new Memory(3, matter.rollout(), Blob.of(analysis.snapshot()), history.checks(), history.earlier(),
+        return new Memory(3, subject.rollout(), Blob.of(analysis.snapshot()), history.checks(), history.earlier(),
                 Optional.empty(), hindrances.labels(), Optional.empty(),
                 step < 0
                         ? interrupted
@@ -151,8 +151,8 @@ final class RolloutAnalysis {
                 time.keptUntil());
     }
 
-    Matter matter() {
-        return matter;
+    Subject matter() {
+        return subject;
     }
 
     /** What the checks from the next step on are made of. */
@@ -187,15 +187,15 @@ final class RolloutAnalysis {
         } else {
             settleAt = first
                     ? Optional.empty()
-                    : matter.labelWindow()
+                    : subject.labelWindow()
                             .map(window -> now.nanos() + window.plus(interval().multipliedBy(2)).toNanos());
             begin(now);
         }
     }
 
     private void judgeAsIn(int index) {
-        analysis.waive(Gating.leftToPerson(matter.policy(), index), PolicyTraits.monitors(matter.policy(), index));
-        analysis.shifting(PolicyTraits.step(matter.policy(), index, RegionPolicy.Step.Explore.class).isPresent());
+        analysis.waive(Gating.leftToPerson(subject.policy(), index), PolicyTraits.monitors(subject.policy(), index));
+        analysis.shifting(PolicyTraits.step(subject.policy(), index, RegionPolicy.Step.Explore.class).isPresent());
     }
 
     void passes(AgentTime now, boolean held) {
@@ -203,7 +203,7 @@ final class RolloutAnalysis {
     }
 
     private Duration interval() {
-        return Duration.ofMillis(matter.policy().analysis().intervalMillis());
+        return Duration.ofMillis(subject.policy().analysis().intervalMillis());
     }
 
     private void begin(AgentTime now) {
@@ -214,7 +214,7 @@ final class RolloutAnalysis {
     /** The weight by which bets are fair after each request; 0 if there is none. */
     private int declared() {
         boolean fair = counting == Observations.Counting.UNITS && explored().isEmpty();
-        return full() || (fair && PolicyTraits.countsEverybody(matter.policy())) ? weight : 0;
+        return full() || (fair && PolicyTraits.countsEverybody(subject.policy())) ? weight : 0;
     }
 
     /** Whether the canary has all traffic, and so is judged alone, whoever counts. */
@@ -245,12 +245,12 @@ final class RolloutAnalysis {
 
     /** The step, if the agent chooses its weight. */
     private Optional<RegionPolicy.Step.Explore> explored() {
-        return PolicyTraits.step(matter.policy(), step, RegionPolicy.Step.Explore.class);
+        return PolicyTraits.step(subject.policy(), step, RegionPolicy.Step.Explore.class);
     }
 
     /** Chooses a weight by what the check showed, once an interval; in whole percents, since many routers know no finer. */
     private void choose(RegionPolicy.Step.Explore explore, AgentTime now) {
-        if (now.since(chosenAt).toMillis() >= matter.policy().analysis().intervalMillis()) {
+        if (now.since(chosenAt).toMillis() >= subject.policy().analysis().intervalMillis()) {
             chosenAt = now.nanos();
             chosen = StepStart.FULL / 100 * (int) Math.round(100 * analysis.better(explore.metric()));
         }
@@ -283,9 +283,9 @@ final class RolloutAnalysis {
         }
         boolean absent = last.map(Check::totals).flatMap(absence::lacking).isPresent();
         time.checked(now, lacking.isEmpty() && !absent, windows, visits);
-        Feed.all(analysis, matter.policy(), windows.withoutOutage());
-        PolicyTraits.step(matter.policy(), step, RegionPolicy.Step.Mirror.class)
-                .ifPresent(copies -> Feed.mirrored(analysis, matter.policy(), windows));
+        Feed.all(analysis, subject.policy(), windows.withoutOutage());
+        PolicyTraits.step(subject.policy(), step, RegionPolicy.Step.Mirror.class)
+                .ifPresent(copies -> Feed.mirrored(analysis, subject.policy(), windows));
         Check check = analysis.closeCheck(now.wall());
         history.add(check);
         note(check);
@@ -309,11 +309,11 @@ final class RolloutAnalysis {
 
     /** @param signals what else hints at harm, and why */
     AnalysisState state(Map<Finding, String> signals, boolean signalsDue) {
-        AnalysisState.Finding found = finding(false);
+        AnalysisState.AnalysisResult found = finding(false);
         Optional<Check.Totals> ofStep = last.filter(check -> current).map(Check::totals);
-        return new AnalysisState(matter.model(), matter.rollout(), step, weight, time.since(), evidence, found,
+        return new AnalysisState(subject.model(), subject.rollout(), step, weight, time.since(), evidence, found,
                 lacking()
-                        .or(() -> finding(true) == AnalysisState.Finding.DOUBTFUL
+                        .or(() -> finding(true) == AnalysisState.AnalysisResult.DOUBTFUL
                                 ? Signals.doubt(differences())
                                 : Optional.empty())
                         .map(why -> why + "; ").orElse("")
@@ -330,30 +330,30 @@ final class RolloutAnalysis {
     }
 
     /** @param extended whether there is more time than the policy's {@code maxDuration} */
-    private AnalysisState.Finding finding(boolean extended) {
-        AnalysisState.Finding found = last.map(this::finding)
-                .map(seen -> extended && seen == AnalysisState.Finding.INCONCLUSIVE
-                        ? AnalysisState.Finding.CONTINUE
+    private AnalysisState.AnalysisResult finding(boolean extended) {
+        AnalysisState.AnalysisResult found = last.map(this::finding)
+                .map(seen -> extended && seen == AnalysisState.AnalysisResult.INCONCLUSIVE
+                        ? AnalysisState.AnalysisResult.CONTINUE
                         : seen)
-                .orElse(AnalysisState.Finding.NONE);
+                .orElse(AnalysisState.AnalysisResult.NONE);
         return switch (found) {
             case NONE, ROLLBACK, INVALID, PARTIAL, DOUBTFUL -> found;
             case PROMOTE, CONTINUE, INCONCLUSIVE, NO_DATA -> {
-                if (!current && (found != AnalysisState.Finding.PROMOTE || lacking().isPresent())) {
-                    yield AnalysisState.Finding.NONE;
+                if (!current && (found != AnalysisState.AnalysisResult.PROMOTE || lacking().isPresent())) {
+                    yield AnalysisState.AnalysisResult.NONE;
                 }
-                boolean lull = found == AnalysisState.Finding.NO_DATA && last.map(Check::totals)
+                boolean lull = found == AnalysisState.AnalysisResult.NO_DATA && last.map(Check::totals)
                         .filter(totals -> Math.min(totals.stepCanary(), totals.stepStable()) > 0).isPresent();
-                boolean waits = (found == AnalysisState.Finding.CONTINUE || lull)
+                boolean waits = (found == AnalysisState.AnalysisResult.CONTINUE || lull)
                         && Signals.doubt(differences()).isPresent();
                 yield lacking().isPresent()
-                        ? AnalysisState.Finding.PARTIAL
-                        : waits ? AnalysisState.Finding.DOUBTFUL : found;
+                        ? AnalysisState.AnalysisResult.PARTIAL
+                        : waits ? AnalysisState.AnalysisResult.DOUBTFUL : found;
             }
         };
     }
 
-    private AnalysisState.Finding finding(Check check) {
+    private AnalysisState.AnalysisResult finding(Check check) {
         boolean late = lasted.compareTo(analysis.settings().maxDuration()) >= 0;
         return EvidenceReport.finding(check.verdict(), Signals.doubtsUnproven(differences()), late);
     }
@@ -367,7 +367,7 @@ final class RolloutAnalysis {
 
     /** The checks' counts as they go with a failed analysis. */
     Blob checkCounts(RecordJson json) {
-        return CheckRecord.of(matter.rollout(), matter.region(), history.checks(), matter.policy()).blob(json);
+        return CheckRecord.of(subject.rollout(), subject.region(), history.checks(), subject.policy()).blob(json);
     }
 
     List<AgentStatus.Point> path() {
@@ -386,11 +386,11 @@ final class RolloutAnalysis {
 
     /** What each metric shows so far; empty before the first check. */
     List<AgentStatus.Metric> metrics() {
-        return last.map(check -> EvidenceReport.metrics(matter.policy(), check, List.of())).orElse(List.of());
+        return last.map(check -> EvidenceReport.metrics(subject.policy(), check, List.of())).orElse(List.of());
     }
 
     /** The same with the counts that each difference is of: for a quantile, those of the last check's step. */
     List<AgentStatus.Metric> differences() {
-        return last.map(check -> EvidenceReport.metrics(matter.policy(), check, ofLastStep)).orElse(List.of());
+        return last.map(check -> EvidenceReport.metrics(subject.policy(), check, ofLastStep)).orElse(List.of());
     }
 }

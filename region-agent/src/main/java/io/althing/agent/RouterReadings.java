@@ -1,16 +1,16 @@
 package io.althing.agent;
 
 import io.althing.agent.plan.TargetPlan;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.rules.RegionView;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.RouteTarget;
-import io.althing.serving.TrafficRouter;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.RouteTarget;
+import io.althing.serving.route.TrafficRouter;
 import java.util.HashMap;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;

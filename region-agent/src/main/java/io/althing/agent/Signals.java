@@ -2,9 +2,9 @@ package io.althing.agent;
 
 import io.althing.canary.Effect;
 import io.althing.canary.Level;
-import io.althing.foresight.CheckForest;
-import io.althing.foresight.EarlyWarning;
-import io.althing.foresight.RequestWatch;
+import io.althing.earlywarning.CheckForest;
+import io.althing.earlywarning.EarlyWarning;
+import io.althing.earlywarning.RequestWatch;
 import io.althing.policy.AnalysisSettings;
 import io.althing.registry.Boundary;
 import io.althing.registry.Finding;

@@ -24,9 +24,6 @@ import org.slf4j.LoggerFactory;
 
 /** Signs what the region says with the region's own key: Ed25519 (RFC 8032). Any thread. */
 public final class Signer {
-    /** What a command carries until it is signed. */
-    public static final Signature UNSIGNED = new Signature("");
-
     private static final Logger LOG = LoggerFactory.getLogger(Signer.class);
 
     private final UnaryOperator<byte[]> key;

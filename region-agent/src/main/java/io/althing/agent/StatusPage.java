@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.agent.plan.AnalysisState;
 import io.althing.canary.ArmCounts;
-import io.althing.serving.ActualWeights;
+import io.althing.serving.route.ActualWeights;
 import java.util.Locale;
 
 /**

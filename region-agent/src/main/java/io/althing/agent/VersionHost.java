@@ -1,14 +1,14 @@
 package io.althing.agent;
 
-import io.althing.serving.Rehearsal;
-import io.althing.registry.Sha256;
 import io.althing.canary.ReferenceProfile;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
+import io.althing.registry.Sha256;
 import io.althing.registry.VersionId;
-import io.althing.serving.ArtifactCache;
-import io.althing.serving.Gateway;
-import io.althing.serving.ModelLoadException;
+import io.althing.serving.gateway.ArtifactCache;
+import io.althing.serving.gateway.Gateway;
+import io.althing.serving.gateway.Rehearsal;
+import io.althing.serving.runtime.ModelLoadException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package io.althing.canary;
 
 /** A way to bet on one check of one metric. */
-interface Bet {
+public interface Bet {
 
     /** Number of components. */
     int components();

@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Counts per arm and cell of one metric. */
-final class Cells {
+public final class Cells {
 
     private final long[] canary;
     private final long[] stable;
     private long canaryTotal;
     private long stableTotal;
 
-    Cells(int size) {
+    public Cells(int size) {
         canary = new long[size];
         stable = new long[size];
     }
@@ -28,19 +28,19 @@ final class Cells {
         return arm == Arm.CANARY ? canary : stable;
     }
 
-    long total(Arm arm) {
+    public long total(Arm arm) {
         return arm == Arm.CANARY ? canaryTotal : stableTotal;
     }
 
-    long total() {
+    public long total() {
         return canaryTotal + stableTotal;
     }
 
-    boolean bothArms() {
+    public boolean bothArms() {
         return canaryTotal > 0 && stableTotal > 0;
     }
 
-    void add(Arm arm, int cell, long count) {
+    public void add(Arm arm, int cell, long count) {
         if (arm == Arm.CANARY) {
             canary[cell] += count;
             canaryTotal += count;
@@ -50,7 +50,7 @@ final class Cells {
         }
     }
 
-    void addAll(Cells other) {
+    public void addAll(Cells other) {
         for (int i = 0; i < canary.length; i++) {
             canary[i] += other.canary[i];
             stable[i] += other.stable[i];
@@ -76,7 +76,7 @@ final class Cells {
         }
     }
 
-    void clear() {
+    public void clear() {
         java.util.Arrays.fill(canary, 0);
         java.util.Arrays.fill(stable, 0);
         canaryTotal = 0;

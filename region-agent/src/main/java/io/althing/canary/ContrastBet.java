@@ -5,10 +5,10 @@ package io.althing.canary;
  * ratio·b) − shift. Without margin this is the growth-rate optimal bet on two proportions (Turner, Ly and Grünwald, arXiv
  * 2106.02693), and 1 + λZ for bounded means follows Waudby-Smith and Ramdas (arXiv 2010.09686).
  */
-final class ContrastBet implements Bet {
+public final class ContrastBet implements Bet {
 
     /** What the bet hopes for. */
-    enum Aim {
+    public enum Aim {
         /** Harm beyond the margin. */
         HARM,
         /** Harm within the margin. */
@@ -21,7 +21,7 @@ final class ContrastBet implements Bet {
     private final Margin margin;
     private final Aim aim;
 
-    ContrastBet(Scale scale, Margin margin, Aim aim) {
+    public ContrastBet(Scale scale, Margin margin, Aim aim) {
         this.scale = scale;
         this.margin = margin;
         this.aim = aim;

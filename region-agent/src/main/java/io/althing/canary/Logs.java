@@ -1,19 +1,19 @@
 package io.althing.canary;
 
 /** Arithmetic on logarithms, the same on every machine. */
-final class Logs {
+public final class Logs {
 
     private Logs() {}
 
     /** ln(eᵃ + eᵇ). */
-    static double add(double a, double b) {
+    public static double add(double a, double b) {
         double high = Math.max(a, b);
         double low = Math.min(a, b);
         return low == Double.NEGATIVE_INFINITY ? high : high + StrictMath.log1p(StrictMath.exp(low - high));
     }
 
     /** ln Σ weightᵢ·exp(logᵢ). */
-    static double mix(double[] weights, double[] logs) {
+    public static double mix(double[] weights, double[] logs) {
         double max = Double.NEGATIVE_INFINITY;
         for (double log : logs) {
             max = Math.max(max, log);

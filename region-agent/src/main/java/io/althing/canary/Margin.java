@@ -16,9 +16,9 @@ import io.althing.canary.Threshold.Relative;
  * @param shift
  *            the tolerated difference, in units of the metric's grid
  */
-record Margin(int sign, double ratio, double shift) {
+public record Margin(int sign, double ratio, double shift) {
 
-    static Margin of(Threshold boundary, HarmDirection bad, double cap) {
+    public static Margin of(Threshold boundary, HarmDirection bad, double cap) {
         int sign = bad == HarmDirection.INCREASE ? 1 : -1;
         return switch (boundary) {
             case Absolute a -> new Margin(sign, 1, a.value().doubleValue() / cap);

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** Chooses the strands that test a metric's boundaries. */
-final class MixtureProcesses {
+public final class MixtureProcesses {
 
     private static final double SLO_WEIGHT = 0.25;
 
     private MixtureProcesses() {}
 
-    static Scale scale(MetricKind kind) {
+    public static Scale scale(MetricKind kind) {
         return switch (kind) {
             case MetricKind.Rate r -> new Scale.Binary();
             case MetricKind.Mean m -> new Scale.Linear(0, m.cap().doubleValue());

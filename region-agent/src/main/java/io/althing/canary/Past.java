@@ -10,12 +10,12 @@ package io.althing.canary;
  * @param variance
  *            their smoothed variance
  */
-record Past(long n, double mean, double variance) {
+public record Past(long n, double mean, double variance) {
 
     /** With fewer observations than this there is no guess worth betting on: see {@link FirstCheck}. */
-    static final long ENOUGH = 20;
+    public static final long ENOUGH = 20;
 
-    static Past of(Cells cells, Scale scale) {
+    public static Past of(Cells cells, Scale scale) {
         double sum = 0;
         double squares = 0;
         for (Arm arm : Arm.values()) {

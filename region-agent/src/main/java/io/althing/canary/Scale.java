@@ -1,7 +1,7 @@
 package io.althing.canary;
 
 /** The grid a metric's values are counted on. Equal values share a cell in both arms, so counting loses power, not validity. */
-sealed interface Scale {
+public sealed interface Scale {
 
     int cells();
 

@@ -3,9 +3,9 @@ package io.althing.canary;
 import io.althing.registry.evidence.ComponentWealth;
 
 /** The seven bet sizes, in standard deviations of the randomised difference, and their prior weights. */
-final class Sizes {
+public final class Sizes {
 
-    static final int COUNT = ComponentWealth.SIZE;
+    public static final int COUNT = ComponentWealth.SIZE;
 
     private static final double SMALLEST = 0.0025;
 
@@ -15,7 +15,7 @@ final class Sizes {
         return SMALLEST * (1 << j);
     }
 
-    static double[] weights() {
+    public static double[] weights() {
         double[] weights = new double[COUNT];
         for (int j = 0; j < COUNT; j++) {
             weights[j] = ComponentWealth.weight(j);

@@ -7,10 +7,10 @@ import io.althing.canary.Check;
 import io.althing.canary.StepStart;
 import io.althing.canary.Verdict;
 import io.althing.registry.MetricRule;
+import io.althing.registry.PolicyRanges;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.evidence.LogWealth;
 import io.althing.registry.rules.Policies;
-import io.althing.registry.rules.PolicyRanges;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,7 +36,6 @@ public record AnalysisForecast(Map<Integer, Duration> steps, List<Metric> metric
     /** Checks are further apart the longer it takes, which changes the result little. */
     private static final int CHECKS = 20;
 
-    /** Copies the collections. */
     public AnalysisForecast {
         steps = Map.copyOf(steps);
         metrics = List.copyOf(metrics);

@@ -5,7 +5,6 @@ import java.util.Locale;
 
 /** A policy with everything filled in, and where each value comes from: what {@code policy show --effective} prints. */
 public record EffectivePolicy(List<Line> lines) {
-    /** Copies the lines. */
     public EffectivePolicy {
         lines = List.copyOf(lines);
     }

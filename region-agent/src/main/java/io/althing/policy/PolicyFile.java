@@ -1,5 +1,6 @@
 package io.althing.policy;
 
+import io.althing.registry.FieldFault;
 import java.util.HashMap;
 import java.util.Iterator;
 import io.althing.registry.Window;
@@ -68,7 +69,6 @@ public final class PolicyFile {
 
         /** Not a good policy file; the faults are in the order of their lines, and there is at least one. */
         record Faulty(List<PolicyFault> faults) implements Result {
-            /** Copies the list. */
             public Faulty {
                 faults = List.copyOf(faults);
             }
@@ -204,7 +204,7 @@ public final class PolicyFile {
         return read(document, PolicySchema.region(), Layers::region, (fields, effective) -> {
             RegionPolicy policy = RegionPolicyReader.read(fields, others);
             var faults = new ArrayList<PolicyFault>();
-            for (PolicyRules.Fault fault : PolicyRules.ownFaults(policy)) {
+            for (FieldFault fault : PolicyRules.ownFaults(policy)) {
                 faults.add(document.faultAt(written(document, fault.field()), fault.problem()));
             }
             faults.addAll(directions(document, policy.analysis().metrics()));

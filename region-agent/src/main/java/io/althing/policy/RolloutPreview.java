@@ -43,7 +43,6 @@ public final class RolloutPreview {
      */
     public record Situation(GlobalPolicy global, List<RegionPolicy> policies, Set<Region> serving,
             Set<Region> having, Map<Region, Double> usersPerSecond, Instant at) {
-        /** Copies the collections. */
         public Situation {
             policies = List.copyOf(policies);
             serving = Set.copyOf(serving);
@@ -61,7 +60,6 @@ public final class RolloutPreview {
      */
     public record Part(RegionPolicy policy, int wave, boolean compared, AnalysisForecast analysis,
             List<Share> shares) {
-        /** Copies the list. */
         public Part {
             shares = List.copyOf(shares);
         }

@@ -47,7 +47,6 @@ public record ArmWindow(long arrivals, long requests, long errors, List<LatencyC
         }
     }
 
-    /** Takes copies of the lists. */
     public ArmWindow {
         latencies = List.copyOf(latencies);
         values = List.copyOf(values);

@@ -1,8 +1,8 @@
 package io.althing.telemetry;
 
-import io.althing.serving.Answered;
-import io.althing.serving.TrafficObserver.ArmObserver;
-import io.althing.serving.TrafficObserver.Expected;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.gateway.TrafficObserver.ArmObserver;
+import io.althing.serving.gateway.TrafficObserver.Expected;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -68,7 +68,7 @@ final class ArrivalOrder {
         private final String unit;
         private final long came;
         private final ArmObserver next;
-        private @Nullable Answered request;
+        private @Nullable RequestOutcome request;
         private boolean ended;
         private boolean left;
         private boolean expected;
@@ -86,7 +86,7 @@ final class ArrivalOrder {
         }
 
         @Override
-        public void answered(Answered told) {
+        public void answered(RequestOutcome told) {
             lines.compute(unit, (name, line) -> {
                 if (line == null || left) {
                     next.answered(told);

@@ -1,10 +1,10 @@
 package io.althing.telemetry;
 
 import io.althing.canary.Arm;
-import io.althing.serving.Answered;
-import io.althing.serving.ArmKey;
-import io.althing.serving.TrafficObserver;
-import io.althing.serving.TrafficSplit.Cause;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.gateway.TrafficObserver;
+import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.TrafficSplit.Cause;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -48,7 +48,7 @@ final class Counting implements TrafficObserver.ArmObserver {
         }
 
         @Override
-        public void answered(Answered request) {
+        public void answered(RequestOutcome request) {
             try {
                 Counting.this.answered(request, cohort.counters());
             } finally {
@@ -76,7 +76,7 @@ final class Counting implements TrafficObserver.ArmObserver {
     }
 
     @Override
-    public void answered(Answered request) {
+    public void answered(RequestOutcome request) {
         OptionalLong age = request.part().age();
         answered(request, key.rollout().filter(rollout -> age.isPresent() && telemetry.runs(key.model(), rollout))
                 .map(rollout -> telemetry.units(key.model(), rollout).dated.of(key.arm().orElseThrow(),
@@ -84,7 +84,7 @@ final class Counting implements TrafficObserver.ArmObserver {
                 .orElseGet(() -> cohorts.open().counters()));
     }
 
-    private void answered(Answered request, ArmCounters counters) {
+    private void answered(RequestOutcome request, ArmCounters counters) {
         if (request.cause() == Cause.BUCKET) {
             placed(request, counters);
         }
@@ -93,7 +93,7 @@ final class Counting implements TrafficObserver.ArmObserver {
         }
     }
 
-    private void placed(Answered request, ArmCounters counters) {
+    private void placed(RequestOutcome request, ArmCounters counters) {
         rate.count();
         telemetry.watchOf(key.model()).ifPresent(watch -> watch.answered(key, request));
         boolean named = key.rollout().isPresent() && !request.unit().equals(request.requestId());
@@ -134,19 +134,19 @@ final class Counting implements TrafficObserver.ArmObserver {
         count(request, counts ? meet(request) : StepUnits.Meeting.FURTHER, labelOnly, counters);
     }
 
-    private boolean lostByStable(Answered request) {
+    private boolean lostByStable(RequestOutcome request) {
         return key.arm().orElseThrow() == Arm.STABLE && !request.part().refused()
                 && (request.part().left() || (!request.counts() && request.servedBy().isEmpty()));
     }
 
     /** Whether the request counts for this arm, while its caller acts on the other version's answer. */
-    private boolean replaced(Answered request) {
+    private boolean replaced(RequestOutcome request) {
         return request.counts() && request.servedBy().filter(version -> !version.equals(key.version())).isPresent()
                 && !mirrored();
     }
 
     /** A retry that fails does not prolong the wait: a user who always fails and asks often would never count. */
-    private boolean admitted(Answered request, ArmCounters counters) {
+    private boolean admitted(RequestOutcome request, ArmCounters counters) {
         if (retries.follows(request.unit(), telemetry.now())
                 && telemetry.units(key.model(), key.rollout().orElseThrow()).waits(request.unit())) {
             return false;
@@ -158,7 +158,7 @@ final class Counting implements TrafficObserver.ArmObserver {
         return admitted;
     }
 
-    private boolean hasTurn(Answered request, ArmCounters counters) {
+    private boolean hasTurn(RequestOutcome request, ArmCounters counters) {
         return switch (telemetry.units(key.model(), key.rollout().orElseThrow()).admit(request.unit(),
                 key.arm().orElseThrow())) {
             case AT_ONCE -> true;
@@ -174,7 +174,7 @@ final class Counting implements TrafficObserver.ArmObserver {
         };
     }
 
-    private void count(Answered request, StepUnits.Meeting meeting, boolean labelOnly, ArmCounters counters) {
+    private void count(RequestOutcome request, StepUnits.Meeting meeting, boolean labelOnly, ArmCounters counters) {
         boolean mirrored = mirrored();
         FeedbackJoin.Part live = labelOnly ? FeedbackJoin.Part.RESUMED : FeedbackJoin.Part.EVIDENCE;
         FeedbackJoin.Part part = switch (meeting) {
@@ -206,7 +206,7 @@ final class Counting implements TrafficObserver.ArmObserver {
     }
 
     /** A copy whose original failed is like a failure of stable: its user has nothing to label. */
-    private FeedbackJoin.Prediction prediction(Answered request) {
+    private FeedbackJoin.Prediction prediction(RequestOutcome request) {
         boolean answered = request.counts() && !request.failed() && request.servedBy().isPresent();
         return new FeedbackJoin.Prediction(request.requestId(), request.unit(), key.rollout(),
                 key.arm().orElseThrow(), answered ? request.prediction() : Optional.empty(),
@@ -218,20 +218,20 @@ final class Counting implements TrafficObserver.ArmObserver {
     }
 
     /** Whether it was placed by an earlier split; where it does not say by which, whether it may have been. */
-    private boolean belated(Answered request) {
+    private boolean belated(RequestOutcome request) {
         return request.part().share().map(share -> !telemetry.units(key.model(), share.rollout()).under(share))
                 .or(() -> key.rollout().map(rollout -> telemetry.units(key.model(), rollout)
                         .mayBeOfStepBefore(telemetry.now() - request.part().age().orElse(0))))
                 .orElse(false);
     }
 
-    private StepUnits.Meeting meet(Answered request) {
+    private StepUnits.Meeting meet(RequestOutcome request) {
         return key.rollout().isPresent() && !request.unit().equals(request.requestId())
                 ? telemetry.units(key.model(), key.rollout().get()).meet(request.unit())
                 : StepUnits.Meeting.NEW;
     }
 
-    private void sighted(Answered request) {
+    private void sighted(RequestOutcome request) {
         if (key.rollout().isPresent() && request.measures().sight().isPresent()) {
             boolean drawnAnew = !request.unit().equals(request.requestId())
                     && telemetry.units(key.model(), key.rollout().get()).drawnAnew(request.unit());

@@ -2,8 +2,8 @@ package io.althing.telemetry;
 
 import io.althing.canary.Arm;
 import io.althing.canary.LongSet;
-import io.althing.serving.Answered;
-import io.althing.serving.CanaryShare;
+import io.althing.registry.CanaryShare;
+import io.althing.serving.gateway.RequestOutcome;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -54,7 +54,7 @@ final class Crossings {
         toldAt = now;
     }
 
-    synchronized void came(Answered request, Arm arm, long now) {
+    synchronized void came(RequestOutcome request, Arm arm, long now) {
         if (changed.isPresent() && now - changed.getAsLong() < LATEST_REPORT) {
             return;
         }

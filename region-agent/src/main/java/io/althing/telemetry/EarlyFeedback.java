@@ -1,10 +1,10 @@
 package io.althing.telemetry;
 
-import io.althing.serving.Answered;
-import io.althing.serving.FeedbackSink;
-import io.althing.serving.FeedbackSink.Fate;
-import io.althing.serving.FeedbackSink.Feedback;
-import io.althing.serving.TrafficObserver.Expected;
+import io.althing.serving.gateway.FeedbackSink;
+import io.althing.serving.gateway.FeedbackSink.Fate;
+import io.althing.serving.gateway.FeedbackSink.Feedback;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.gateway.TrafficObserver.Expected;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -65,11 +65,11 @@ final class EarlyFeedback {
     }
 
     /** A request was counted; gives what was kept for it. One that was not expected is the latest of its unit and its names. */
-    List<Feedback> counted(Answered request) {
+    List<Feedback> counted(RequestOutcome request) {
         return any ? close(request) : List.of();
     }
 
-    private synchronized List<Feedback> close(Answered request) {
+    private synchronized List<Feedback> close(RequestOutcome request) {
         var identity = new Identity(request.requestId(), request.unit());
         List<Open> same = open.get(identity);
         if (same == null) {

@@ -2,13 +2,13 @@ package io.althing.telemetry;
 
 import io.althing.canary.Arm;
 import io.althing.canary.LongSet;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.RolloutId;
-import io.althing.serving.Answered;
-import io.althing.serving.Bucketing;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.FeedbackSink;
-import io.althing.serving.FeedbackSink.Fate;
-import io.althing.serving.LabelMatch;
+import io.althing.serving.gateway.FeedbackSink;
+import io.althing.serving.gateway.FeedbackSink.Fate;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.oip.LabelMatch;
+import io.althing.serving.route.Bucketing;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -180,7 +180,7 @@ public final class FeedbackJoin {
     }
 
     /** As {@link #predicted}, of a unit's first request whose caller gave up. */
-    synchronized void left(Prediction prediction, Part part, Answered request, long now) {
+    synchronized void left(Prediction prediction, Part part, RequestOutcome request, long now) {
         long before = requests;
         predicted(prediction, part, now);
         if (requests > before) {

@@ -1,7 +1,7 @@
 package io.althing.telemetry;
 
-import io.althing.serving.FeedbackSink.Fate;
-import io.althing.serving.LabelMatch;
+import io.althing.serving.gateway.FeedbackSink.Fate;
+import io.althing.serving.oip.LabelMatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

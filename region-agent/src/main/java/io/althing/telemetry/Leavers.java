@@ -1,9 +1,9 @@
 package io.althing.telemetry;
 
 import io.althing.canary.Arm;
-import io.althing.serving.Answered;
-import io.althing.serving.Bucketing;
-import io.althing.serving.CanaryShare;
+import io.althing.registry.CanaryShare;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.route.Bucketing;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -43,7 +43,7 @@ final class Leavers {
         }
     }
 
-    void add(JoinedRequest request, Answered told) {
+    void add(JoinedRequest request, RequestOutcome told) {
         var leaver = new Leaver(request, told.part().share().filter(share -> share.live() > 0),
                 request.assignedAt - told.nanos());
         if (told.part().left()

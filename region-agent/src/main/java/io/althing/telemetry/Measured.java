@@ -17,7 +17,6 @@ public record Measured(String name, List<ValueCount> counts) {
      */
     public record ValueCount(double value, long count) {}
 
-    /** Takes a copy of the list. */
     public Measured {
         counts = List.copyOf(counts);
     }

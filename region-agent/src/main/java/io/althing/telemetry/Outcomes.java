@@ -12,7 +12,6 @@ public record Outcomes(long entered, List<Measured> values) {
     /** None. */
     public static final Outcomes NONE = new Outcomes(0, List.of());
 
-    /** Takes a copy of the list. */
     public Outcomes {
         values = List.copyOf(values);
     }

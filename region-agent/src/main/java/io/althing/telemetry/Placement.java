@@ -1,7 +1,7 @@
 package io.althing.telemetry;
 
-import io.althing.serving.Bucketing;
-import io.althing.serving.CanaryShare;
+import io.althing.registry.CanaryShare;
+import io.althing.serving.route.Bucketing;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;

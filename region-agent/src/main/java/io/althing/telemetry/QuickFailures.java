@@ -1,6 +1,6 @@
 package io.althing.telemetry;
 
-import io.althing.serving.Answered;
+import io.althing.serving.gateway.RequestOutcome;
 import java.time.Duration;
 
 /**
@@ -16,7 +16,7 @@ final class QuickFailures {
     private int answers;
 
     /** Takes note of a request that counts, and says whether its time is a latency. */
-    synchronized boolean timed(Answered request) {
+    synchronized boolean timed(RequestOutcome request) {
         if (request.failed()) {
             return request.worked() >= usual;
         }

@@ -4,8 +4,8 @@ import io.althing.canary.Arm;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.Answered;
-import io.althing.serving.ArmKey;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.route.ArmKey;
 import java.util.Optional;
 
 /**
@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param counts holds nothing but the requests since the rollback
  */
 record RecoveryWatch(ModelName model, RolloutId rollout, Optional<VersionId> left, Telemetry counts) {
-    void answered(ArmKey key, Answered request) {
+    void answered(ArmKey key, RequestOutcome request) {
         if (key.rollout().isEmpty() && !left.equals(Optional.of(key.version()))) {
             counts.arm(new ArmKey(model, key.version(), Optional.of(rollout), Optional.of(Arm.STABLE)))
                     .answered(request);

@@ -1,6 +1,6 @@
 package io.althing.telemetry;
 
-import io.althing.serving.FeedbackSink;
+import io.althing.serving.gateway.FeedbackSink;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.althing.telemetry;
 
-import io.althing.serving.Answered;
+import io.althing.serving.gateway.RequestOutcome;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,7 +17,7 @@ final class Retries {
     private volatile boolean any;
 
     /** Takes note of a request that does not count. Refusals meet both arms alike. */
-    void uncounted(Answered request, long now) {
+    void uncounted(RequestOutcome request, long now) {
         if (request.servedBy().isEmpty() && !request.part().refused()) {
             failed(request.unit(), now);
         }

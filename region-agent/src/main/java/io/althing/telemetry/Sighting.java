@@ -1,7 +1,7 @@
 package io.althing.telemetry;
 
 import io.althing.canary.Arm;
-import io.althing.serving.Measures;
+import io.althing.serving.oip.RequestMetrics;
 import java.util.Optional;
 
 /**
@@ -9,14 +9,15 @@ import java.util.Optional;
  *
  * @param drawnAnew whether the unit is known to be new evidence in a comparison of the versions, even if it came in an earlier step
  */
-public record Sighting(String unit, Arm arm, Measures.Sight sight, Optional<String> prediction, boolean drawnAnew) {
+public record Sighting(String unit, Arm arm, RequestMetrics.Sight sight, Optional<String> prediction,
+        boolean drawnAnew) {
     /** One that is evidence only if its unit is new. */
-    public Sighting(String unit, Arm arm, Measures.Sight sight, Optional<String> prediction) {
+    public Sighting(String unit, Arm arm, RequestMetrics.Sight sight, Optional<String> prediction) {
         this(unit, arm, sight, prediction, false);
     }
 
     /** One without a prediction. */
-    public Sighting(String unit, Arm arm, Measures.Sight sight) {
+    public Sighting(String unit, Arm arm, RequestMetrics.Sight sight) {
         this(unit, arm, sight, Optional.empty());
     }
 }

@@ -2,7 +2,7 @@ package io.althing.telemetry;
 
 import io.althing.canary.Arm;
 import io.althing.canary.LongSet;
-import io.althing.serving.CanaryShare;
+import io.althing.registry.CanaryShare;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutput;

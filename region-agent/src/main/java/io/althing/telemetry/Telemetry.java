@@ -1,15 +1,14 @@
 package io.althing.telemetry;
 
-import java.util.stream.Stream;
-import io.althing.serving.CanaryShare;
 import io.althing.canary.Arm;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.ArmKey;
-import io.althing.serving.FeedbackSink;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.TrafficObserver;
+import io.althing.serving.gateway.FeedbackSink;
+import io.althing.serving.gateway.TrafficObserver;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.ArmKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

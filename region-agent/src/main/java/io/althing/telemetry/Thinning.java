@@ -1,9 +1,9 @@
 package io.althing.telemetry;
 
 import io.althing.canary.Arm;
-import io.althing.serving.Answered;
-import io.althing.serving.Bucketing;
-import io.althing.serving.CanaryShare;
+import io.althing.registry.CanaryShare;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.route.Bucketing;
 
 /**
  * {@link Delays} for requests that count each by itself: while a version turns some away, the same share of the other's is left out. Else a slow spell of both
@@ -13,7 +13,7 @@ final class Thinning {
     private final Delays delays = new Delays();
 
     /** Takes note of a request, and says whether it counts. */
-    boolean keeps(Answered request, Arm arm) {
+    boolean keeps(RequestOutcome request, Arm arm) {
         int weight = request.part().share().map(CanaryShare::weightBasisPoints).orElse(0);
         if (weight == 0 || weight == Bucketing.BUCKETS) {
             return request.counts();

@@ -1,17 +1,17 @@
 package io.althing.telemetry;
 
 import io.althing.canary.Arm;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.Answered;
-import io.althing.serving.ArmKey;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.FeedbackSink.Fate;
-import io.althing.serving.TrafficObserver;
-import io.althing.serving.TrafficSplit.Cause;
+import io.althing.serving.gateway.FeedbackSink.Fate;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.gateway.TrafficObserver;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.TrafficSplit.Cause;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -63,7 +63,7 @@ public final class TrafficMeters implements TrafficObserver {
     private final Map<ModelName, Map<Fate, Counter>> feedback = new ConcurrentHashMap<>();
 
     private record ArmMeters(Counter requests, Counter errors, Counter refused, Timer latency, Timer answering) {
-        void answered(Answered request, boolean compared) {
+        void answered(RequestOutcome request, boolean compared) {
             if (request.part().refused()) {
                 refused.increment();
             }

@@ -1,7 +1,7 @@
 package io.althing.telemetry;
 
 import io.althing.canary.LongSet;
-import io.althing.serving.Answered;
+import io.althing.serving.gateway.RequestOutcome;
 
 /** Counts one arm's {@link Visits}. Safe for use by several threads; beyond {@value #MOST} users, each request of a further one counts. */
 final class Visitors {
@@ -13,7 +13,7 @@ final class Visitors {
     private long replaced;
     private long excused;
 
-    synchronized void came(Answered request, boolean byOther) {
+    synchronized void came(RequestOutcome request, boolean byOther) {
         long id = LongSet.hash(request.unit()) | 1;
         if (seen.contains(id)) {
             return;
@@ -28,7 +28,7 @@ final class Visitors {
     }
 
     /** After a rollback nothing else shows such users. Beside a canary they are {@link Leavers}. */
-    private static boolean leftOnlyVersion(Answered request) {
+    private static boolean leftOnlyVersion(RequestOutcome request) {
         return request.part().left() && request.part().share().isEmpty();
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.canary.ArmCounts;
 import io.althing.canary.CheckCounts;
 import io.althing.canary.MetricCounts;
-import io.althing.foresight.CheckForest;
+import io.althing.earlywarning.CheckForest;
 import io.althing.registry.Finding;
 import java.util.List;
 import java.util.Optional;

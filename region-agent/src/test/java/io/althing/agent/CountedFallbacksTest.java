@@ -2,11 +2,11 @@ package io.althing.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.CanaryShare;
+import io.althing.serving.route.ActualWeights;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.FeedbackJoin;
 import io.althing.telemetry.PrometheusSource;

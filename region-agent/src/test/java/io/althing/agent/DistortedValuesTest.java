@@ -3,7 +3,7 @@ package io.althing.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.AgentTime;
-import io.althing.agent.plan.AnalysisState.Finding;
+import io.althing.agent.plan.AnalysisState.AnalysisResult;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.LabelCounts;
@@ -35,7 +35,7 @@ class DistortedValuesTest {
         return analysis;
     }
 
-    private Finding after(int checks, RolloutAnalysis analysis, ArmWindow stable, ArmWindow canary) {
+    private AnalysisResult after(int checks, RolloutAnalysis analysis, ArmWindow stable, ArmWindow canary) {
         for (int check = 0; check < checks; check++) {
             now += Duration.ofSeconds(30).toNanos();
             analysis.check(new ArmWindows(stable, canary), time());
@@ -52,10 +52,10 @@ class DistortedValuesTest {
         RolloutAnalysis analysis = analysis(
                 "{name: latency_p95, kind: quantile, quantile: 0.95, bad: increase, promoteWithin: {ratio: 1.5}}");
         analysis.hindrances().lastBucket(Optional.of(Duration.ofMillis(100)));
-        assertThat(after(5, analysis, taking(150), taking(150))).isEqualTo(Finding.PARTIAL);
+        assertThat(after(5, analysis, taking(150), taking(150))).isEqualTo(AnalysisResult.PARTIAL);
         analysis.hindrances().lastBucket(Optional.of(Duration.ofSeconds(10)));
-        assertThat(after(1, analysis, ArmWindow.EMPTY, ArmWindow.EMPTY)).isEqualTo(Finding.NO_DATA);
-        assertThat(after(5, analysis, taking(200), taking(200))).isEqualTo(Finding.PROMOTE);
+        assertThat(after(1, analysis, ArmWindow.EMPTY, ArmWindow.EMPTY)).isEqualTo(AnalysisResult.NO_DATA);
+        assertThat(after(5, analysis, taking(200), taking(200))).isEqualTo(AnalysisResult.PROMOTE);
     }
 
     @Test
@@ -63,10 +63,10 @@ class DistortedValuesTest {
         RolloutAnalysis analysis = analysis(
                 "{name: latency_p95, kind: quantile, quantile: 0.95, bad: increase, promoteWithin: {ratio: 1.5}}");
         analysis.hindrances().lastBucket(Optional.of(Duration.ofMillis(100)));
-        assertThat(after(25, analysis, taking(50), taking(50))).isEqualTo(Finding.PROMOTE);
+        assertThat(after(25, analysis, taking(50), taking(50))).isEqualTo(AnalysisResult.PROMOTE);
         analysis.enter(1, 7_500, time());
 
-        assertThat(after(1, analysis, taking(150), taking(150))).isEqualTo(Finding.PARTIAL);
+        assertThat(after(1, analysis, taking(150), taking(150))).isEqualTo(AnalysisResult.PARTIAL);
     }
 
     private static ArmWindow earning(double most, double oneInTen) {
@@ -78,7 +78,7 @@ class DistortedValuesTest {
     void values_that_were_cut_at_zero_prove_nothing_once_they_are_shifted() {
         RolloutAnalysis analysis = analysis(
                 "{name: profit, kind: mean, cap: 1020, bad: decrease, promoteWithin: {absolute: 1}}");
-        assertThat(after(25, analysis, earning(10, 0), earning(10, -13))).isEqualTo(Finding.PARTIAL);
-        assertThat(after(4, analysis, earning(1_010, 1_000), earning(1_010, 987))).isEqualTo(Finding.CONTINUE);
+        assertThat(after(25, analysis, earning(10, 0), earning(10, -13))).isEqualTo(AnalysisResult.PARTIAL);
+        assertThat(after(4, analysis, earning(1_010, 1_000), earning(1_010, 987))).isEqualTo(AnalysisResult.CONTINUE);
     }
 }

@@ -3,7 +3,7 @@ package io.althing.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.AnalysisState;
-import io.althing.agent.plan.AnalysisState.Finding;
+import io.althing.agent.plan.AnalysisState.AnalysisResult;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -46,7 +46,7 @@ class DrawingRouterTest {
             }
             if (user % 500 == 0) {
                 AnalysisState state = users.check();
-                if (state.finding() != Finding.CONTINUE || user == 10_000) {
+                if (state.finding() != AnalysisResult.CONTINUE || user == 10_000) {
                     return state;
                 }
             }
@@ -56,7 +56,7 @@ class DrawingRouterTest {
     @Test
     void purchases_of_users_who_got_both_versions_pass_no_step() {
         AnalysisState state = verdict("value", true, 0.5);
-        assertThat(state.finding()).isEqualTo(Finding.PARTIAL);
+        assertThat(state.finding()).isEqualTo(AnalysisResult.PARTIAL);
         assertThat(state.words()).contains("the router gave both versions");
     }
 
@@ -65,7 +65,7 @@ class DrawingRouterTest {
         JudgedUsers users = users("value");
         verdict(users, "value", true, 0.5);
         users.restartBehindOwnRouter();
-        assertThat(users.check().finding()).isEqualTo(Finding.PARTIAL);
+        assertThat(users.check().finding()).isEqualTo(AnalysisResult.PARTIAL);
     }
 
     private static void eachComesOnce(JudgedUsers users) {
@@ -112,13 +112,13 @@ class DrawingRouterTest {
 
     @Test
     void labels_of_the_other_version_do_not_hide_a_loss_of_accuracy() {
-        assertThat(verdict("accuracy", true, 0.5).finding()).isIn(Finding.ROLLBACK, Finding.INVALID);
+        assertThat(verdict("accuracy", true, 0.5).finding()).isIn(AnalysisResult.ROLLBACK, AnalysisResult.INVALID);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"value", "accuracy"})
     void a_router_that_keeps_its_users_gets_both_verdicts(String metric) {
-        assertThat(verdict(metric, false, 0.9).finding()).isEqualTo(Finding.PROMOTE);
-        assertThat(verdict(metric, false, 0.5).finding()).isEqualTo(Finding.ROLLBACK);
+        assertThat(verdict(metric, false, 0.9).finding()).isEqualTo(AnalysisResult.PROMOTE);
+        assertThat(verdict(metric, false, 0.5).finding()).isEqualTo(AnalysisResult.ROLLBACK);
     }
 }

@@ -6,13 +6,13 @@ import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.AnalysisState;
+import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import io.althing.registry.RolloutId;
-import io.althing.registry.Rollout;
 
 /** A metric with {@code dryRun} is shown, without effect. */
 class DryRunTest extends UsersStory {
@@ -50,7 +50,7 @@ class DryRunTest extends UsersStory {
         judged.passes(Duration.ofSeconds(20));
         values.forEach(judged::value);
 
-        assertThat(judged.check().finding()).isEqualTo(AnalysisState.Finding.ROLLBACK);
+        assertThat(judged.check().finding()).isEqualTo(AnalysisState.AnalysisResult.ROLLBACK);
     }
 
     @Test

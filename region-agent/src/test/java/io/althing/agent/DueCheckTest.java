@@ -6,10 +6,10 @@ import io.althing.canary.Arm;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.Answered;
-import io.althing.serving.ArmKey;
-import io.althing.serving.TrafficObserver.ArmObserver;
-import io.althing.serving.TrafficSplit.Cause;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.gateway.TrafficObserver.ArmObserver;
+import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.TrafficSplit.Cause;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.FeedbackJoin;
 import io.althing.telemetry.Telemetry;
@@ -34,8 +34,8 @@ class DueCheckTest {
         return telemetry.arm(new ArmKey(SHOP, version, Optional.of(ROLLOUT), Optional.of(arm))).begins(user);
     }
 
-    private static Answered outcome(String user, boolean failed) {
-        return new Answered("of " + user, user, Cause.BUCKET, failed, 1, Optional.empty(), Optional.empty(),
+    private static RequestOutcome outcome(String user, boolean failed) {
+        return new RequestOutcome("of " + user, user, Cause.BUCKET, failed, 1, Optional.empty(), Optional.empty(),
                 Optional.empty());
     }
 
@@ -45,7 +45,7 @@ class DueCheckTest {
     }
 
     private String check() {
-        assertThat(observations.atHand(SHOP, ROLLOUT)).isTrue();
+        assertThat(observations.isAvailable(SHOP, ROLLOUT)).isTrue();
         return counts(observations.ofRollout(SHOP, ROLLOUT));
     }
 
@@ -54,7 +54,7 @@ class DueCheckTest {
         comes(Arm.STABLE, "ann").answered(outcome("ann", false));
         comes(Arm.CANARY, "bob").answered(outcome("bob", false));
         ArmObserver hangs = comes(Arm.CANARY, "cat");
-        assertThat(observations.atHand(SHOP, ROLLOUT)).isFalse();
+        assertThat(observations.isAvailable(SHOP, ROLLOUT)).isFalse();
 
         comes(Arm.STABLE, "dan").answered(outcome("dan", false));
         ArmObserver later = comes(Arm.CANARY, "eve");
@@ -75,7 +75,7 @@ class DueCheckTest {
     @Test
     void a_request_that_outlasts_every_time_limit_holds_up_one_check_and_still_counts() {
         ArmObserver lost = comes(Arm.CANARY, "ann");
-        assertThat(observations.atHand(SHOP, ROLLOUT)).isFalse();
+        assertThat(observations.isAvailable(SHOP, ROLLOUT)).isFalse();
         now += Duration.ofMinutes(2).toNanos();
         assertThat(check()).isEqualTo("0 of 0 failed, stable had 0");
 
@@ -87,7 +87,7 @@ class DueCheckTest {
     void the_last_check_under_a_weight_waits_for_nobody_and_leaves_nobody_to_the_next() {
         comes(Arm.STABLE, "ann").answered(outcome("ann", false));
         comes(Arm.STABLE, "bob");
-        assertThat(observations.atHand(SHOP, ROLLOUT)).isFalse();
+        assertThat(observations.isAvailable(SHOP, ROLLOUT)).isFalse();
         comes(Arm.STABLE, "cat").answered(outcome("cat", false));
 
         assertThat(counts(observations.atOnce(SHOP, ROLLOUT))).isEqualTo("0 of 0 failed, stable had 2");

@@ -3,12 +3,12 @@ package io.althing.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.AnalysisState;
-import io.althing.agent.plan.AnalysisState.Finding;
+import io.althing.agent.plan.AnalysisState.AnalysisResult;
 import io.althing.agent.plan.SafetyPlan;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.VersionId;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.FeedbackSink.Fate;
+import io.althing.serving.gateway.FeedbackSink.Fate;
+import io.althing.serving.route.ActualWeights;
 import io.althing.telemetry.ArmWindows;
 import java.time.Duration;
 import java.util.List;
@@ -44,13 +44,13 @@ class FairVerdictsTest {
     private AnalysisState decided(JudgedUsers users, int checks, Consumer<String> visit) {
         newUsers(400).forEach(visit);
         AnalysisState state = users.check();
-        boolean decides = state.finding() == Finding.PROMOTE || state.finding() == Finding.ROLLBACK;
+        boolean decides = state.finding() == AnalysisResult.PROMOTE || state.finding() == AnalysisResult.ROLLBACK;
         return decides || checks == 1 ? state : decided(users, checks - 1, visit);
     }
 
     @ParameterizedTest
     @CsvSource({"60, ROLLBACK", "1, CONTINUE"})
-    void an_slo_holds_although_no_caller_is_in_the_holdback(int failing, Finding found) {
+    void an_slo_holds_although_no_caller_is_in_the_holdback(int failing, AnalysisResult found) {
         var users = new JudgedUsers(STEPS, "{name: error_rate, kind: rate, bad: increase, slo: 0.01}");
         users.step(4, 9_800);
         List<String> callers = newUsers(100).stream().filter(users::onCanary).limit(60).toList();
@@ -63,11 +63,11 @@ class FairVerdictsTest {
     @ParameterizedTest
     @CsvSource({"true, 0, CONTINUE", "true, 0.03, PARTIAL", "false, 0, PARTIAL"})
     void labels_of_another_kind_hold_a_step_up_until_their_sender_is_mended(boolean ofBoth, double stillOdd,
-            Finding found) {
+            AnalysisResult found) {
         var users = new JudgedUsers(STEPS, ACCURACY);
         users.step(0, 2_500);
         newUsers(400).forEach(user -> users.label(users.ask(user), ofBoth || users.onCanary(user) ? "one" : "1"));
-        assertThat(users.check().finding()).isEqualTo(Finding.PARTIAL);
+        assertThat(users.check().finding()).isEqualTo(AnalysisResult.PARTIAL);
 
         assertThat(decided(users, 4, user -> users.label(users.ask(user), random.nextDouble() < stillOdd ? "one" : "1"))
                 .finding()).isEqualTo(found);
@@ -78,11 +78,11 @@ class FairVerdictsTest {
         var users = new JudgedUsers(STEPS,
                 "{name: error_rate, kind: rate, bad: increase, rollbackBeyond: {ratio: 3}, promoteWithin: {absolute: 0.05}}");
         users.step(0, 2_500);
-        assertThat(decided(users, 50, failing(users, 0.2)).finding()).isEqualTo(Finding.PROMOTE);
+        assertThat(decided(users, 50, failing(users, 0.2)).finding()).isEqualTo(AnalysisResult.PROMOTE);
         users.step(2, 7_500);
         newUsers(8_000).forEach(failing(users, 0.5));
 
-        assertThat(users.check().finding()).isEqualTo(Finding.DOUBTFUL);
+        assertThat(users.check().finding()).isEqualTo(AnalysisResult.DOUBTFUL);
     }
 
     /** Stable fails for one user in five. */
@@ -167,7 +167,7 @@ class FairVerdictsTest {
     @ParameterizedTest
     @CsvSource({"0.9, CONTINUE", "0.7, ROLLBACK"})
     void a_shadow_is_judged_by_its_answers_although_users_whom_stable_fails_send_no_labels(double right,
-            Finding found) {
+            AnalysisResult found) {
         var users = new JudgedUsers("{shadow: {mirror: 50}}", "{name: accuracy, kind: rate, bad: decrease,"
                 + " promoteWithin: {absolute: 0.001}, labelWindow: 1m}");
         users.step(0, 5_000, true);
@@ -183,7 +183,7 @@ class FairVerdictsTest {
 
     @ParameterizedTest
     @CsvSource({"10, CONTINUE", "8, ROLLBACK"})
-    void users_who_give_up_in_the_queue_of_stable_hide_no_lower_sales(double value, Finding found) {
+    void users_who_give_up_in_the_queue_of_stable_hide_no_lower_sales(double value, AnalysisResult found) {
         var users = new JudgedUsers(STEPS, "{name: value, kind: mean, cap: 10, bad: decrease,"
                 + " promoteWithin: {relative: 0.0001}, labelWindow: 1m}");
         users.step(0, 2_500);
@@ -199,7 +199,7 @@ class FairVerdictsTest {
 
     @ParameterizedTest
     @CsvSource({"0.9, CONTINUE", "0.7, ROLLBACK"})
-    void a_shadow_is_judged_by_its_answers_although_callers_give_up(double right, Finding found) {
+    void a_shadow_is_judged_by_its_answers_although_callers_give_up(double right, AnalysisResult found) {
         var users = new JudgedUsers("{shadow: {mirror: 75}}",
                 ACCURACY.replace("}", ", promoteWithin: {absolute: 0.001}}"));
         users.step(0, 7_500, true);
@@ -273,7 +273,7 @@ class FairVerdictsTest {
             if (random.nextDouble() < (users.onCanary(user) ? 0.08 : 0.2)) {
                 users.value(request, users.onCanary(user) ? 3.95 : 5);
             }
-        }).finding()).isNotEqualTo(Finding.PROMOTE);
+        }).finding()).isNotEqualTo(AnalysisResult.PROMOTE);
     }
 
     @Test
@@ -289,7 +289,7 @@ class FairVerdictsTest {
         assertThat(users.counted().canary().outcomes().values().getFirst().n()).isEqualTo(1);
     }
 
-    private Finding latency(JudgedUsers users, int weight, double canary, double stable) {
+    private AnalysisResult latency(JudgedUsers users, int weight, double canary, double stable) {
         users.route(weight);
         return decided(users, 1, user -> users.ask(user,
                 (users.onCanary(user) ? canary : stable) * Math.exp(0.1 * random.nextGaussian()), true)).finding();
@@ -303,7 +303,7 @@ class FairVerdictsTest {
         for (int check = 0; check < 72; check++) {
             boolean spell = check % 24 == 11;
             double millis = spell ? 60 : 20;
-            assertThat(latency(users, spell ? then : usual, millis, millis)).isEqualTo(Finding.CONTINUE);
+            assertThat(latency(users, spell ? then : usual, millis, millis)).isEqualTo(AnalysisResult.CONTINUE);
         }
     }
 
@@ -326,7 +326,7 @@ class FairVerdictsTest {
         users.step(0, 9_500);
 
         assertThat(IntStream.of(5_000, second, third).mapToObj(weight -> latency(users, weight, 30, 20)))
-                .contains(Finding.ROLLBACK);
+                .contains(AnalysisResult.ROLLBACK);
     }
 
     @ParameterizedTest
@@ -334,7 +334,7 @@ class FairVerdictsTest {
             "increase, 0.000001, 0.00001, PARTIAL", "increase, 3000, 400000, ROLLBACK", "decrease, 3000, 0, ROLLBACK",
             "increase, 400000, 3000, PROMOTE", "increase, 0, 0, PROMOTE", "decrease, 240000, 240000, PROMOTE"})
     void a_quantile_outside_the_range_decides_only_what_is_certain(String bad, double stable, double canary,
-            Finding expected) {
+            AnalysisResult expected) {
         var users = new JudgedUsers(STEPS, "{name: value, kind: quantile, quantile: 0.5, bad: " + bad
                 + ", rollbackBeyond: {relative: 0.05}, promoteWithin: {relative: 0.1}}");
         users.step(0, 2_500);
@@ -343,7 +343,7 @@ class FairVerdictsTest {
                 (users.onCanary(user) ? canary : stable) * Math.exp(0.02 * random.nextGaussian())));
 
         assertThat(state.finding()).isEqualTo(expected);
-        if (expected == Finding.PARTIAL) {
+        if (expected == AnalysisResult.PARTIAL) {
             assertThat(state.words()).contains("send them in another unit");
         }
     }
@@ -357,9 +357,10 @@ class FairVerdictsTest {
         users.step(0, 2_500);
 
         AnalysisState without = decided(users, 8, users::ask);
-        assertThat(without.finding()).isEqualTo(Finding.CONTINUE);
+        assertThat(without.finding()).isEqualTo(AnalysisResult.CONTINUE);
         assertThat(without.words()).contains("value (0 for all users of both versions");
-        assertThat(decided(users, 30, user -> users.value(users.ask(user), 10)).finding()).isEqualTo(Finding.PROMOTE);
+        assertThat(decided(users, 30, user -> users.value(users.ask(user), 10)).finding())
+                .isEqualTo(AnalysisResult.PROMOTE);
     }
 
     @Test
@@ -368,7 +369,7 @@ class FairVerdictsTest {
         users.step(0, 9_800);
 
         assertThat(decided(users, 1, user -> users.label(users.ask(user), random.nextBoolean())).finding())
-                .isEqualTo(Finding.ROLLBACK);
+                .isEqualTo(AnalysisResult.ROLLBACK);
     }
 
     @Test
@@ -380,9 +381,9 @@ class FairVerdictsTest {
                 random.nextDouble() < (users.onCanary(user) ? 0.82 : 0.9));
 
         assertThat(IntStream.range(0, 20).mapToObj(check -> decided(users, 1, visit).finding())
-                .filter(finding -> finding != Finding.PROMOTE).findFirst()).contains(Finding.DOUBTFUL);
+                .filter(finding -> finding != AnalysisResult.PROMOTE).findFirst()).contains(AnalysisResult.DOUBTFUL);
         users.passes(Duration.ofDays(1));
-        assertThat(users.check().finding()).isEqualTo(Finding.INCONCLUSIVE);
+        assertThat(users.check().finding()).isEqualTo(AnalysisResult.INCONCLUSIVE);
         assertThat(users.check().words()).contains("looks worse than allowed");
     }
 }

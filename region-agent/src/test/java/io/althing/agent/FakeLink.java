@@ -32,7 +32,6 @@ import java.util.function.Function;
 public final class FakeLink implements RegistryLink {
     /** What is wrong with the line. */
     public enum Trouble {
-        /** Nothing. */
         NONE,
         /** No quorum: the node answers from what it last applied. */
         CUT,

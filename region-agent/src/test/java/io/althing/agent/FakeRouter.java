@@ -1,14 +1,14 @@
 package io.althing.agent;
 
+import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.ArmOverride;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.FenceStore;
-import io.althing.serving.RouteTarget;
-import io.althing.serving.RouterCapabilities;
-import io.althing.serving.RouterUnavailableException;
-import io.althing.serving.TrafficRouter;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.ArmOverride;
+import io.althing.serving.route.FenceStore;
+import io.althing.serving.route.RouteTarget;
+import io.althing.serving.route.RouterCapabilities;
+import io.althing.serving.route.RouterUnavailableException;
+import io.althing.serving.route.TrafficRouter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

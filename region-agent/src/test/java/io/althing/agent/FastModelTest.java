@@ -2,7 +2,7 @@ package io.althing.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.agent.plan.AnalysisState.Finding;
+import io.althing.agent.plan.AnalysisState.AnalysisResult;
 import java.util.Random;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -15,13 +15,13 @@ class FastModelTest {
     @ParameterizedTest
     @CsvSource({"0.3, 3, PROMOTE", "0.3, 7, ROLLBACK", "30, 39, ROLLBACK"})
     void a_few_milliseconds_more_are_no_harm_however_fast_the_stable_version_is(double stable, double canary,
-            Finding expected) {
+            AnalysisResult expected) {
         var users = new JudgedUsers("{canary: {steps: [{setWeight: 25}, {setWeight: 100}]}}",
                 "{name: latency_p95, kind: quantile, quantile: 0.95, bad: increase, rollbackBeyond: {ratio: 1.2},"
                         + " promoteWithin: {ratio: 1.5}}");
         users.step(0, 2_500);
         var random = new Random(1);
-        Finding found = Finding.NONE;
+        AnalysisResult found = AnalysisResult.NONE;
         for (int user = 1; user <= 6_000; user++) {
             String name = "user-" + user;
             users.ask(name, (users.onCanary(name) ? canary : stable) * (1 + random.nextDouble() / 10), true);
@@ -34,7 +34,7 @@ class FastModelTest {
     @ParameterizedTest
     @CsvSource({"2, 10, 25, DOUBTFUL", "30, 1, 3, PROMOTE"})
     void the_few_milliseconds_are_added_to_the_latency_of_this_step(double before, double stable, double canary,
-            Finding expected) {
+            AnalysisResult expected) {
         var users = new JudgedUsers("{canary: {steps: [{setWeight: 25}, {setWeight: 50}, {setWeight: 100}]}}",
                 "{name: latency_p50, kind: quantile, quantile: 0.5, bad: increase, rollbackBeyond: {ratio: 1.2},"
                         + " promoteWithin: {ratio: 1.5}}");

@@ -3,7 +3,7 @@ package io.althing.agent;
 import static io.althing.agent.World.AP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.serving.ActualWeights;
+import io.althing.serving.route.ActualWeights;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -3,9 +3,9 @@ package io.althing.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.AnalysisState;
-import io.althing.agent.plan.AnalysisState.Finding;
+import io.althing.agent.plan.AnalysisState.AnalysisResult;
 import io.althing.canary.Arm;
-import io.althing.serving.FeedbackSink;
+import io.althing.serving.gateway.FeedbackSink;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.FeedbackJoin;
 import java.time.Duration;
@@ -49,7 +49,7 @@ class InterruptedUsersTest {
             boolean back) {
         JudgedUsers users = atQuarter(LATENCY);
         List<String> regular = newUsers(600);
-        Finding found = Finding.NONE;
+        AnalysisResult found = AnalysisResult.NONE;
         for (int check = 0; check < 4; check++) {
             for (String user : regular) {
                 for (String each : List.of(user, newUsers(1).getFirst())) {
@@ -60,7 +60,8 @@ class InterruptedUsersTest {
             }
             found = users.check().finding();
         }
-        assertThat(found).isIn(back ? List.of(Finding.ROLLBACK) : List.of(Finding.PARTIAL, Finding.CONTINUE));
+        assertThat(found).isIn(
+                back ? List.of(AnalysisResult.ROLLBACK) : List.of(AnalysisResult.PARTIAL, AnalysisResult.CONTINUE));
     }
 
     @ParameterizedTest
@@ -69,7 +70,7 @@ class InterruptedUsersTest {
             double sells, boolean back) {
         JudgedUsers users = atQuarter(REVENUE);
         List<String> regular = newUsers(2_000);
-        Finding found = Finding.NONE;
+        AnalysisResult found = AnalysisResult.NONE;
         for (int check = 0; check < 3; check++) {
             for (String user : regular) {
                 for (String each : List.of(user, newUsers(1).getFirst())) {
@@ -83,7 +84,8 @@ class InterruptedUsersTest {
             }
             found = users.check().finding();
         }
-        assertThat(found).isIn(back ? List.of(Finding.ROLLBACK) : List.of(Finding.CONTINUE, Finding.PROMOTE));
+        assertThat(found).isIn(
+                back ? List.of(AnalysisResult.ROLLBACK) : List.of(AnalysisResult.CONTINUE, AnalysisResult.PROMOTE));
     }
 
     @ParameterizedTest
@@ -91,7 +93,7 @@ class InterruptedUsersTest {
     void labels_of_requests_that_a_busy_version_turned_away_count_as_sent(boolean canaryBusy, double canarySends,
             boolean uneven) {
         JudgedUsers users = atQuarter("{name: accuracy, kind: rate, bad: decrease, labelWindow: 1m}");
-        Finding found = Finding.NONE;
+        AnalysisResult found = AnalysisResult.NONE;
         for (int check = 0; check < 3; check++) {
             for (String user : newUsers(1_000)) {
                 boolean canary = users.onCanary(user);
@@ -103,7 +105,7 @@ class InterruptedUsersTest {
             }
             found = users.check().finding();
         }
-        assertThat(found).isEqualTo(uneven ? Finding.INVALID : Finding.CONTINUE);
+        assertThat(found).isEqualTo(uneven ? AnalysisResult.INVALID : AnalysisResult.CONTINUE);
     }
 
     @Test
@@ -143,9 +145,10 @@ class InterruptedUsersTest {
 
     @ParameterizedTest
     @CsvSource({"10, DOUBTFUL", "1, PROMOTE"})
-    void what_small_steps_proved_does_not_promote_a_canary_that_is_slow_under_load(int slower, Finding expected) {
+    void what_small_steps_proved_does_not_promote_a_canary_that_is_slow_under_load(int slower,
+            AnalysisResult expected) {
         var users = new JudgedUsers("{abTest: {}}", LATENCY.replace("}}", "}, promoteWithin: {ratio: 1.5}}"));
-        Finding found = Finding.NONE;
+        AnalysisResult found = AnalysisResult.NONE;
         for (int step = 1; step <= 6; step++) {
             users.step(2 * step, 1_000 * step);
             for (String user : newUsers(1_500)) {
@@ -231,7 +234,7 @@ class InterruptedUsersTest {
         JudgedUsers users = atQuarter(ERRORS);
         for (int check = 0; check < 40; check++) {
             newUsers(20).forEach(user -> users.ask(user, 10, !users.onCanary(user) || random.nextDouble() > 0.3));
-            assertThat(users.check().finding() == Finding.PARTIAL || check < 15).as("check %d", check).isTrue();
+            assertThat(users.check().finding() == AnalysisResult.PARTIAL || check < 15).as("check %d", check).isTrue();
         }
     }
 

@@ -4,18 +4,18 @@ import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.AnalysisState;
 import io.althing.canary.Arm;
 import io.althing.policy.PolicyFile;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.Answered;
-import io.althing.serving.ArmKey;
-import io.althing.serving.Bucketing;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.FeedbackSink;
-import io.althing.serving.Measures;
-import io.althing.serving.TrafficSplit;
+import io.althing.serving.gateway.FeedbackSink;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.oip.RequestMetrics;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.Bucketing;
+import io.althing.serving.route.TrafficSplit;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.FeedbackJoin;
 import io.althing.telemetry.Telemetry;
@@ -40,13 +40,13 @@ final class JudgedUsers {
     private long requests;
 
     JudgedUsers(String strategy, String metric) {
-        var matter = matter(strategy, metric, "30s");
-        analysis = new RolloutAnalysis(matter, 0);
-        telemetry = telemetry(matter);
+        var subject = matter(strategy, metric, "30s");
+        analysis = new RolloutAnalysis(subject, 0);
+        telemetry = telemetry(subject);
     }
 
-    private Telemetry telemetry(RolloutAnalysis.Matter matter) {
-        return new Telemetry(new FeedbackJoin.Settings(matter.labelWindow().orElse(Duration.ofMinutes(1)), 100_000),
+    private Telemetry telemetry(RolloutAnalysis.Subject subject) {
+        return new Telemetry(new FeedbackJoin.Settings(subject.labelWindow().orElse(Duration.ofMinutes(1)), 100_000),
                 () -> now);
     }
 
@@ -65,7 +65,7 @@ final class JudgedUsers {
         analysis.enter(before.step(), before.weightBasisPoints(), time());
     }
 
-    static RolloutAnalysis.Matter matter(String strategy, String metric, String interval) {
+    static RolloutAnalysis.Subject matter(String strategy, String metric, String interval) {
         String file = """
                 apiVersion: althing.io/v1
                 kind: RegionPolicy
@@ -73,7 +73,7 @@ final class JudgedUsers {
                 spec: {strategy: %s, analysis: {interval: %s, maxDuration: 24h, minSampleSize: 20, metrics: [%s]}}
                 """.formatted(strategy, interval, metric);
         var read = (PolicyFile.Result.ForRegion) PolicyFile.read("eu.yaml", file.getBytes(StandardCharsets.UTF_8));
-        return new RolloutAnalysis.Matter(MODEL, ROLLOUT, new Region("eu"), read.policy());
+        return new RolloutAnalysis.Subject(MODEL, ROLLOUT, new Region("eu"), read.policy());
     }
 
     void step(int index, int weight) {
@@ -129,28 +129,30 @@ final class JudgedUsers {
     }
 
     private String ask(String user, double millis, boolean room, boolean failed, Optional<VersionId> servedBy) {
-        return ask(user, millis, failed, servedBy, new Answered.Part(room, 0, Optional.of(share)));
+        return ask(user, millis, failed, servedBy, new RequestOutcome.Part(room, 0, Optional.of(share)));
     }
 
     /** The user leaves the queue, and the version answers all the same. */
     void givesUp(String user) {
         ask(user, 10, false, Optional.of(onCanary(user) ? CANARY : STABLE),
-                new Answered.Part(true, 0, Optional.of(share), false, true));
+                new RequestOutcome.Part(true, 0, Optional.of(share), false, true));
     }
 
     /** The user leaves a request that ends after so long, most of it in the queue or none. */
     void givesUp(String user, Duration after, boolean queued) {
         ask(user, (double) after.toMillis(), false, Optional.of(onCanary(user) ? CANARY : STABLE),
-                new Answered.Part(true, 0, Optional.of(share), false, queued, true, OptionalLong.empty()));
+                new RequestOutcome.Part(true, 0, Optional.of(share), false, queued, true, OptionalLong.empty()));
     }
 
-    private String ask(String user, double millis, boolean failed, Optional<VersionId> servedBy, Answered.Part part) {
+    private String ask(String user, double millis, boolean failed, Optional<VersionId> servedBy,
+            RequestOutcome.Part part) {
         boolean canary = onCanary(user);
         String id = "request-" + requests++;
         var key = new ArmKey(MODEL, canary ? CANARY : STABLE, Optional.of(ROLLOUT),
                 Optional.of(canary ? Arm.CANARY : Arm.STABLE));
-        telemetry.arm(key).answered(new Answered(id, user, TrafficSplit.Cause.BUCKET, failed, (long) (millis * 1e6),
-                servedBy, Optional.of("1"), Optional.empty(), Measures.NONE, part));
+        telemetry.arm(key)
+                .answered(new RequestOutcome(id, user, TrafficSplit.Cause.BUCKET, failed, (long) (millis * 1e6),
+                        servedBy, Optional.of("1"), Optional.empty(), RequestMetrics.NONE, part));
         return id;
     }
 
@@ -187,8 +189,9 @@ final class JudgedUsers {
     String observed(String id, String user, boolean canary) {
         VersionId version = canary ? CANARY : STABLE;
         telemetry.arm(new ArmKey(MODEL, version, Optional.of(ROLLOUT), Optional.of(canary ? Arm.CANARY : Arm.STABLE)))
-                .answered(new Answered(id, user, TrafficSplit.Cause.BUCKET, false, 10_000_000, Optional.of(version),
-                        Optional.of("1"), Optional.empty(), Measures.NONE));
+                .answered(
+                        new RequestOutcome(id, user, TrafficSplit.Cause.BUCKET, false, 10_000_000, Optional.of(version),
+                                Optional.of("1"), Optional.empty(), RequestMetrics.NONE));
         return id;
     }
 

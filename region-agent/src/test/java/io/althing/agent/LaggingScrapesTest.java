@@ -7,12 +7,12 @@ import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.AnalysisState;
 import io.althing.canary.Arm;
 import io.althing.codec.RecordJson;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.VersionId;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.Answered;
-import io.althing.serving.ArmKey;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.TrafficSplit;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.TrafficSplit;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.FeedbackJoin;
@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LaggingScrapesTest {
     private static final Duration INTERVAL = Duration.ofSeconds(30);
     private static final VersionId VERSION = new VersionId("v2");
-    private static final RolloutAnalysis.Matter MATTER = JudgedUsers.matter(
+    private static final RolloutAnalysis.Subject MATTER = JudgedUsers.matter(
             "{canary: {steps: [{setWeight: 50}, {setWeight: 100}]}}",
             UsersStory.ERRORS + ", {name: latency_p95, kind: quantile, quantile: 0.95, bad: increase}", "30s");
     private static final ActualWeights HALF = new ActualWeights(MATTER.model(), 1, Optional.of(new VersionId("v1")),
@@ -70,7 +70,8 @@ class LaggingScrapesTest {
     private RolloutAnalyses analyses() {
         var json = new RecordJson();
         return new RolloutAnalyses(MATTER.region(), prometheus.beside(Observations.of(telemetry, 100), () -> now), json,
-                files, new RolloutAnalyses.Learned(new Foresight(json, files, Runnable::run), VersionHost.elsewhere(),
+                files,
+                new RolloutAnalyses.Learned(new RolloutHistory(json, files, Runnable::run), VersionHost.elsewhere(),
                         Runnable::run));
     }
 
@@ -96,7 +97,7 @@ class LaggingScrapesTest {
             for (Arm arm : Arm.values()) {
                 String id = "request-" + requests++;
                 telemetry.arm(new ArmKey(MATTER.model(), VERSION, Optional.of(MATTER.rollout()), Optional.of(arm)))
-                        .answered(new Answered(id, id, TrafficSplit.Cause.BUCKET, false, 1_000_000,
+                        .answered(new RequestOutcome(id, id, TrafficSplit.Cause.BUCKET, false, 1_000_000,
                                 Optional.of(VERSION), Optional.empty(), Optional.empty()));
                 prometheus.answered(arm, now);
             }
@@ -108,7 +109,7 @@ class LaggingScrapesTest {
         now += INTERVAL.toNanos();
         RolloutAnalysis analysis = analyses.find(MATTER.rollout()).orElseThrow();
         while (analysis.due(time())) {
-            analyses.checkIfDue(model -> HALF, new Troubles(), time());
+            analyses.checkIfDue(model -> HALF, new RetryingTasks(), time());
         }
         return analysis.state();
     }
@@ -117,9 +118,9 @@ class LaggingScrapesTest {
     void no_step_passes_while_the_series_of_the_canary_are_gone() {
         checkAfter(30);
         prometheus.down = true;
-        assertThat(checkAfter(0).finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
+        assertThat(checkAfter(0).finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
         prometheus.down = false;
-        assertThat(checkAfter(0).finding()).isEqualTo(AnalysisState.Finding.NO_DATA);
+        assertThat(checkAfter(0).finding()).isEqualTo(AnalysisState.AnalysisResult.NO_DATA);
     }
 
     @Test
@@ -127,10 +128,11 @@ class LaggingScrapesTest {
         checkAfter(30);
         prometheus.scrapeInterval = Duration.ofDays(1);
         assertThat(IntStream.range(0, 4).mapToObj(check -> checkAfter(5).finding()).toList()).containsExactly(
-                AnalysisState.Finding.NO_DATA, AnalysisState.Finding.NO_DATA, AnalysisState.Finding.NO_DATA,
-                AnalysisState.Finding.PARTIAL);
+                AnalysisState.AnalysisResult.NO_DATA, AnalysisState.AnalysisResult.NO_DATA,
+                AnalysisState.AnalysisResult.NO_DATA,
+                AnalysisState.AnalysisResult.PARTIAL);
         prometheus.scrapeInterval = Duration.ZERO;
-        assertThat(checkAfter(5).finding()).isEqualTo(AnalysisState.Finding.CONTINUE);
+        assertThat(checkAfter(5).finding()).isEqualTo(AnalysisState.AnalysisResult.CONTINUE);
     }
 
     @Test
@@ -138,12 +140,12 @@ class LaggingScrapesTest {
         checkAfter(30);
         prometheus.lastSample = OptionalLong.of(Duration.ofNanos(now).toSeconds());
         checkAfter(0);
-        assertThat(checkAfter(0).finding()).isEqualTo(AnalysisState.Finding.NO_DATA);
+        assertThat(checkAfter(0).finding()).isEqualTo(AnalysisState.AnalysisResult.NO_DATA);
         AnalysisState blind = checkAfter(0);
-        assertThat(blind.finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
+        assertThat(blind.finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
         assertThat(blind.words()).contains("no sample of the canary's requests from the last 90 s");
         prometheus.lastSample = OptionalLong.empty();
-        assertThat(checkAfter(0).finding()).isEqualTo(AnalysisState.Finding.NO_DATA);
+        assertThat(checkAfter(0).finding()).isEqualTo(AnalysisState.AnalysisResult.NO_DATA);
     }
 
     @ParameterizedTest
@@ -158,9 +160,9 @@ class LaggingScrapesTest {
         checkAfter(0);
         prometheus.down = false;
         prometheus.lastSample = OptionalLong.of(stopped + 30);
-        assertThat(checkAfter(30).finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
+        assertThat(checkAfter(30).finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
         prometheus.lastSample = OptionalLong.empty();
-        assertThat(checkAfter(30).finding()).isEqualTo(AnalysisState.Finding.CONTINUE);
+        assertThat(checkAfter(30).finding()).isEqualTo(AnalysisState.AnalysisResult.CONTINUE);
     }
 
     @Test
@@ -171,11 +173,11 @@ class LaggingScrapesTest {
         prometheus.higherBucketLacks = OptionalLong.of(20);
         AnalysisState apart = checkAfter(30);
         assertThat(apart.stepCanary()).isEqualTo(30);
-        assertThat(apart.finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
+        assertThat(apart.finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
         prometheus.higherBucketLacks = OptionalLong.of(0);
         AnalysisState whole = checkAfter(30);
         assertThat(whole.stepCanary()).isEqualTo(90);
-        assertThat(whole.finding()).isEqualTo(AnalysisState.Finding.CONTINUE);
+        assertThat(whole.finding()).isEqualTo(AnalysisState.AnalysisResult.CONTINUE);
     }
 
     @Test
@@ -208,17 +210,17 @@ class LaggingScrapesTest {
         prometheus.countsStable = false;
         IntStream.range(0, 3).forEach(check -> checkAfter(5));
         AnalysisState blind = checkAfter(5);
-        assertThat(blind.finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
+        assertThat(blind.finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
         assertThat(blind.words()).contains("has not counted the stable version's latest requests");
         prometheus.countsStable = true;
-        assertThat(checkAfter(5).finding()).isEqualTo(AnalysisState.Finding.CONTINUE);
+        assertThat(checkAfter(5).finding()).isEqualTo(AnalysisState.AnalysisResult.CONTINUE);
     }
 
     @Test
     void a_lull_holds_up_no_step() {
         checkAfter(30);
         assertThat(IntStream.range(0, 5).mapToObj(check -> checkAfter(0).finding()).toList())
-                .containsOnly(AnalysisState.Finding.NO_DATA);
+                .containsOnly(AnalysisState.AnalysisResult.NO_DATA);
     }
 
     @Test
@@ -230,7 +232,7 @@ class LaggingScrapesTest {
         prometheus.scrapeInterval = Duration.ofDays(1);
         checkAfter(1);
         assertThat(IntStream.range(0, 5).mapToObj(check -> checkAfter(0).finding()).toList())
-                .containsOnly(AnalysisState.Finding.NO_DATA);
+                .containsOnly(AnalysisState.AnalysisResult.NO_DATA);
     }
 
     @Test
@@ -250,7 +252,7 @@ class LaggingScrapesTest {
         telemetry = telemetry();
         analyses = analyses();
         step(0);
-        assertThat(checkAfter(30).finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
+        assertThat(checkAfter(30).finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
         assertThat(checkAfter(30).words()).contains("no latencies");
     }
 
@@ -275,7 +277,7 @@ class LaggingScrapesTest {
     void requests_of_the_step_before_do_not_count_in_the_next() {
         checkAfter(30);
         come(50);
-        analyses.lookBefore(MATTER.model(), HALF, time());
+        analyses.checkBeforeChange(MATTER.model(), HALF, time());
         step(1);
         checkAfter(10);
         assertThat(checkAfter(20).stepStable()).isEqualTo(20);

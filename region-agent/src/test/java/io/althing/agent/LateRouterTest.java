@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
-import io.althing.serving.ActualWeights;
+import io.althing.serving.route.ActualWeights;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;

@@ -2,7 +2,7 @@ package io.althing.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.agent.plan.AnalysisState.Finding;
+import io.althing.agent.plan.AnalysisState.AnalysisResult;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -24,17 +24,18 @@ class MissingValuesTest {
         return users;
     }
 
-    private Finding after(JudgedUsers users, int checks, int each, Consumer<String> visit) {
+    private AnalysisResult after(JudgedUsers users, int checks, int each, Consumer<String> visit) {
         for (int user = 0; user < each; user++) {
             visit.accept("user-" + seen++);
         }
-        Finding found = users.check().finding();
+        AnalysisResult found = users.check().finding();
         return checks == 1 ? found : after(users, checks - 1, each, visit);
     }
 
     @ParameterizedTest
     @CsvSource({"false, 1, CONTINUE", "true, 200, ROLLBACK", "true, 10000, ROLLBACK"})
-    void a_failure_is_no_fast_answer_but_a_time_out_is_a_slow_one(boolean ofCanary, double millis, Finding found) {
+    void a_failure_is_no_fast_answer_but_a_time_out_is_a_slow_one(boolean ofCanary, double millis,
+            AnalysisResult found) {
         var users = halved("{name: error_rate, kind: rate, bad: increase, rollbackBeyond: {ratio: 2}, dryRun: "
                 + ofCanary
                 + "}, {name: latency, kind: quantile, quantile: 0.95, bad: increase, rollbackBeyond: {ratio: 1.2}}");
@@ -50,7 +51,7 @@ class MissingValuesTest {
 
     @ParameterizedTest
     @CsvSource({"0.3, ROLLBACK", "1, PROMOTE"})
-    void the_lowest_hundredth_is_judged(double ofCanary, Finding found) {
+    void the_lowest_hundredth_is_judged(double ofCanary, AnalysisResult found) {
         var users = halved("{name: value, kind: quantile, quantile: 0.01, bad: decrease, rollbackBeyond: {ratio: 0.9},"
                 + " promoteWithin: {ratio: 0.4}}");
         Consumer<String> visit = user -> users.value(users.ask(user),
@@ -74,7 +75,7 @@ class MissingValuesTest {
                 + " {name: revenue, kind: mean, cap: 500, bad: decrease, labelWindow: 12h, dryRun: true}");
 
         assertThat(after(users, 2, 400, user -> users.value(users.ask(user), users.onCanary(user) ? 6 : 2)))
-                .isEqualTo(Finding.ROLLBACK);
+                .isEqualTo(AnalysisResult.ROLLBACK);
     }
 
     @Test
@@ -83,7 +84,7 @@ class MissingValuesTest {
         after(users, 1, 500, users::ask);
         users.value(users.ask("tester"), 1);
 
-        assertThat(after(users, 3, 500, users::ask)).isEqualTo(Finding.CONTINUE);
+        assertThat(after(users, 3, 500, users::ask)).isEqualTo(AnalysisResult.CONTINUE);
         IntStream.range(0, 20).forEach(user -> users.ask("later-" + user));
         assertThat(users.check().words()).contains("value (above 0 for fewer than 14 users)");
     }
@@ -94,7 +95,7 @@ class MissingValuesTest {
         Consumer<String> buying = user -> users.value(users.ask(user), random.nextDouble() < 0.2 ? 1 : 0);
         after(users, 1, 100, buying);
 
-        assertThat(after(users, 3, 500, users::ask)).isEqualTo(Finding.CONTINUE);
-        assertThat(after(users, 3, 500, buying)).isEqualTo(Finding.PROMOTE);
+        assertThat(after(users, 3, 500, users::ask)).isEqualTo(AnalysisResult.CONTINUE);
+        assertThat(after(users, 3, 500, buying)).isEqualTo(AnalysisResult.PROMOTE);
     }
 }

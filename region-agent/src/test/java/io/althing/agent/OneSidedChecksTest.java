@@ -3,7 +3,7 @@ package io.althing.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.AgentTime;
-import io.althing.agent.plan.AnalysisState.Finding;
+import io.althing.agent.plan.AnalysisState.AnalysisResult;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.LabelCounts;
@@ -32,7 +32,7 @@ class OneSidedChecksTest {
         return analysis;
     }
 
-    private Finding after(int checks, RolloutAnalysis analysis, ArmWindow stable, ArmWindow canary) {
+    private AnalysisResult after(int checks, RolloutAnalysis analysis, ArmWindow stable, ArmWindow canary) {
         for (int check = 0; check < checks; check++) {
             now += Duration.ofSeconds(30).toNanos();
             analysis.check(new ArmWindows(stable, canary), time());
@@ -46,23 +46,23 @@ class OneSidedChecksTest {
 
     private RolloutAnalysis proven() {
         RolloutAnalysis analysis = analysis(UsersStory.ERRORS);
-        assertThat(after(5, analysis, requests(300, 0), requests(300, 0))).isEqualTo(Finding.PROMOTE);
+        assertThat(after(5, analysis, requests(300, 0), requests(300, 0))).isEqualTo(AnalysisResult.PROMOTE);
         return analysis;
     }
 
     @Test
     void a_canary_that_fails_while_nothing_is_reported_of_stable_is_not_promoted() {
         RolloutAnalysis analysis = proven();
-        assertThat(after(3, analysis, ArmWindow.EMPTY, requests(300, 300))).isEqualTo(Finding.PARTIAL);
+        assertThat(after(3, analysis, ArmWindow.EMPTY, requests(300, 300))).isEqualTo(AnalysisResult.PARTIAL);
         assertThat(analysis.state().words()).startsWith("no request of the stable version was counted");
-        assertThat(after(1, analysis, requests(300, 0), requests(300, 300))).isEqualTo(Finding.ROLLBACK);
+        assertThat(after(1, analysis, requests(300, 0), requests(300, 300))).isEqualTo(AnalysisResult.ROLLBACK);
     }
 
     @Test
     void a_canary_that_has_ceased_to_report_waits_for_its_next_request() {
         RolloutAnalysis analysis = proven();
-        assertThat(after(3, analysis, requests(300, 0), ArmWindow.EMPTY)).isEqualTo(Finding.PARTIAL);
-        assertThat(after(1, analysis, requests(300, 0), requests(300, 0))).isEqualTo(Finding.PROMOTE);
+        assertThat(after(3, analysis, requests(300, 0), ArmWindow.EMPTY)).isEqualTo(AnalysisResult.PARTIAL);
+        assertThat(after(1, analysis, requests(300, 0), requests(300, 0))).isEqualTo(AnalysisResult.PROMOTE);
     }
 
     @Test
@@ -83,18 +83,18 @@ class OneSidedChecksTest {
                 before.memory());
         analysis.counts(Observations.Counting.REQUESTS);
         analysis.enter(0, 5_000, time());
-        assertThat(after(1, analysis, requests(300, 0), ArmWindow.EMPTY)).isEqualTo(Finding.PARTIAL);
+        assertThat(after(1, analysis, requests(300, 0), ArmWindow.EMPTY)).isEqualTo(AnalysisResult.PARTIAL);
     }
 
     @Test
     void a_late_scrape_or_a_quiet_night_holds_up_nothing() {
-        assertThat(after(2, proven(), requests(300, 0), ArmWindow.EMPTY)).isEqualTo(Finding.PROMOTE);
-        assertThat(after(10, proven(), requests(1, 0), ArmWindow.EMPTY)).isEqualTo(Finding.PROMOTE);
+        assertThat(after(2, proven(), requests(300, 0), ArmWindow.EMPTY)).isEqualTo(AnalysisResult.PROMOTE);
+        assertThat(after(10, proven(), requests(1, 0), ArmWindow.EMPTY)).isEqualTo(AnalysisResult.PROMOTE);
     }
 
     @Test
     void an_objective_that_few_callers_break_fails_the_analysis_although_stable_has_one_caller() {
         RolloutAnalysis analysis = analysis("{name: error_rate, kind: rate, bad: increase, slo: 0.001}");
-        assertThat(after(1, analysis, requests(1, 0), requests(35, 35))).isEqualTo(Finding.ROLLBACK);
+        assertThat(after(1, analysis, requests(1, 0), requests(35, 35))).isEqualTo(AnalysisResult.ROLLBACK);
     }
 }

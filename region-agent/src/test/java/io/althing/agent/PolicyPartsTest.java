@@ -9,14 +9,14 @@ import static io.althing.agent.World.V2;
 import static io.althing.agent.World.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Event;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.CanaryShare;
+import io.althing.serving.route.ActualWeights;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

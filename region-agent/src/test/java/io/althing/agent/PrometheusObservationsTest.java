@@ -10,12 +10,12 @@ import io.althing.canary.ArmCounts;
 import io.althing.canary.MetricCounts;
 import io.althing.codec.RecordJson;
 import io.althing.policy.PolicyFile;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.ActualWeights;
+import io.althing.serving.route.ActualWeights;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.FeedbackJoin;
@@ -90,7 +90,7 @@ class PrometheusObservationsTest {
         var json = new RecordJson();
         AgentFiles files = AgentFiles.onDisk(file, directory.resolve("memory"));
         var analyses = new RolloutAnalyses(EU, observations, json, files,
-                new RolloutAnalyses.Learned(new Foresight(json, files, Runnable::run), VersionHost.elsewhere(),
+                new RolloutAnalyses.Learned(new RolloutHistory(json, files, Runnable::run), VersionHost.elsewhere(),
                         Runnable::run));
         PolicyFile.Result read = PolicyFile.read(file);
         assertThat(read).isInstanceOf(PolicyFile.Result.ForRegion.class);
@@ -110,7 +110,7 @@ class PrometheusObservationsTest {
     private static AnalysisState lookUntil(RolloutAnalyses analyses, Predicate<AnalysisState> what) {
         long deadline = System.nanoTime() + Duration.ofMinutes(3).toNanos();
         while (System.nanoTime() < deadline) {
-            analyses.checkIfDue(model -> FORCE, new Troubles(), AgentClock.system().now());
+            analyses.checkIfDue(model -> FORCE, new RetryingTasks(), AgentClock.system().now());
             if (what.test(state(analyses))) {
                 return state(analyses);
             }
@@ -130,7 +130,7 @@ class PrometheusObservationsTest {
             lookUntil(analyses, state -> state.evidence().check() >= 1);
             AnalysisState end = state(analyses);
             int rounds = 0;
-            while (end.finding() != AnalysisState.Finding.ROLLBACK && rounds < 10) {
+            while (end.finding() != AnalysisState.AnalysisResult.ROLLBACK && rounds < 10) {
                 rounds++;
                 server.shows(new Counters("stable", 70_000 + 2_100 * rounds, 700 + 21 * rounds),
                         new Counters("canary", 900 * rounds, 180 * rounds));
@@ -139,7 +139,7 @@ class PrometheusObservationsTest {
                 end = lookUntil(analyses, state -> totals(analyses).contains(counted));
             }
 
-            assertThat(end.finding()).isEqualTo(AnalysisState.Finding.ROLLBACK);
+            assertThat(end.finding()).isEqualTo(AnalysisState.AnalysisResult.ROLLBACK);
             assertThat(end.words()).contains("error_rate");
         }
     }
@@ -149,17 +149,17 @@ class PrometheusObservationsTest {
         Queue<Runnable> questions = new ArrayDeque<>();
         RolloutAnalyses analyses = judges(observations(URI.create("http://127.0.0.1:1"), questions::add));
         AgentTime late = later(60);
-        analyses.checkIfDue(model -> FORCE, new Troubles(), late);
-        assertThat(state(analyses).finding()).isEqualTo(AnalysisState.Finding.NONE);
-        analyses.lookBefore(DIGITS, FORCE, late);
+        analyses.checkIfDue(model -> FORCE, new RetryingTasks(), late);
+        assertThat(state(analyses).finding()).isEqualTo(AnalysisState.AnalysisResult.NONE);
+        analyses.checkBeforeChange(DIGITS, FORCE, late);
         assertThat(questions).hasSize(1);
-        assertThat(state(analyses).finding()).as("before a new weight").isEqualTo(AnalysisState.Finding.PARTIAL);
+        assertThat(state(analyses).finding()).as("before a new weight").isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
     }
 
     @ParameterizedTest
     @CsvSource({"20, ROLLBACK", "99, PARTIAL"})
     void without_the_server_harm_that_labels_show_fails_the_analysis_and_nothing_goes_forward(int right,
-            AnalysisState.Finding expected)
+            AnalysisState.AnalysisResult expected)
             throws Exception {
         AtomicInteger seconds = new AtomicInteger();
         AgentClock clock = () -> later(seconds.get());
@@ -170,7 +170,7 @@ class PrometheusObservationsTest {
         RolloutAnalyses analyses = judges(observations);
         for (int i = 0; i < 60; i++) {
             seconds.addAndGet(2);
-            analyses.checkIfDue(model -> FORCE, new Troubles(), clock.now());
+            analyses.checkIfDue(model -> FORCE, new RetryingTasks(), clock.now());
         }
         assertThat(state(analyses).evidence().check()).isPositive();
         assertThat(state(analyses).finding()).isEqualTo(expected);
@@ -230,10 +230,10 @@ class PrometheusObservationsTest {
             observations.serves(new ActualWeights(DIGITS, 2, FORCE.stable(),
                     Optional.of(new CanaryShare(next, new VersionId("v3"), 3_000, "salt")), Optional.empty()));
             observations.newStep(DIGITS, next);
-            observations.atHand(DIGITS, next);
+            observations.isAvailable(DIGITS, next);
             observations.ofRollout(DIGITS, next);
             grown.set(100);
-            observations.atHand(DIGITS, next);
+            observations.isAvailable(DIGITS, next);
 
             ArmWindow canary = observations.ofRollout(DIGITS, next).canary();
 
@@ -330,10 +330,10 @@ class PrometheusObservationsTest {
             AgentClock clock = () -> later(2 * scrapes.get());
             RolloutAnalyses analyses = judges(observations(server, clock));
             while (scrapes.incrementAndGet() < 5) {
-                analyses.checkIfDue(model -> FORCE, new Troubles(), clock.now());
+                analyses.checkIfDue(model -> FORCE, new RetryingTasks(), clock.now());
             }
 
-            assertThat(state(analyses).finding() == AnalysisState.Finding.PARTIAL).isEqualTo(held);
+            assertThat(state(analyses).finding() == AnalysisState.AnalysisResult.PARTIAL).isEqualTo(held);
             assertThat(state(analyses).words().contains("last latency bucket, which ends at 10000 ms")).isEqualTo(held);
         } finally {
             server.close();

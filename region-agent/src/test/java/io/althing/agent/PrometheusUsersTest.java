@@ -151,7 +151,7 @@ class PrometheusUsersTest extends UsersStory {
         world.sleeps(PrometheusSource.LATEST);
         world.passes(2_000);
         assertThat(world.station(AP).status().analyses().getFirst().state().finding())
-                .isEqualTo(AnalysisState.Finding.PROMOTE);
+                .isEqualTo(AnalysisState.AnalysisResult.PROMOTE);
     }
 
     @Test
@@ -166,6 +166,6 @@ class PrometheusUsersTest extends UsersStory {
         users.perTick = 100;
         world.passes(3_000);
         assertThat(world.station(AP).status().analyses().getFirst().state().finding())
-                .isEqualTo(AnalysisState.Finding.PROMOTE);
+                .isEqualTo(AnalysisState.AnalysisResult.PROMOTE);
     }
 }

@@ -3,34 +3,34 @@ package io.althing.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.Feed;
-import io.althing.telemetry.ArmWindows;
-import io.althing.telemetry.Measured;
-import io.althing.telemetry.Outcomes;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import io.althing.policy.AnalysisSettings;
-import io.althing.canary.CanaryAnalysis;
-import io.althing.canary.Arm;
 import io.althing.agent.plan.Recovery;
+import io.althing.canary.Arm;
 import io.althing.canary.ArmCounts;
+import io.althing.canary.CanaryAnalysis;
 import io.althing.canary.MetricCounts;
+import io.althing.policy.AnalysisSettings;
 import io.althing.policy.PolicyFile;
-import io.althing.registry.RegionPolicy;
-import io.althing.telemetry.ArmWindow;
-import io.althing.telemetry.LabelCounts;
 import io.althing.registry.ModelName;
+import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.Answered;
-import io.althing.serving.ArmKey;
-import io.althing.serving.Measures;
-import io.althing.serving.TrafficSplit;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.oip.RequestMetrics;
+import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.TrafficSplit;
+import io.althing.telemetry.ArmWindow;
+import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.FeedbackJoin;
+import io.althing.telemetry.LabelCounts;
+import io.althing.telemetry.Measured;
+import io.althing.telemetry.Outcomes;
 import io.althing.telemetry.Telemetry;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -50,7 +50,7 @@ class RecoveryTest {
         return new MetricCounts(metric, ArmCounts.rate(100, 60), ArmCounts.rate(n, bad));
     }
 
-    private static Recovery.Finding finding(List<MetricCounts> baseline, ArmWindow seen) {
+    private static Recovery.RecoveryResult finding(List<MetricCounts> baseline, ArmWindow seen) {
         return new Recovery(0, baseline, ArmWindow.EMPTY).plus(seen).finding(POLICY).orElseThrow();
     }
 
@@ -60,7 +60,7 @@ class RecoveryTest {
 
     @Test
     void users_served_as_before_have_recovered() {
-        Recovery.Finding finding = finding(BASELINE, window(1_000, 0, 948));
+        Recovery.RecoveryResult finding = finding(BASELINE, window(1_000, 0, 948));
 
         assertThat(finding.recovered()).isTrue();
         assertThat(finding.basis()).contains("accuracy: 5.20 % bad of 1000, 5.00 % before, at most 17.92 % is well");
@@ -81,7 +81,7 @@ class RecoveryTest {
     @CsvSource({"900, false, false", "1000, false, false", "20, false, true", "900, true, true"})
     void users_who_find_no_room_have_not_recovered_but_their_own_mistakes_do_not_count(int unanswered, boolean refused,
             boolean recovered) {
-        ArmWindow seen = watched(unanswered, new Answered.Part(false, 0, Optional.empty(), refused, false));
+        ArmWindow seen = watched(unanswered, new RequestOutcome.Part(false, 0, Optional.empty(), refused, false));
 
         assertThat(finding(BASELINE, seen).recovered()).isEqualTo(recovered);
     }
@@ -90,25 +90,25 @@ class RecoveryTest {
     @CsvSource({"1000, false", "100, false", "20, true"})
     void users_who_give_up_in_the_queue_have_not_recovered_and_are_no_users_who_bought_nothing(int left,
             boolean recovered) {
-        ArmWindow seen = watched(left, new Answered.Part(true, 0, Optional.empty(), false, true));
+        ArmWindow seen = watched(left, new RequestOutcome.Part(true, 0, Optional.empty(), false, true));
 
         assertThat(finding(BASELINE, seen).recovered()).isEqualTo(recovered);
         assertThat(seen.outcomes().entered()).isEqualTo(1_000 - left);
     }
 
     /** A thousand users after a rollback, of whom so many fare like that. */
-    private static ArmWindow watched(int unlucky, Answered.Part fate) {
+    private static ArmWindow watched(int unlucky, RequestOutcome.Part fate) {
         var shop = new ModelName("shop");
         var version = new VersionId("v1");
         var now = new AtomicLong();
         var telemetry = new Telemetry(new FeedbackJoin.Settings(Duration.ofMinutes(1), 2_000), now::get);
         telemetry.watch(shop, new RolloutId("01JAAAAAAAAAAAAAAAAAAAAAAA"), Optional.empty());
         for (int user = 0; user < 1_000; user++) {
-            Answered.Part part = user < unlucky ? fate : Answered.Part.NONE;
+            RequestOutcome.Part part = user < unlucky ? fate : RequestOutcome.Part.NONE;
             telemetry.arm(new ArmKey(shop, version, Optional.empty(), Optional.of(Arm.STABLE)))
-                    .answered(new Answered("r" + user, "u" + user, TrafficSplit.Cause.BUCKET, false, 1,
+                    .answered(new RequestOutcome("r" + user, "u" + user, TrafficSplit.Cause.BUCKET, false, 1,
                             Optional.of(version).filter(own -> part.counts()), Optional.empty(), Optional.empty(),
-                            Measures.NONE, part));
+                            RequestMetrics.NONE, part));
         }
         now.set(Duration.ofMinutes(2).toNanos());
         return telemetry.drainOutsideRollouts(shop);

@@ -21,11 +21,11 @@ class RegularUsersTest {
     private static final String ERRORS = "{name: error_rate, kind: rate, bad: increase, slo: 0.2}";
 
     private final Random random = new Random(3);
-    private final RolloutAnalysis.Matter matter = JudgedUsers.matter("{abTest: {weight: 25, duration: 1h}}", ERRORS,
+    private final RolloutAnalysis.Subject subject = JudgedUsers.matter("{abTest: {weight: 25, duration: 1h}}", ERRORS,
             "30s");
 
     private boolean rolledBack(int weight, double canaryFails) {
-        var analysis = new CanaryAnalysis(matter.settings());
+        var analysis = new CanaryAnalysis(subject.settings());
         analysis.beginStep(new StepStart(0, weight, Instant.EPOCH));
         for (int user = 0; user < 1_000; user++) {
             boolean canary = random.nextInt(StepStart.FULL) < weight;

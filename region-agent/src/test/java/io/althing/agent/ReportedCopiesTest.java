@@ -3,7 +3,7 @@ package io.althing.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.AnalysisState;
-import io.althing.agent.plan.AnalysisState.Finding;
+import io.althing.agent.plan.AnalysisState.AnalysisResult;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class ReportedCopiesTest {
             users.observed("request-" + request, "user-" + request, !copyFirst);
         }
         AnalysisState state = users.check();
-        assertThat(state.finding()).isEqualTo(Finding.PARTIAL);
+        assertThat(state.finding()).isEqualTo(AnalysisResult.PARTIAL);
         assertThat(state.words()).contains("50 of 200", "report only the copy");
     }
 
@@ -35,6 +35,6 @@ class ReportedCopiesTest {
             users.observed("user-" + user, user % 2 == 0);
             users.observed("user-" + user, user % 2 != 0);
         }
-        assertThat(users.check().finding()).isEqualTo(Finding.CONTINUE);
+        assertThat(users.check().finding()).isEqualTo(AnalysisResult.CONTINUE);
     }
 }

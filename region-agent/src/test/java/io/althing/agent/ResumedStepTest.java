@@ -3,7 +3,7 @@ package io.althing.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.AgentTime;
-import io.althing.agent.plan.AnalysisState.Finding;
+import io.althing.agent.plan.AnalysisState.AnalysisResult;
 import io.althing.codec.RecordJson;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
@@ -44,7 +44,7 @@ class ResumedStepTest {
                 json.read(RolloutAnalysis.Memory.class, stored, RecordJson.Reading.EXACT)));
     }
 
-    private Finding check(RolloutAnalysis analysis, int stable, int canary, int failed) {
+    private AnalysisResult check(RolloutAnalysis analysis, int stable, int canary, int failed) {
         uptime = uptime.plusMinutes(2);
         analysis.check(new ArmWindows(new ArmWindow(stable, 0, List.of(), LabelCounts.NONE),
                 new ArmWindow(canary, failed, List.of(), LabelCounts.NONE)), now());
@@ -63,10 +63,10 @@ class ResumedStepTest {
     void a_canary_that_has_ceased_to_report_holds_the_step_up_until_its_next_request() {
         RolloutAnalysis before = started("{abTest: {weight: 50, duration: 10h}}");
         check(before, 100, 100, 0);
-        assertThat(check(before, 30, 0, 0)).isEqualTo(Finding.PARTIAL);
+        assertThat(check(before, 30, 0, 0)).isEqualTo(AnalysisResult.PARTIAL);
         RolloutAnalysis after = rebooted(before);
 
-        assertThat(check(after, 5, 0, 0)).isEqualTo(Finding.PARTIAL);
-        assertThat(check(after, 5, 1, 0)).isEqualTo(Finding.CONTINUE);
+        assertThat(check(after, 5, 0, 0)).isEqualTo(AnalysisResult.PARTIAL);
+        assertThat(check(after, 5, 1, 0)).isEqualTo(AnalysisResult.CONTINUE);
     }
 }

@@ -8,19 +8,19 @@ import io.althing.agent.plan.AnalysisState;
 import io.althing.canary.Arm;
 import io.althing.codec.RecordJson;
 import io.althing.policy.PolicyFile;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.Answered;
-import io.althing.serving.ArmKey;
-import io.althing.serving.Bucketing;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.FeedbackSink;
-import io.althing.serving.Measures;
-import io.althing.serving.TrafficSplit.Cause;
+import io.althing.serving.gateway.FeedbackSink;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.oip.RequestMetrics;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.Bucketing;
+import io.althing.serving.route.TrafficSplit.Cause;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.FeedbackJoin;
 import io.althing.telemetry.Telemetry;
@@ -85,7 +85,7 @@ class RolloutAnalysesTest {
             var json = new RecordJson();
             AgentFiles files = AgentFiles.onDisk(POLICY, memories);
             analyses = new RolloutAnalyses(AP, Observations.of(telemetry, 10_000, counting), json, files,
-                    new RolloutAnalyses.Learned(new Foresight(json, files, Runnable::run), VersionHost.elsewhere(),
+                    new RolloutAnalyses.Learned(new RolloutHistory(json, files, Runnable::run), VersionHost.elsewhere(),
                             beside));
         }
 
@@ -104,7 +104,7 @@ class RolloutAnalysesTest {
         AnalysisState lateFor(int newcomers) {
             for (int u = -newcomers; u < 100; u++) {
                 telemetry.arm(new ArmKey(DIGITS, V2, Optional.of(ROLLOUT), Optional.of(Arm.CANARY)))
-                        .answered(new Answered("request-" + requests++, "user-" + (u < 0 ? -requests : u),
+                        .answered(new RequestOutcome("request-" + requests++, "user-" + (u < 0 ? -requests : u),
                                 Cause.BUCKET, false, 1_000_000, Optional.of(u < 0 ? V1 : V2), Optional.of("7"),
                                 Optional.empty()));
             }
@@ -115,16 +115,16 @@ class RolloutAnalysesTest {
         AnalysisState busyFor(int users) {
             for (int u = 0; u < 8; u++) {
                 telemetry.arm(new ArmKey(DIGITS, V2, Optional.of(ROLLOUT), Optional.of(Arm.CANARY)))
-                        .answered(new Answered("request-" + requests++, "user-" + requests, Cause.BUCKET, false,
+                        .answered(new RequestOutcome("request-" + requests++, "user-" + requests, Cause.BUCKET, false,
                                 1_000_000, Optional.of(u < users ? V1 : V2), Optional.of("7"), Optional.empty(),
-                                Measures.NONE, new Answered.Part(u >= users, 0, Optional.empty())));
+                                RequestMetrics.NONE, new RequestOutcome.Part(u >= users, 0, Optional.empty())));
             }
             return check(1_000);
         }
 
         private AnalysisState check(int weight) {
             millis += 600;
-            analyses.checkIfDue(model -> actual(weight), new Troubles(), now());
+            analyses.checkIfDue(model -> actual(weight), new RetryingTasks(), now());
             return Objects.requireNonNull(analyses.states().get(ROLLOUT));
         }
 
@@ -145,8 +145,9 @@ class RolloutAnalysesTest {
                 boolean canary = Bucketing.bucket("salt", unit) < weight;
                 telemetry.arm(new ArmKey(DIGITS, canary ? V2 : V1, Optional.of(ROLLOUT),
                         Optional.of(canary ? Arm.CANARY : Arm.STABLE)))
-                        .answered(new Answered("request-" + requests++, unit, Cause.BUCKET, u % 10 == 0, 1_000_000,
-                                Optional.of(V1), Optional.of("7"), Optional.empty()));
+                        .answered(
+                                new RequestOutcome("request-" + requests++, unit, Cause.BUCKET, u % 10 == 0, 1_000_000,
+                                        Optional.of(V1), Optional.of("7"), Optional.empty()));
             }
         }
 
@@ -177,7 +178,7 @@ class RolloutAnalysesTest {
         process.everybodyAsks(500);
         process.step(1, 5_000);
 
-        assertThat(process.everybodyAsked(500, 5_000).finding()).isNotEqualTo(AnalysisState.Finding.INVALID);
+        assertThat(process.everybodyAsked(500, 5_000).finding()).isNotEqualTo(AnalysisState.AnalysisResult.INVALID);
     }
 
     @Test
@@ -270,8 +271,8 @@ class RolloutAnalysesTest {
 
         assertThat(first.lateFor(8).words()).contains("16 of its 116 users got the stable version's answer");
         Agent second = new Agent().step(0, 1_000);
-        assertThat(second.lateFor(0).finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
-        assertThat(second.step(2, 1_000).lateFor(0).finding()).isNotEqualTo(AnalysisState.Finding.PARTIAL);
+        assertThat(second.lateFor(0).finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
+        assertThat(second.step(2, 1_000).lateFor(0).finding()).isNotEqualTo(AnalysisState.AnalysisResult.PARTIAL);
     }
 
     @Test
@@ -294,8 +295,8 @@ class RolloutAnalysesTest {
 
         assertThat(new Agent().step(0, 1_000).busyFor(3).words()).contains("15 of its last 40 users found it busy");
         Agent third = new Agent().step(0, 1_000);
-        assertThat(third.busyFor(3).finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
-        assertThat(third.busyFor(0).finding()).isNotEqualTo(AnalysisState.Finding.PARTIAL);
-        assertThat(new Agent().step(0, 1_000).busyFor(0).finding()).isNotEqualTo(AnalysisState.Finding.PARTIAL);
+        assertThat(third.busyFor(3).finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
+        assertThat(third.busyFor(0).finding()).isNotEqualTo(AnalysisState.AnalysisResult.PARTIAL);
+        assertThat(new Agent().step(0, 1_000).busyFor(0).finding()).isNotEqualTo(AnalysisState.AnalysisResult.PARTIAL);
     }
 }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.AnalysisState;
 import io.althing.agent.plan.CheckRecord;
-import io.althing.canary.EvidenceReplay;
 import io.althing.canary.Check;
 import io.althing.canary.CheckCounts;
+import io.althing.canary.EvidenceReplay;
 import io.althing.policy.AnalysisSettings;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.RegionPolicy;
@@ -41,7 +41,7 @@ class RolloutAnalysisTest extends AnalysisSetUp {
         var analysis = new RolloutAnalysis(MATTER, 0);
         analysis.enter(0, 1_000, at(0));
         analysis.check(new ArmWindows(arm(180, 171), turningAway(180)), at(500));
-        assertThat(analysis.state().finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
+        assertThat(analysis.state().finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
         assertThat(analysis.state().words()).contains("the canary is overloaded");
         for (int check = 2; check < 12; check++) {
             analysis.check(WELL, at(500L * check));
@@ -84,7 +84,7 @@ class RolloutAnalysisTest extends AnalysisSetUp {
             analysis.check(WELL, new AgentTime(at(1_000).nanos(), at(1_000).wall().plus(set)));
 
             assertThat(analysis.state().lasted()).isEqualTo(Duration.ofSeconds(1));
-            assertThat(analysis.state().finding()).isEqualTo(AnalysisState.Finding.CONTINUE);
+            assertThat(analysis.state().finding()).isEqualTo(AnalysisState.AnalysisResult.CONTINUE);
         }
     }
 
@@ -106,7 +106,7 @@ class RolloutAnalysisTest extends AnalysisSetUp {
 
         assertThat(analysis.state().stepCanary()).isEqualTo(120);
         assertThat(analysis.state().evidence().rollback()).isEqualTo(LogWealth.ONE);
-        assertThat(analysis.state().finding()).isEqualTo(AnalysisState.Finding.CONTINUE);
+        assertThat(analysis.state().finding()).isEqualTo(AnalysisState.AnalysisResult.CONTINUE);
     }
 
     @Test
@@ -117,7 +117,7 @@ class RolloutAnalysisTest extends AnalysisSetUp {
         analysis.enter(2, 2_500, at(1_000));
         analysis.check(new ArmWindows(arm(500, 475), arm(500, 475)), at(1_500));
 
-        assertThat(analysis.state().finding()).isEqualTo(AnalysisState.Finding.INVALID);
+        assertThat(analysis.state().finding()).isEqualTo(AnalysisState.AnalysisResult.INVALID);
     }
 
     @Test
@@ -146,7 +146,7 @@ class RolloutAnalysisTest extends AnalysisSetUp {
         for (Observations.Counting counting : Observations.Counting.values()) {
             for (int before : List.of(0, 5_000)) {
                 var analysis = new RolloutAnalysis(
-                        new RolloutAnalysis.Matter(MATTER.model(), MATTER.rollout(), policy.region(), policy), 0);
+                        new RolloutAnalysis.Subject(MATTER.model(), MATTER.rollout(), policy.region(), policy), 0);
                 analysis.counts(counting);
                 if (before > 0) {
                     analysis.enter(0, before, at(0));
@@ -157,7 +157,7 @@ class RolloutAnalysisTest extends AnalysisSetUp {
                 analysis.check(new ArmWindows(ArmWindow.EMPTY, fails), at(90_000));
 
                 assertThat(analysis.state().finding()).as("%s after %d", counting, before)
-                        .isEqualTo(AnalysisState.Finding.ROLLBACK);
+                        .isEqualTo(AnalysisState.AnalysisResult.ROLLBACK);
             }
         }
     }
@@ -171,20 +171,21 @@ class RolloutAnalysisTest extends AnalysisSetUp {
             analysis.check(new ArmWindows(arm(500, 480).measured(arm(900, 0)), arm(500, 480).measured(arm(100, 0))),
                     at(t));
         }
-        assertThat(analysis.state().finding()).isEqualTo(AnalysisState.Finding.INVALID);
+        assertThat(analysis.state().finding()).isEqualTo(AnalysisState.AnalysisResult.INVALID);
     }
 
     @Test
     void anyone_can_recompute_a_failed_analysis_from_its_check_counts() {
         var analysis = new RolloutAnalysis(MATTER, 0);
         analysis.enter(0, 2_500, at(0));
-        for (long t = 500; analysis.state().finding() != AnalysisState.Finding.ROLLBACK && t < 20_000; t += 500) {
+        for (long t = 500; analysis.state().finding() != AnalysisState.AnalysisResult.ROLLBACK
+                && t < 20_000; t += 500) {
             analysis.check(HARM, at(t));
         }
         CheckRecord record = CheckRecord.read(json, analysis.checkCounts(json));
         List<Check> replayed = EvidenceReplay.replay(AnalysisSettings.settings(POLICY), List.of(), record.checks());
 
-        assertThat(analysis.state().finding()).isEqualTo(AnalysisState.Finding.ROLLBACK);
+        assertThat(analysis.state().finding()).isEqualTo(AnalysisState.AnalysisResult.ROLLBACK);
         assertThat(replayed.get(replayed.size() - 1).evidence().peak())
                 .isEqualTo(analysis.state().evidence().rollback());
         assertThat(analysis.path()).hasSize(record.checks().size());
@@ -204,17 +205,17 @@ class RolloutAnalysisTest extends AnalysisSetUp {
     void harm_that_shows_before_it_is_proven_lets_no_step_pass() {
         var analysis = new RolloutAnalysis(MATTER, 0);
         analysis.enter(0, 1_000, at(0));
-        List<AnalysisState.Finding> found = new ArrayList<>();
+        List<AnalysisState.AnalysisResult> found = new ArrayList<>();
         String words = "";
-        for (long t = 500; found.isEmpty() || found.getLast() != AnalysisState.Finding.ROLLBACK; t += 500) {
+        for (long t = 500; found.isEmpty() || found.getLast() != AnalysisState.AnalysisResult.ROLLBACK; t += 500) {
             analysis.check(new ArmWindows(arm(30, 29), arm(4, 1)), at(t));
             found.add(analysis.state().finding());
-            words = found.getLast() == AnalysisState.Finding.DOUBTFUL ? analysis.state().words() : words;
+            words = found.getLast() == AnalysisState.AnalysisResult.DOUBTFUL ? analysis.state().words() : words;
         }
 
-        assertThat(found).contains(AnalysisState.Finding.DOUBTFUL);
-        assertThat(found.subList(found.indexOf(AnalysisState.Finding.DOUBTFUL), found.size()))
-                .doesNotContain(AnalysisState.Finding.CONTINUE);
+        assertThat(found).contains(AnalysisState.AnalysisResult.DOUBTFUL);
+        assertThat(found.subList(found.indexOf(AnalysisState.AnalysisResult.DOUBTFUL), found.size()))
+                .doesNotContain(AnalysisState.AnalysisResult.CONTINUE);
         assertThat(words).contains("looks worse than allowed, and more users are needed to be sure");
         assertThat(analysis.state().words()).as("once it is proven").doesNotContain("to be sure");
     }
@@ -228,7 +229,7 @@ class RolloutAnalysisTest extends AnalysisSetUp {
             analysis.check(new ArmWindows(arm(100, 0), arm(100, 0)), at(t));
         }
 
-        assertThat(analysis.state().finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
+        assertThat(analysis.state().finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
         assertThat(analysis.state().words())
                 .startsWith("none of 24000 labels of digits is what either version predicted, "
                         + "so labels and predictions seem to be written in different ways, for example label 'cat' for prediction 'Cat'; ");
@@ -247,7 +248,7 @@ class RolloutAnalysisTest extends AnalysisSetUp {
         resumed.check(WELL, at(60_500));
 
         for (RolloutAnalysis each : List.of(analysis, resumed)) {
-            assertThat(each.state().finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
+            assertThat(each.state().finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
             assertThat(each.state().words()).startsWith("labels of digits cannot be compared with its predictions");
         }
     }
@@ -263,18 +264,18 @@ class RolloutAnalysisTest extends AnalysisSetUp {
                         """
                         .getBytes(StandardCharsets.UTF_8)))
                 .policy();
-        var matter = new RolloutAnalysis.Matter(MATTER.model(), MATTER.rollout(), policy.region(), policy);
-        var analysis = new RolloutAnalysis(matter, 0);
+        var subject = new RolloutAnalysis.Subject(MATTER.model(), MATTER.rollout(), policy.region(), policy);
+        var analysis = new RolloutAnalysis(subject, 0);
         analysis.enter(0, 5_000, at(0));
         for (long check = 1; check <= 20; check++) {
             analysis.check(new ArmWindows(profits(0), profits(-30)), at(30_000 * check));
         }
-        RolloutAnalysis resumed = RolloutAnalysis.resume(matter, analysis.memory());
+        RolloutAnalysis resumed = RolloutAnalysis.resume(subject, analysis.memory());
         resumed.enter(0, 5_000, at(630_000));
         resumed.check(new ArmWindows(profits(0), profits(0)), at(660_000));
 
         for (RolloutAnalysis each : List.of(analysis, resumed)) {
-            assertThat(each.state().finding()).isEqualTo(AnalysisState.Finding.PARTIAL);
+            assertThat(each.state().finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
             assertThat(each.state().words()).startsWith("values of profit are below 0, and count as 0; send gains and");
         }
     }

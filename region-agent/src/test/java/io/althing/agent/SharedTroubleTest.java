@@ -3,7 +3,7 @@ package io.althing.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.AgentTime;
-import io.althing.agent.plan.AnalysisState.Finding;
+import io.althing.agent.plan.AnalysisState.AnalysisResult;
 import io.althing.agent.plan.CheckRecord;
 import io.althing.canary.EvidenceReplay;
 import io.althing.canary.MetricCounts;
@@ -44,7 +44,7 @@ class SharedTroubleTest {
                 List.of(new ArmWindow.LatencyCount(millis * 1_000, users)), LabelCounts.NONE);
     }
 
-    private Finding after(RolloutAnalysis analysis, int checks, double ofStable, double ofCanary) {
+    private AnalysisResult after(RolloutAnalysis analysis, int checks, double ofStable, double ofCanary) {
         for (int check = 0; check < checks; check++) {
             analysis.check(new ArmWindows(arm(300, ofStable, 20), arm(100, ofCanary, 20)), later());
         }
@@ -54,10 +54,10 @@ class SharedTroubleTest {
     @Test
     void a_harmless_canary_is_proven_soon_after_an_outage_of_both() {
         var analysis = analysis(QUARTER, ERRORS);
-        assertThat(after(analysis, 3, 0, 0)).isEqualTo(Finding.CONTINUE);
-        assertThat(after(analysis, 2, 1, 1)).isEqualTo(Finding.CONTINUE);
+        assertThat(after(analysis, 3, 0, 0)).isEqualTo(AnalysisResult.CONTINUE);
+        assertThat(after(analysis, 2, 1, 1)).isEqualTo(AnalysisResult.CONTINUE);
 
-        assertThat(after(analysis, 10, 0, 0)).isEqualTo(Finding.PROMOTE);
+        assertThat(after(analysis, 10, 0, 0)).isEqualTo(AnalysisResult.PROMOTE);
     }
 
     @Test
@@ -65,14 +65,14 @@ class SharedTroubleTest {
         var analysis = analysis(QUARTER, ERRORS);
         after(analysis, 1, 0, 0);
 
-        assertThat(after(analysis, 60, 1, 1)).isEqualTo(Finding.CONTINUE);
-        assertThat(after(analysis, 1, 0.3, 0.36)).isEqualTo(Finding.CONTINUE);
-        assertThat(after(analysis, 12, 0, 0)).isEqualTo(Finding.PROMOTE);
+        assertThat(after(analysis, 60, 1, 1)).isEqualTo(AnalysisResult.CONTINUE);
+        assertThat(after(analysis, 1, 0.3, 0.36)).isEqualTo(AnalysisResult.CONTINUE);
+        assertThat(after(analysis, 12, 0, 0)).isEqualTo(AnalysisResult.PROMOTE);
     }
 
     @Test
     void an_outage_from_the_start_in_which_a_few_are_answered_proves_nothing() {
-        assertThat(after(analysis(QUARTER, ERRORS), 60, 0.99, 0.99)).isEqualTo(Finding.CONTINUE);
+        assertThat(after(analysis(QUARTER, ERRORS), 60, 0.99, 0.99)).isEqualTo(AnalysisResult.CONTINUE);
     }
 
     @Test
@@ -80,7 +80,7 @@ class SharedTroubleTest {
         var analysis = analysis(QUARTER, ERRORS);
         after(analysis, 2, 0, 0);
 
-        assertThat(after(analysis, 10, 0.6, 0.9)).isEqualTo(Finding.ROLLBACK);
+        assertThat(after(analysis, 10, 0.6, 0.9)).isEqualTo(AnalysisResult.ROLLBACK);
     }
 
     @Test
@@ -91,8 +91,8 @@ class SharedTroubleTest {
             analysis.check(new ArmWindows(arm(300, 1, 5_000), arm(100, 1, 5_000)), later());
         }
 
-        assertThat(analysis.state().finding()).isEqualTo(Finding.CONTINUE);
-        assertThat(after(analysis, 10, 0, 0)).isEqualTo(Finding.PROMOTE);
+        assertThat(analysis.state().finding()).isEqualTo(AnalysisResult.CONTINUE);
+        assertThat(after(analysis, 10, 0, 0)).isEqualTo(AnalysisResult.PROMOTE);
     }
 
     @Test
@@ -104,7 +104,7 @@ class SharedTroubleTest {
             for (int user = 0; user < 400; user++) {
                 users.fail("failed-" + check + "-" + user, 5);
             }
-            assertThat(users.check().finding()).isEqualTo(Finding.CONTINUE);
+            assertThat(users.check().finding()).isEqualTo(AnalysisResult.CONTINUE);
         }
         for (int check = 0; check < 6; check++) {
             for (int user = 0; user < 400; user++) {
@@ -113,7 +113,7 @@ class SharedTroubleTest {
             users.check();
         }
 
-        assertThat(users.check().finding()).isEqualTo(Finding.PROMOTE);
+        assertThat(users.check().finding()).isEqualTo(AnalysisResult.PROMOTE);
     }
 
     @Test
@@ -121,14 +121,14 @@ class SharedTroubleTest {
         var analysis = analysis(QUARTER, ERRORS);
         after(analysis, 2, 0, 0);
 
-        assertThat(after(analysis, 5, 0.6, 0)).isEqualTo(Finding.PROMOTE);
+        assertThat(after(analysis, 5, 0.6, 0)).isEqualTo(AnalysisResult.PROMOTE);
     }
 
     @Test
     void versions_that_both_fail_every_user_prove_nothing() {
         var analysis = analysis(QUARTER, ERRORS);
 
-        assertThat(after(analysis, 20, 1, 1)).isEqualTo(Finding.CONTINUE);
+        assertThat(after(analysis, 20, 1, 1)).isEqualTo(AnalysisResult.CONTINUE);
         assertThat(analysis.state().words()).contains("error_rate (100 % in both versions)");
     }
 

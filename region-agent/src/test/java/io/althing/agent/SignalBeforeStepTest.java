@@ -9,7 +9,7 @@ import io.althing.registry.Finding;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
-import io.althing.serving.Measures;
+import io.althing.serving.oip.RequestMetrics;
 import io.althing.telemetry.Sighting;
 import java.nio.file.Path;
 import java.util.Map;
@@ -47,7 +47,7 @@ class SignalBeforeStepTest {
     private void versionsAnswerDifferently() {
         for (int user = 0; user < 1_000; user++) {
             Arm arm = user % 2 == 0 ? Arm.CANARY : Arm.STABLE;
-            var sight = new Measures.Sight("x", new double[0], OptionalDouble.empty());
+            var sight = new RequestMetrics.Sight("x", new double[0], OptionalDouble.empty());
             world.station(AP).traffic.seen.add(new Sighting("u" + user, arm, sight, Optional.of(arm.name())));
         }
     }

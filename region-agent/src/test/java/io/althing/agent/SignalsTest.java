@@ -10,8 +10,8 @@ import io.althing.canary.CanarySettings;
 import io.althing.canary.Check;
 import io.althing.canary.StepStart;
 import io.althing.canary.Tuning;
-import io.althing.foresight.CheckForest;
-import io.althing.foresight.RequestWatch;
+import io.althing.earlywarning.CheckForest;
+import io.althing.earlywarning.RequestWatch;
 import io.althing.policy.AnalysisSettings;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.Finding;
@@ -60,7 +60,7 @@ class SignalsTest {
     private static Map<Finding, String> found(long errors, long right, Optional<AgentStatus.Requests> requests) {
         var policy = (PolicyFile.Result.ForRegion) PolicyFile.read("eu-west.yaml",
                 POLICY.getBytes(StandardCharsets.UTF_8));
-        var analysis = new RolloutAnalysis(new RolloutAnalysis.Matter(new ModelName("digits"),
+        var analysis = new RolloutAnalysis(new RolloutAnalysis.Subject(new ModelName("digits"),
                 new RolloutId("01JAAAAAAAAAAAAAAAAAAAAAAA"), new Region("eu-west"), policy.policy()), 0);
         analysis.enter(0, 5_000, new AgentTime(0, Instant.EPOCH));
         analysis.check(new ArmWindows(arm(10_000, 950_000), arm(errors, right)),
@@ -71,7 +71,7 @@ class SignalsTest {
 
     @Test
     void drift_between_the_versions_is_not_told_as_a_move_from_training() {
-        var requests = new AgentStatus.Requests(1_000, List.of(new RequestWatch.Finding("answers", 10, 0)));
+        var requests = new AgentStatus.Requests(1_000, List.of(new RequestWatch.Drift("answers", 10, 0)));
 
         assertThat(found(10_000, 950_000, Optional.of(requests)).get(Finding.DRIFT))
                 .startsWith("the canary gives some answers far more or less often than the stable version;");
@@ -79,7 +79,7 @@ class SignalsTest {
 
     @Test
     void a_retrained_model_that_is_only_more_or_less_sure_of_its_answers_is_no_drift() {
-        var requests = new AgentStatus.Requests(1_000, List.of(new RequestWatch.Finding("score", 10, 0)));
+        var requests = new AgentStatus.Requests(1_000, List.of(new RequestWatch.Drift("score", 10, 0)));
 
         assertThat(found(10_000, 950_000, Optional.of(requests))).isEmpty();
     }

@@ -18,7 +18,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
 import io.althing.registry.Vote;
-import io.althing.serving.ActualWeights;
+import io.althing.serving.route.ActualWeights;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -3,22 +3,22 @@ package io.althing.agent;
 import static io.althing.agent.World.DIGITS;
 import static io.althing.agent.World.V1;
 
+import io.althing.canary.Arm;
+import io.althing.registry.CanaryShare;
+import io.althing.registry.VersionId;
+import io.althing.serving.gateway.FeedbackSink;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.oip.RequestMetrics;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.TrafficSplit;
+import io.althing.telemetry.FeedbackJoin;
+import io.althing.telemetry.Telemetry;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.time.Duration;
 import java.util.function.LongSupplier;
-import io.althing.registry.VersionId;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.TrafficSplit;
-import io.althing.serving.Answered;
-import io.althing.serving.ArmKey;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.Measures;
-import io.althing.serving.FeedbackSink;
-import io.althing.telemetry.Telemetry;
-import io.althing.telemetry.FeedbackJoin;
-import io.althing.canary.Arm;
 
 /** Users who are split by {@link TrafficSplit} and reported to {@link Telemetry} as the gateway does it. Shares are between 0 and 1. */
 final class Users {
@@ -86,9 +86,10 @@ final class Users {
         telemetry
                 .arm(new ArmKey(DIGITS, version, split.canary().map(CanaryShare::rollout),
                         Optional.of(copied ? Arm.CANARY : choice.arm())))
-                .answered(new Answered(id, user, TrafficSplit.Cause.BUCKET, failed, 2_000_000, Optional.of(version),
-                        failed || away ? Optional.empty() : Optional.of("1"), Optional.empty(), Measures.NONE,
-                        new Answered.Part(!away, 0, split.canary())));
+                .answered(new RequestOutcome(id, user, TrafficSplit.Cause.BUCKET, failed, 2_000_000,
+                        Optional.of(version),
+                        failed || away ? Optional.empty() : Optional.of("1"), Optional.empty(), RequestMetrics.NONE,
+                        new RequestOutcome.Part(!away, 0, split.canary())));
         prometheus.filter(server -> !away)
                 .ifPresent(server -> server.answered(copied ? Arm.CANARY : choice.arm(), nanos.getAsLong()));
         double bought = random.nextDouble() < buying.getOrDefault(choice.version(), 0.0) ? 1 : 0;

@@ -2,23 +2,22 @@ package io.althing.outside;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
-import io.althing.serving.FileFenceStore;
-import io.althing.serving.Gateway;
-import io.althing.serving.GatewayParts;
-import io.althing.serving.GatewaySettings;
-import io.althing.serving.OnnxRuntimeModels;
+import io.althing.serving.gateway.Gateway;
+import io.althing.serving.gateway.GatewayParts;
+import io.althing.serving.gateway.GatewaySettings;
+import io.althing.serving.onnx.OnnxRuntimeModels;
+import io.althing.serving.route.FileFenceStore;
 import io.althing.telemetry.FeedbackJoin;
 import io.althing.telemetry.LabelCounts;
 import io.althing.telemetry.Measured;
 import io.althing.telemetry.Telemetry;
 import io.althing.telemetry.TrafficMeters;
+import io.althing.web.SharedSecret;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Vertx;
-import io.althing.web.SharedSecret;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -41,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends the bodies in {@code outside/labels} to a gateway that listens. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)

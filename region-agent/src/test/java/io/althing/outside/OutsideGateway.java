@@ -1,23 +1,23 @@
 package io.althing.outside;
 
+import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.Answered;
-import io.althing.serving.ArmKey;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.FeedbackSink;
-import io.althing.serving.FileFenceStore;
-import io.althing.serving.Gateway;
-import io.althing.serving.GatewayParts;
-import io.althing.serving.GatewaySettings;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.ModelRuntime;
-import io.althing.serving.OnnxRuntimeModels;
-import io.althing.serving.RouteTarget;
-import io.althing.serving.TrafficObserver;
-import io.althing.serving.UpstreamRuntime;
+import io.althing.serving.gateway.FeedbackSink;
+import io.althing.serving.gateway.Gateway;
+import io.althing.serving.gateway.GatewayParts;
+import io.althing.serving.gateway.GatewaySettings;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.gateway.TrafficObserver;
+import io.althing.serving.onnx.OnnxRuntimeModels;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.FileFenceStore;
+import io.althing.serving.route.RouteTarget;
+import io.althing.serving.runtime.ModelRuntime;
+import io.althing.serving.upstream.UpstreamRuntime;
 import io.vertx.core.Vertx;
 import java.io.InputStream;
 import java.net.URI;
@@ -36,7 +36,7 @@ final class OutsideGateway implements AutoCloseable {
     static final VersionId V2 = new VersionId("v2");
 
     private final Vertx vertx = Vertx.vertx();
-    private final List<Answered> seen = new CopyOnWriteArrayList<>();
+    private final List<RequestOutcome> seen = new CopyOnWriteArrayList<>();
     private final ModelRuntime runtime;
     private final Gateway gateway;
     private final Path file;
@@ -82,7 +82,7 @@ final class OutsideGateway implements AutoCloseable {
                 new CanaryShare(new RolloutId("01JDQY6M4T3V8Z5K2N7P9R1WXA"), V2, 10_000, "salt"))));
     }
 
-    List<Answered> seen() {
+    List<RequestOutcome> seen() {
         return seen;
     }
 

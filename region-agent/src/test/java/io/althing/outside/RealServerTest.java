@@ -3,7 +3,7 @@ package io.althing.outside;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.althing.serving.UpstreamRuntime;
+import io.althing.serving.upstream.UpstreamRuntime;
 import io.althing.web.FreePorts;
 import java.io.File;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package io.althing.outside;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.althing.serving.OnnxRuntimeModels;
-import io.althing.serving.UpstreamRuntime;
+import io.althing.serving.onnx.OnnxRuntimeModels;
+import io.althing.serving.upstream.UpstreamRuntime;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -2,9 +2,9 @@ package io.althing.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.serving.Answered;
-import io.althing.serving.TrafficObserver.ArmObserver;
-import io.althing.serving.TrafficSplit.Cause;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.gateway.TrafficObserver.ArmObserver;
+import io.althing.serving.route.TrafficSplit.Cause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,8 +23,9 @@ class ArrivalOrderTest {
         return order.begins(unit, request -> counted.add(request.requestId()));
     }
 
-    private static Answered answer(String id, String unit) {
-        return new Answered(id, unit, Cause.BUCKET, false, 1, Optional.empty(), Optional.empty(), Optional.empty());
+    private static RequestOutcome answer(String id, String unit) {
+        return new RequestOutcome(id, unit, Cause.BUCKET, false, 1, Optional.empty(), Optional.empty(),
+                Optional.empty());
     }
 
     @Test

@@ -3,16 +3,16 @@ package io.althing.telemetry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.canary.Arm;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.Answered;
-import io.althing.serving.ArmKey;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.Measures;
-import io.althing.serving.TrafficObserver;
-import io.althing.serving.TrafficSplit.Cause;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.gateway.TrafficObserver;
+import io.althing.serving.oip.RequestMetrics;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.TrafficSplit.Cause;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,8 +46,8 @@ class ChangingWeightTest {
     /** Gives what answers the request. */
     private Runnable ask(String id, String unit) {
         TrafficObserver.ArmObserver request = telemetry.arm(STABLE).begins(unit);
-        var answer = new Answered(id, unit, Cause.BUCKET, false, 1, Optional.of(V1), Optional.empty(),
-                Optional.empty(), Measures.NONE, new Answered.Part(true, 0, Optional.of(share)));
+        var answer = new RequestOutcome(id, unit, Cause.BUCKET, false, 1, Optional.of(V1), Optional.empty(),
+                Optional.empty(), RequestMetrics.NONE, new RequestOutcome.Part(true, 0, Optional.of(share)));
         return () -> request.answered(answer);
     }
 

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.canary.Arm;
 import io.althing.registry.RolloutId;
-import io.althing.serving.FeedbackSink.Fate;
-import io.althing.serving.FeedbackSink.Key.ByRequest;
-import io.althing.serving.FeedbackSink.Key.ByUnit;
+import io.althing.serving.gateway.FeedbackSink.Fate;
+import io.althing.serving.gateway.FeedbackSink.Key.ByRequest;
+import io.althing.serving.gateway.FeedbackSink.Key.ByUnit;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;

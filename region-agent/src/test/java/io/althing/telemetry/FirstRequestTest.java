@@ -3,18 +3,18 @@ package io.althing.telemetry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.canary.Arm;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.Answered;
-import io.althing.serving.ArmKey;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.FeedbackSink.Fate;
-import io.althing.serving.FeedbackSink.Feedback;
-import io.althing.serving.FeedbackSink.Key.ByRequest;
-import io.althing.serving.Measures;
-import io.althing.serving.TrafficSplit.Cause;
+import io.althing.serving.gateway.FeedbackSink.Fate;
+import io.althing.serving.gateway.FeedbackSink.Feedback;
+import io.althing.serving.gateway.FeedbackSink.Key.ByRequest;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.oip.RequestMetrics;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.TrafficSplit.Cause;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,7 @@ class FirstRequestTest {
     private final Telemetry telemetry = new Telemetry(new FeedbackJoin.Settings(Duration.ofSeconds(1), 100), () -> now);
 
     private void ask(String header, String bodyId, boolean failed, Optional<String> prediction) {
-        telemetry.arm(CANARY).answered(new Answered(header, "ann", Cause.BUCKET, failed, 1, Optional.of(V2),
+        telemetry.arm(CANARY).answered(new RequestOutcome(header, "ann", Cause.BUCKET, failed, 1, Optional.of(V2),
                 prediction, Optional.of(bodyId)));
     }
 
@@ -82,8 +82,9 @@ class FirstRequestTest {
         telemetry.routed(new ActualWeights(SHOP, 1, Optional.of(new VersionId("v1")), Optional.of(share),
                 Optional.empty()));
         for (CanaryShare placedBy : List.of(share.at(4_000), share)) {
-            telemetry.arm(CANARY).answered(new Answered("session", "ann", Cause.BUCKET, false, 1, Optional.of(V2),
-                    SEVEN, Optional.empty(), Measures.NONE, new Answered.Part(true, 0, Optional.of(placedBy))));
+            telemetry.arm(CANARY).answered(new RequestOutcome("session", "ann", Cause.BUCKET, false, 1, Optional.of(V2),
+                    SEVEN, Optional.empty(), RequestMetrics.NONE,
+                    new RequestOutcome.Part(true, 0, Optional.of(placedBy))));
         }
 
         assertThat(label("session")).isEqualTo(Fate.JOINED);

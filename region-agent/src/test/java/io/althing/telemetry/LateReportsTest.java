@@ -3,14 +3,14 @@ package io.althing.telemetry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.canary.Arm;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.Answered;
-import io.althing.serving.ArmKey;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.TrafficSplit.Cause;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.TrafficSplit.Cause;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ class LateReportsTest {
         var telemetry = new Telemetry(new FeedbackJoin.Settings(Duration.ofSeconds(1), 100), () -> 0);
         telemetry.forget(DIGITS, ENDED);
         telemetry.arm(new ArmKey(DIGITS, V1, Optional.of(ENDED), Optional.of(Arm.STABLE))).answered(
-                new Answered("r-1", "ann", Cause.BUCKET, false, 1, Optional.of(V1), Optional.empty(),
+                new RequestOutcome("r-1", "ann", Cause.BUCKET, false, 1, Optional.of(V1), Optional.empty(),
                         Optional.empty()));
         StepUnits late = telemetry.units(DIGITS, ENDED);
 
@@ -49,7 +49,7 @@ class LateReportsTest {
             telemetry.serves(new ActualWeights(DIGITS, 1, Optional.of(V1),
                     Optional.of(new CanaryShare(shown, new VersionId("v3"), 500, "salt")), Optional.empty()));
             telemetry.arm(new ArmKey(DIGITS, V1, Optional.of(shown), Optional.of(Arm.STABLE))).answered(
-                    new Answered("r-1", "ann", Cause.BUCKET, false, 1, Optional.of(V1), Optional.empty(),
+                    new RequestOutcome("r-1", "ann", Cause.BUCKET, false, 1, Optional.of(V1), Optional.empty(),
                             Optional.empty()));
         }
 

@@ -6,11 +6,11 @@ import io.althing.canary.Arm;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.Answered;
-import io.althing.serving.ArmKey;
-import io.althing.serving.FeedbackSink;
-import io.althing.serving.FeedbackSink.Fate;
-import io.althing.serving.TrafficSplit;
+import io.althing.serving.gateway.FeedbackSink;
+import io.althing.serving.gateway.FeedbackSink.Fate;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.TrafficSplit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +38,7 @@ class ManyModelsTest {
     private String ask(ModelName model, Optional<RolloutId> rollout, int times) {
         for (int i = 0; i < times; i++) {
             String id = "r" + ++requests;
-            telemetry.arm(new ArmKey(model, V1, rollout, Optional.of(Arm.STABLE))).answered(new Answered(id, id,
+            telemetry.arm(new ArmKey(model, V1, rollout, Optional.of(Arm.STABLE))).answered(new RequestOutcome(id, id,
                     TrafficSplit.Cause.BUCKET, false, 1, Optional.of(V1), Optional.of("cat"), Optional.empty()));
         }
         return "r" + requests;

@@ -6,11 +6,11 @@ import io.althing.canary.Arm;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.FeedbackSink;
-import io.althing.serving.Measures;
-import io.althing.serving.Answered;
-import io.althing.serving.ArmKey;
-import io.althing.serving.TrafficSplit;
+import io.althing.serving.gateway.FeedbackSink;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.oip.RequestMetrics;
+import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.TrafficSplit;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -30,8 +30,8 @@ class RecoveryWatchTest {
 
     private void ask(VersionId version, String id, String user) {
         telemetry.arm(new ArmKey(SHOP, version, Optional.empty(), Optional.of(Arm.STABLE)))
-                .answered(new Answered(id, user, TrafficSplit.Cause.BUCKET, version.equals(BAD), 1_000_000,
-                        Optional.of(version), Optional.of("1"), Optional.empty(), Measures.NONE));
+                .answered(new RequestOutcome(id, user, TrafficSplit.Cause.BUCKET, version.equals(BAD), 1_000_000,
+                        Optional.of(version), Optional.of("1"), Optional.empty(), RequestMetrics.NONE));
     }
 
     @Test

@@ -3,17 +3,17 @@ package io.althing.telemetry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.canary.Arm;
-import io.althing.foresight.RequestWatch;
+import io.althing.earlywarning.RequestWatch;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.Answered;
-import io.althing.serving.ArmKey;
-import io.althing.serving.Bucketing;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.Measures;
-import io.althing.serving.TrafficSplit;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.oip.RequestMetrics;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.Bucketing;
+import io.althing.serving.route.TrafficSplit;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -32,8 +32,8 @@ class RegularsDriftTest {
     private static final VersionId STABLE = new VersionId("v1");
     private static final VersionId CANARY = new VersionId("v2");
     private static final int USERS = 1_000;
-    private static final Measures SEEN = new Measures(Map.of(),
-            Optional.of(new Measures.Sight("x", new double[0], OptionalDouble.empty())));
+    private static final RequestMetrics SEEN = new RequestMetrics(Map.of(),
+            Optional.of(new RequestMetrics.Sight("x", new double[0], OptionalDouble.empty())));
 
     private final Telemetry telemetry = new Telemetry(new FeedbackJoin.Settings(Duration.ofSeconds(1), 100), () -> 0);
     private final RequestWatch watch = new RequestWatch(Optional.empty(), 1, Instant.EPOCH);
@@ -62,9 +62,9 @@ class RegularsDriftTest {
             telemetry
                     .arm(new ArmKey(MODEL, version, Optional.of(ROLLOUT),
                             Optional.of(canary ? Arm.CANARY : Arm.STABLE)))
-                    .answered(new Answered(weight + "-" + i, user, TrafficSplit.Cause.BUCKET, false, 1_000_000,
+                    .answered(new RequestOutcome(weight + "-" + i, user, TrafficSplit.Cause.BUCKET, false, 1_000_000,
                             Optional.of(version), Optional.of(answer), Optional.empty(), SEEN,
-                            new Answered.Part(true, 0, Optional.of(share))));
+                            new RequestOutcome.Part(true, 0, Optional.of(share))));
         }
         watch.check(telemetry.sightings(MODEL, ROLLOUT), Instant.EPOCH);
     }

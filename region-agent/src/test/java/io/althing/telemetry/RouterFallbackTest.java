@@ -2,17 +2,17 @@ package io.althing.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.FileFenceStore;
-import io.althing.serving.Gateway;
-import io.althing.serving.GatewayParts;
-import io.althing.serving.GatewaySettings;
-import io.althing.serving.UpstreamRuntime;
+import io.althing.serving.gateway.Gateway;
+import io.althing.serving.gateway.GatewayParts;
+import io.althing.serving.gateway.GatewaySettings;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.FileFenceStore;
+import io.althing.serving.upstream.UpstreamRuntime;
 import io.althing.web.SharedSecret;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;

@@ -3,10 +3,10 @@ package io.althing.telemetry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.althing.registry.CanaryShare;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.Bucketing;
-import io.althing.serving.CanaryShare;
+import io.althing.serving.route.Bucketing;
 import io.althing.telemetry.StepUnits.Meeting;
 import java.util.List;
 import org.assertj.core.data.Offset;

@@ -3,20 +3,20 @@ package io.althing.telemetry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.canary.Arm;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.Answered;
-import io.althing.serving.ArmKey;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.FeedbackSink.Fate;
-import io.althing.serving.FeedbackSink.Feedback;
-import io.althing.serving.FeedbackSink.Key.ByRequest;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.FeedbackSink.Key.ByUnit;
-import io.althing.serving.TrafficObserver;
-import io.althing.serving.Measures;
-import io.althing.serving.TrafficSplit.Cause;
+import io.althing.serving.gateway.FeedbackSink.Fate;
+import io.althing.serving.gateway.FeedbackSink.Feedback;
+import io.althing.serving.gateway.FeedbackSink.Key.ByRequest;
+import io.althing.serving.gateway.FeedbackSink.Key.ByUnit;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.gateway.TrafficObserver;
+import io.althing.serving.oip.RequestMetrics;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.TrafficSplit.Cause;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
@@ -44,18 +44,18 @@ class TelemetryTest {
     private final Telemetry telemetry = new Telemetry(new FeedbackJoin.Settings(Duration.ofSeconds(1), 10_000),
             now::get);
 
-    private static Answered answered(String id, boolean failed, long millis) {
-        return new Answered(id, id, Cause.BUCKET, failed, millis * 1_000_000, Optional.of(V1), Optional.of("7"),
+    private static RequestOutcome answered(String id, boolean failed, long millis) {
+        return new RequestOutcome(id, id, Cause.BUCKET, failed, millis * 1_000_000, Optional.of(V1), Optional.of("7"),
                 Optional.of("12"));
     }
 
-    private static Answered answeredFor(String unit, String id, boolean failed) {
-        return new Answered(id, unit, Cause.BUCKET, failed, 1_000_000, Optional.of(V1), Optional.of("7"),
+    private static RequestOutcome answeredFor(String unit, String id, boolean failed) {
+        return new RequestOutcome(id, unit, Cause.BUCKET, failed, 1_000_000, Optional.of(V1), Optional.of("7"),
                 Optional.empty());
     }
 
-    private static Answered byTester(String id) {
-        return new Answered(id, id, Cause.OVERRIDE, true, 1, Optional.of(V2), Optional.of("7"), Optional.empty());
+    private static RequestOutcome byTester(String id) {
+        return new RequestOutcome(id, id, Cause.OVERRIDE, true, 1, Optional.of(V2), Optional.of("7"), Optional.empty());
     }
 
     @Test
@@ -73,9 +73,10 @@ class TelemetryTest {
         assertThat(telemetry.drain(DIGITS, ROLLOUT)).isEqualTo(ArmWindows.EMPTY);
     }
 
-    private static Answered turnedAway(String unit, String id) {
-        return new Answered(id, unit, Cause.BUCKET, false, 1, Optional.empty(), Optional.empty(), Optional.empty(),
-                Measures.NONE, new Answered.Part(false, 0, Optional.empty()));
+    private static RequestOutcome turnedAway(String unit, String id) {
+        return new RequestOutcome(id, unit, Cause.BUCKET, false, 1, Optional.empty(), Optional.empty(),
+                Optional.empty(),
+                RequestMetrics.NONE, new RequestOutcome.Part(false, 0, Optional.empty()));
     }
 
     @Test
@@ -94,9 +95,9 @@ class TelemetryTest {
         assertThat(stable.errors()).isEqualTo(1);
     }
 
-    private static Answered placed(String unit, CanaryShare share, long waited) {
-        return new Answered(unit, unit, Cause.BUCKET, false, 100_000_000, Optional.of(V1), Optional.of("7"),
-                Optional.empty(), Measures.NONE, new Answered.Part(true, waited, Optional.of(share)));
+    private static RequestOutcome placed(String unit, CanaryShare share, long waited) {
+        return new RequestOutcome(unit, unit, Cause.BUCKET, false, 100_000_000, Optional.of(V1), Optional.of("7"),
+                Optional.empty(), RequestMetrics.NONE, new RequestOutcome.Part(true, waited, Optional.of(share)));
     }
 
     private void split(CanaryShare share) {
@@ -276,13 +277,13 @@ class TelemetryTest {
     }
 
     /** One with 80 other metrics of its own besides. */
-    private static Answered valued(String id, Map<String, Double> business) {
+    private static RequestOutcome valued(String id, Map<String, Double> business) {
         Map<String, Double> values = new TreeMap<>(business);
         for (int other = 0; other < 80; other++) {
             values.put(id + other, 1.0);
         }
-        return new Answered(id, id, Cause.BUCKET, false, 1, Optional.of(V1), Optional.of("7"), Optional.empty(),
-                new Measures(values, Optional.empty()));
+        return new RequestOutcome(id, id, Cause.BUCKET, false, 1, Optional.of(V1), Optional.of("7"), Optional.empty(),
+                new RequestMetrics(values, Optional.empty()));
     }
 
     @Test
@@ -387,7 +388,7 @@ class TelemetryTest {
         telemetry.arm(CANARY).answered(answeredFor("ann", "a", false));
         telemetry.arm(CANARY).expected(new TrafficObserver.Expected("b", "ann", Optional.empty(), false));
         assertThat(telemetry.label(new Feedback(DIGITS, new ByUnit("ann"), "3"))).isEqualTo(Fate.UNKNOWN);
-        telemetry.arm(CANARY).answered(new Answered("b", "ann", Cause.BUCKET, false, 1, Optional.of(V2),
+        telemetry.arm(CANARY).answered(new RequestOutcome("b", "ann", Cause.BUCKET, false, 1, Optional.of(V2),
                 Optional.empty(), Optional.empty()));
         now.addAndGet(2_000_000_000L);
 

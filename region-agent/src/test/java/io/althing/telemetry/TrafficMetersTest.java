@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.canary.Arm;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
-import io.althing.serving.Answered;
-import io.althing.serving.ArmKey;
-import io.althing.serving.Measures;
-import io.althing.serving.TrafficObserver;
-import io.althing.serving.TrafficSplit.Cause;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.gateway.TrafficObserver;
+import io.althing.serving.oip.RequestMetrics;
+import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.TrafficSplit.Cause;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.List;
@@ -53,7 +53,7 @@ class TrafficMetersTest {
         var meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         new TrafficMeters(meters)
                 .arm(new ArmKey(new ModelName("chat"), new VersionId("v1"), Optional.empty(), Optional.of(Arm.STABLE)))
-                .answered(new Answered("r", "u", Cause.BUCKET, true, 1_000, Optional.empty(), Optional.empty(),
+                .answered(new RequestOutcome("r", "u", Cause.BUCKET, true, 1_000, Optional.empty(), Optional.empty(),
                         Optional.empty()));
 
         assertThat(meters.get("althing.gateway.errors").counter().count()).isOne();
@@ -66,8 +66,9 @@ class TrafficMetersTest {
         var arm = new TrafficMeters(meters)
                 .arm(new ArmKey(new ModelName("chat"), new VersionId("v1"), Optional.empty(), Optional.of(Arm.STABLE)));
         for (boolean refused : new boolean[]{true, false}) {
-            arm.answered(new Answered("r", "u", Cause.BUCKET, false, 1_000, Optional.empty(), Optional.empty(),
-                    Optional.empty(), Measures.NONE, new Answered.Part(false, 0, Optional.empty(), refused, false)));
+            arm.answered(new RequestOutcome("r", "u", Cause.BUCKET, false, 1_000, Optional.empty(), Optional.empty(),
+                    Optional.empty(), RequestMetrics.NONE,
+                    new RequestOutcome.Part(false, 0, Optional.empty(), refused, false)));
         }
 
         assertThat(meters.scrape()).contains(

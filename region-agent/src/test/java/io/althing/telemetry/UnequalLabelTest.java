@@ -6,10 +6,10 @@ import io.althing.canary.Arm;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.Answered;
-import io.althing.serving.ArmKey;
-import io.althing.serving.FeedbackSink;
-import io.althing.serving.TrafficSplit;
+import io.althing.serving.gateway.FeedbackSink;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.TrafficSplit;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -25,7 +25,7 @@ class UnequalLabelTest {
     private final Telemetry telemetry = new Telemetry(new FeedbackJoin.Settings(Duration.ofMinutes(1), 100), () -> 0);
 
     private void labelled(String id, Optional<RolloutId> rollout, String label) {
-        telemetry.arm(new ArmKey(PETS, V1, rollout, Optional.of(Arm.STABLE))).answered(new Answered(id, id,
+        telemetry.arm(new ArmKey(PETS, V1, rollout, Optional.of(Arm.STABLE))).answered(new RequestOutcome(id, id,
                 TrafficSplit.Cause.BUCKET, false, 1, Optional.of(V1), Optional.of("cat"), Optional.empty()));
         telemetry.label(new FeedbackSink.Feedback(PETS, new FeedbackSink.Key.ByRequest(id), label));
     }

@@ -3,15 +3,15 @@ package io.althing.telemetry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.canary.Arm;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.Answered;
-import io.althing.serving.ArmKey;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.Measures;
-import io.althing.serving.TrafficSplit.Cause;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.oip.RequestMetrics;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.TrafficSplit.Cause;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,9 +41,10 @@ class WaitingUsersTest {
     private void ask(Arm arm, String name, Optional<VersionId> servedBy) {
         VersionId own = arm == Arm.CANARY ? V2 : V1;
         telemetry.arm(new ArmKey(SHOP, own, Optional.of(ROLLOUT), Optional.of(arm)))
-                .answered(new Answered("r" + now++, arm + name, Cause.BUCKET, false, 1, servedBy, Optional.empty(),
-                        Optional.empty(), Measures.NONE,
-                        new Answered.Part(servedBy.equals(Optional.of(own)), 0, HALF)));
+                .answered(
+                        new RequestOutcome("r" + now++, arm + name, Cause.BUCKET, false, 1, servedBy, Optional.empty(),
+                                Optional.empty(), RequestMetrics.NONE,
+                                new RequestOutcome.Part(servedBy.equals(Optional.of(own)), 0, HALF)));
     }
 
     private void everybody(Consumer<String> asks) {

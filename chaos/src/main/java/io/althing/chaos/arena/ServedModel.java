@@ -15,7 +15,7 @@ import io.althing.demo.digits.DigitsModels;
 import io.althing.demo.digits.TrainedVersion;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.GlobalPolicy;
-import io.althing.serving.TensorSpec;
+import io.althing.serving.oip.TensorSpec;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

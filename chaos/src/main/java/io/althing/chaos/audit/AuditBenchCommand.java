@@ -12,7 +12,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code althing bench audit}. */
 @Command(name = "audit", mixinStandardHelpOptions = true, description = "Measure the audit log alone: appends, proofs, checkpoints, verification, restart, bytes on disk.")
 public final class AuditBenchCommand implements Callable<Integer> {
     @Spec

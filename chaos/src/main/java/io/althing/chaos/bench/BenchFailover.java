@@ -5,7 +5,7 @@ import io.althing.chaos.cluster.LoopbackCluster;
 import io.althing.chaos.cluster.Scratch;
 import io.althing.chaos.cluster.Waiting;
 import io.althing.chaos.cluster.Writer;
-import io.althing.cli.Output;
+import io.althing.cli.options.Output;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
@@ -20,7 +20,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code althing bench failover}. */
 @Command(name = "failover", mixinStandardHelpOptions = true, description = "Kill the leader's process again and again under writes: how long until the next acknowledged write?")
 public final class BenchFailover implements Callable<Integer> {
     private static final int WRITERS = 4;

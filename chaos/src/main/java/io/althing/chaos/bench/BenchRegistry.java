@@ -5,7 +5,7 @@ import io.althing.chaos.cluster.LoopbackCluster;
 import io.althing.chaos.cluster.NodeFiles;
 import io.althing.chaos.cluster.NodeStatus;
 import io.althing.chaos.cluster.Scratch;
-import io.althing.cli.Output;
+import io.althing.cli.options.Output;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
 import java.io.IOException;
@@ -20,7 +20,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code althing bench registry}. */
 @Command(name = "registry", mixinStandardHelpOptions = true, description = "Writes and reads per second of three nodes on loopback, each synced to disk; beside etcd if asked.")
 public final class BenchRegistry implements Callable<Integer> {
     private static final long VALUE_SEED = 7;

@@ -15,7 +15,7 @@ import io.althing.chaos.workload.Recorder;
 import io.althing.chaos.workload.Target;
 import io.althing.chaos.workload.Users;
 import io.althing.chaos.workload.Workload;
-import io.althing.cli.Output;
+import io.althing.cli.options.Output;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.TextTable;
@@ -37,7 +37,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code althing bench rollback}. */
 @Command(name = "rollback", mixinStandardHelpOptions = true, description = "A canary fails in one of three regions, again and again: how long until the regions have decided, and until no gateway serves it?")
 public final class BenchRollback implements Callable<Integer> {
     /** An agent takes telemetry of some 500 rollouts in an hour. */

@@ -1,7 +1,7 @@
 package io.althing.chaos.bench;
 
 import io.althing.chaos.cluster.Scratch;
-import io.althing.cli.Output;
+import io.althing.cli.options.Output;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;

@@ -24,7 +24,6 @@ record TransportReport(List<Run> runs) {
     private static final String BOLT = "bolt-plaintext";
     private static final String TLS = "own-tls";
 
-    /** Copies the list. */
     TransportReport {
         runs = List.copyOf(runs);
     }

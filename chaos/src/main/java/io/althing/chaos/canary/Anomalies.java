@@ -7,7 +7,7 @@ import io.althing.canary.HarmDirection;
 import io.althing.canary.MetricKind;
 import io.althing.canary.MetricSettings;
 import io.althing.canary.Standing;
-import io.althing.foresight.AnomalyWitness;
+import io.althing.earlywarning.AnomalyWitness;
 import java.math.BigDecimal;
 import java.util.List;
 

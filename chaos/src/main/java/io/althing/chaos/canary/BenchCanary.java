@@ -1,7 +1,7 @@
 package io.althing.chaos.canary;
 
-import io.althing.cli.Output;
-import io.althing.client.Trouble;
+import io.althing.cli.options.Output;
+import io.althing.client.FileErrors;
 import io.althing.client.UserError;
 import io.althing.page.Page;
 import java.io.IOException;
@@ -70,7 +70,7 @@ public final class BenchCanary implements Callable<Integer> {
             Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
             Files.writeString(file, Page.of("bench.jte", new BenchPage(report)), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw UserError.usage(Trouble.with(file, e));
+            throw UserError.usage(FileErrors.with(file, e));
         }
     }
 

@@ -4,16 +4,16 @@ import io.althing.canary.Arm;
 import io.althing.canary.CanaryAnalysis;
 import io.althing.canary.CanarySettings;
 import io.althing.canary.StepStart;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.Answered;
-import io.althing.serving.ArmKey;
-import io.althing.serving.Bucketing;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.TrafficObserver.ArmObserver;
-import io.althing.serving.TrafficSplit.Cause;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.gateway.TrafficObserver.ArmObserver;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.Bucketing;
+import io.althing.serving.route.TrafficSplit.Cause;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.FeedbackJoin;
@@ -82,7 +82,7 @@ final class ReturningUsers {
             int user = (int) (USERS * draws.uniform());
             String unit = "user-" + user;
             Arm arm = Bucketing.bucket(salt, unit) < weight ? Arm.CANARY : Arm.STABLE;
-            var request = new Answered("request-" + requests++, unit, Cause.BUCKET, draws.happens(rate[user]),
+            var request = new RequestOutcome("request-" + requests++, unit, Cause.BUCKET, draws.happens(rate[user]),
                     1_000_000, Optional.of(VERSION), Optional.empty(), Optional.empty());
             ArmObserver observer = arms.get(arm);
             if (observer != null) {

@@ -22,7 +22,6 @@ public record CheckResult(String check, Standing standing, List<String> findings
         SKIPPED
     }
 
-    /** Copies the findings. */
     public CheckResult {
         findings = List.copyOf(findings);
     }

@@ -49,7 +49,6 @@ public record NodeFiles(Path home, String adminToken, Wire wire, List<Place> see
      * @param dial where it reaches peers that it does not reach at their own address, node to host:port
      */
     public record Place(String name, String region, Path directory, String peer, URI api, Map<String, String> dial) {
-        /** Copies the map. */
         public Place {
             dial = Map.copyOf(dial);
         }

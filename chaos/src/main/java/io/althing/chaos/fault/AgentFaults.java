@@ -7,8 +7,8 @@ import io.althing.chaos.fault.Fault.Need;
 import io.althing.chaos.history.RolloutLine;
 import io.althing.chaos.workload.FalseAnswers;
 import io.althing.chaos.workload.ForgedVotes;
+import io.althing.chaos.workload.MaliciousRequests;
 import io.althing.chaos.workload.Recorder;
-import io.althing.chaos.workload.Schemes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -86,7 +86,7 @@ final class AgentFaults {
 
     private static Begun scheme(Scene scene) {
         String region = scene.anyRegion();
-        var schemes = new Schemes(scene.arena(), scene.rollouts().agents(), scene.recorder());
+        var schemes = new MaliciousRequests(scene.arena(), scene.rollouts().agents(), scene.recorder());
         Repeating trying = Repeating.every(OFTEN, round -> schemes.tryAll(region));
         return Begun.of("with the rights of " + region, trying::stop);
     }

@@ -12,7 +12,6 @@ import java.util.Set;
  * @param needs what must be there for it
  */
 public record Fault(String name, String does, Set<Need> needs, Act act) {
-    /** Copies the needs. */
     public Fault {
         needs = Set.copyOf(needs);
     }
@@ -56,7 +55,6 @@ public record Fault(String name, String does, Set<Need> needs, Act act) {
      * @param heal undoes it; returns when processes that were ended answer again
      */
     public record Begun(String detail, List<String> minority, Heal heal) {
-        /** Copies the nodes. */
         public Begun {
             minority = List.copyOf(minority);
         }

@@ -3,7 +3,7 @@ package io.althing.chaos.fuzz;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.chaos.sim.QuietLogs;
-import io.althing.cli.Output;
+import io.althing.cli.options.Output;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
@@ -20,7 +20,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code althing chaos fuzz}. */
 @Command(name = "fuzz", mixinStandardHelpOptions = true, description = "Send random, hostile and plausible commands to the state machine, and check every promise after each.")
 public final class FuzzCommand implements Callable<Integer> {
     @Option(names = "--commands", paramLabel = "N", description = "how many (default: 1000000)")

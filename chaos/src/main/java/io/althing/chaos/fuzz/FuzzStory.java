@@ -6,6 +6,7 @@ import io.althing.registry.ActiveRollout;
 import io.althing.registry.Actor;
 import io.althing.registry.Alias;
 import io.althing.registry.AliasName;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Clock;
@@ -217,11 +218,11 @@ final class FuzzStory implements Story {
     }
 
     /** Now and then the region names another stable version than it was given. */
-    private ServingTarget.Actual actual(ServingTarget target, Optional<ServingTarget.CanaryShare> canary) {
+    private ServingTarget.Actual actual(ServingTarget target, Optional<CanaryShare> canary) {
         return new ServingTarget.Actual(target.index(),
                 dice.chance(0.1) ? Optional.of(name(dice.below(versions))) : target.stable(),
-                canary.map(ServingTarget.CanaryShare::version),
-                canary.map(ServingTarget.CanaryShare::weightBasisPoints).orElse(0), SimClock.BEGINNING);
+                canary.map(CanaryShare::version),
+                canary.map(CanaryShare::weightBasisPoints).orElse(0), SimClock.BEGINNING);
     }
 
     private Optional<Ask> part(RegistryState state, Rollout rollout, Region region) {

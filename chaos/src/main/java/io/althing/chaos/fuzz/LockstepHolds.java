@@ -1,5 +1,6 @@
 package io.althing.chaos.fuzz;
 
+import io.althing.registry.CanaryShare;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
@@ -51,6 +52,6 @@ final class LockstepHolds implements Promise {
     private static int live(Moment moment, Rollout rollout, Region region) {
         return moment.state().get(Table.TARGETS, Table.key(rollout.model(), region)).flatMap(ServingTarget::canary)
                 .filter(share -> share.rollout().equals(rollout.id()) && !share.mirrored())
-                .map(ServingTarget.CanaryShare::weightBasisPoints).orElse(0);
+                .map(CanaryShare::weightBasisPoints).orElse(0);
     }
 }

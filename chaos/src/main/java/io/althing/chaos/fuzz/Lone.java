@@ -43,7 +43,7 @@ final class Lone implements Judge {
         rows.put(Table.CLOCK, Table.ONLY, new Clock(time, clock.agreedMillis()));
         var at = new Applied(sent.record().index(), stamp, time);
         long start = THREADS.getCurrentThreadCpuTime();
-        Registry.Verdict verdict = registry.apply(rows, sent.proposal(), at);
+        Registry.Decision verdict = registry.apply(rows, sent.proposal(), at);
         if (THREADS.getCurrentThreadCpuTime() - start > Replicas.MOST_NANOS) {
             again(sent, at);
         }

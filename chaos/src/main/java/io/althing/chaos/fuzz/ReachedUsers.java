@@ -1,5 +1,6 @@
 package io.althing.chaos.fuzz;
 
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Event;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
@@ -39,7 +40,7 @@ final class ReachedUsers {
 
     private static boolean copied(Moment moment, ModelName model, Region region) {
         return moment.state().get(Table.TARGETS, Table.key(model, region)).flatMap(ServingTarget::canary)
-                .filter(ServingTarget.CanaryShare::mirrored).isPresent();
+                .filter(CanaryShare::mirrored).isPresent();
     }
 
     private static boolean answered(Moment moment, Event.RegionCannotServe e) {

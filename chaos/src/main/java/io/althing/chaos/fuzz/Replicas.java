@@ -1,7 +1,7 @@
 package io.althing.chaos.fuzz;
 
-import io.althing.codec.BuildTooOld;
 import io.althing.codec.Codecs;
+import io.althing.registry.BuildTooOld;
 import io.althing.registry.Clock;
 import io.althing.registry.Command;
 import io.althing.registry.FeatureLevel;

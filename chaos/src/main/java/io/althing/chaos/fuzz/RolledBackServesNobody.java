@@ -1,5 +1,6 @@
 package io.althing.chaos.fuzz;
 
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.GlobalPolicy;
@@ -101,7 +102,7 @@ final class RolledBackServesNobody implements Promise {
     }
 
     private static void canary(Moment moment, ServingTarget target, Consumer<String> wrong) {
-        Optional<Rollout> over = target.canary().map(ServingTarget.CanaryShare::rollout)
+        Optional<Rollout> over = target.canary().map(CanaryShare::rollout)
                 .flatMap(id -> moment.state().get(Table.ROLLOUTS, id.value())).filter(r -> !r.state().analysed());
         over.ifPresent(r -> wrong.accept(target.region() + " is to serve " + target.words() + " of a rollout that is "
                 + r.state()));

@@ -2,6 +2,7 @@ package io.althing.chaos.fuzz;
 
 import io.althing.chaos.sim.time.Dice;
 import io.althing.chaos.sim.time.SimClock;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Clock;
 import io.althing.registry.Command;
 import io.althing.registry.Finding;
@@ -21,7 +22,6 @@ import io.althing.registry.RollbackVote;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
-import io.althing.registry.ServingTarget.CanaryShare;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import io.althing.registry.Vote;

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 
 /** A finished run. */
 public record History(List<Line> lines) {
-    /** Copies the lines. */
     public History {
         lines = List.copyOf(lines);
     }

@@ -44,7 +44,6 @@ public sealed interface Line
      * @param electionMillis the election timeout of every node
      */
     record Header(String drill, long seed, String network, List<String> nodes, long electionMillis) implements Line {
-        /** Copies the nodes. */
         public Header {
             nodes = List.copyOf(nodes);
         }
@@ -57,7 +56,6 @@ public sealed interface Line
      * @param minority nodes that could reach no majority from begin to healing, though their processes ran
      */
     record FaultSpan(String fault, String detail, List<String> minority, Span span) implements Line {
-        /** Copies the nodes. */
         public FaultSpan {
             minority = List.copyOf(minority);
         }
@@ -117,7 +115,6 @@ public sealed interface Line
     record Entry(long auditIndex, long index, String requestId, String key, String value, List<String> events)
             implements
                 Line {
-        /** Copies the events. */
         public Entry {
             events = List.copyOf(events);
         }

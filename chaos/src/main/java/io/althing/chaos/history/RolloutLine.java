@@ -25,7 +25,6 @@ public sealed interface RolloutLine extends Line {
     record Act(String reader, long at, String position, String type, SortedMap<String, String> facts)
             implements
                 RolloutLine {
-        /** Copies the facts. */
         public Act {
             facts = new TreeMap<>(facts);
         }

@@ -1,8 +1,8 @@
 package io.althing.chaos.mutant;
 
+import io.althing.registry.CanaryShare;
 import io.althing.registry.RegionPolicy;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.TrafficSplit;
+import io.althing.serving.route.TrafficSplit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import net.bytebuddy.dynamic.DynamicType;
 
-/** What callers with valid rights could do before it was mended, planted again: commands of every kind must find each. */
+/** Planted bugs that let callers abuse valid rights. The fuzzer must find each. */
 final class Holes {
     private static final String REGISTRY = "io.althing.registry.";
 
@@ -54,7 +54,7 @@ final class Holes {
                         "rules.RollbackVoteDecisions",
                         calls("open", method(Optional.class, "isPresent"), planted("absent", Optional.class))),
                 hole("believes-every-report", "a region may say that it serves what it never was to serve",
-                        "ServingTarget", woven("untrue", Advices.Empty.class)),
+                        "ServingTarget", woven("contradictedField", Advices.Empty.class)),
                 hole("lists-a-metric-thrice", "evidence may name a metric several times", "rules.RollbackVoteDecisions",
                         woven("malformed", Advices.Empty.class)),
                 hole("lets-one-decide", "a region that may lie decides alone", "rules.VoteCounting",

@@ -11,7 +11,7 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.StateDelta;
-import io.althing.serving.RouteTarget;
+import io.althing.serving.route.RouteTarget;
 import io.althing.store.LogRecord;
 import java.lang.reflect.Method;
 import java.time.Instant;
@@ -44,24 +44,24 @@ final class Mutants {
     private static List<Mutant> lived() {
         return List.of(
                 new Mutant("moves-users-about", "a user is on another side with each request",
-                        "io.althing.serving.Bucketing",
+                        "io.althing.serving.route.Bucketing",
                         calls("bucket", method(Integer.class, "remainderUnsigned", int.class, int.class),
                                 planted("anywhere", int.class, int.class)),
                         new Where.Users()),
                 new Mutant("throws-feedback-away", "what users buy is answered \"joined\" and counts for nobody",
                         "io.althing.telemetry.JoinedRequest", woven("take", Advices.Skipped.class), new Where.Users()),
                 new Mutant("blames-outages-on-the-canary", "nobody sees that stable fails as well",
-                        "io.althing.serving.Breaker", woven("note", Advices.NotDone.class), new Where.Users()),
+                        "io.althing.serving.gateway.Breaker", woven("note", Advices.NotDone.class), new Where.Users()),
                 new Mutant("forgets-who-was-turned-away", "users who are turned away did not arrive",
                         "io.althing.telemetry.StepUnits", woven("turnedAway", Advices.No.class), new Where.Users()),
                 new Mutant("counts-anew-at-each-step", "users who come back are taken for new evidence",
                         "io.althing.telemetry.StepUnits", woven("proves", Advices.Yes.class), new Where.Users()),
                 new Mutant("borrows-stables-answers",
                         "what stable answers for an overloaded canary counts for the canary",
-                        "io.althing.serving.RequestReport", woven("tell", Advices.WhoeverAnswered.class),
+                        "io.althing.serving.gateway.RequestReport", woven("tell", Advices.WhoeverAnswered.class),
                         new Where.Users()),
                 new Mutant("mirrors-testers", "testers get the old version while requests are copied",
-                        "io.althing.serving.TrafficSplit", woven("choose", Advices.Mirrored.class),
+                        "io.althing.serving.route.TrafficSplit", woven("choose", Advices.Mirrored.class),
                         new Where.Users()));
     }
 
@@ -170,7 +170,7 @@ final class Mutants {
                         "a loss of power takes more of the state than a second's work",
                         "io.althing.rocks.RocksKeyValue", without("sync", "org.rocksdb.RocksDB", "syncWal")),
                 new Mutant("routes-by-old-orders", "a router's weights are not fenced: an old order counts as news",
-                        "io.althing.serving.RouteRules",
+                        "io.althing.serving.route.RouteRules",
                         calls("rule", method(RouteTarget.class, "index"), planted("news", RouteTarget.class)),
                         new Where.Orders()));
     }

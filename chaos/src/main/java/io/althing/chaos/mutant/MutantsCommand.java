@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.chaos.power.PowerDrill;
 import io.althing.chaos.sim.QuietLogs;
-import io.althing.cli.Output;
+import io.althing.cli.options.Output;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
@@ -19,7 +19,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code althing chaos mutants}. */
 @Command(name = "mutants", mixinStandardHelpOptions = true, description = "Plant bugs in the shipped code, one at a time, and see that a simulated life, a schedule for real stores or a loss of power shows each.")
 public final class MutantsCommand implements Callable<Integer> {
     @Option(names = "--only", split = ",", paramLabel = "MUTANT", description = "these only (default: all)")

@@ -19,7 +19,7 @@ import io.althing.registry.Sha256;
 import io.althing.registry.StateDelta;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.Policies;
-import io.althing.serving.RouteTarget;
+import io.althing.serving.route.RouteTarget;
 import io.althing.store.LogRecord;
 import io.althing.store.Receipt;
 import java.lang.reflect.Constructor;

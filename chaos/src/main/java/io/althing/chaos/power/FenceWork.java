@@ -2,8 +2,8 @@ package io.althing.chaos.power;
 
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
-import io.althing.serving.FenceStore;
-import io.althing.serving.FileFenceStore;
+import io.althing.serving.route.FenceStore;
+import io.althing.serving.route.FileFenceStore;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongConsumer;

@@ -27,7 +27,6 @@ public record PowerDrill(String work, List<String> flags) {
     private static final int ENOUGH = 20;
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    /** Copies the list. */
     public PowerDrill {
         flags = List.copyOf(flags);
     }

@@ -44,7 +44,6 @@ public final class DrillCommands {
         }
     }
 
-    /** {@code althing drill list}. */
     @Command(name = "list", mixinStandardHelpOptions = true, description = "The drills, or the faults that drills are written with.")
     public static final class ListThem implements Callable<Integer> {
         @Option(names = "--faults", description = "list faults instead")
@@ -76,7 +75,6 @@ public final class DrillCommands {
         }
     }
 
-    /** {@code althing drill run}. */
     @Command(name = "run", mixinStandardHelpOptions = true, description = "Run a drill on a cluster of its own or on yours, judge it, and write a report.")
     public static final class Run implements Callable<Integer> {
         @Parameters(index = "0", paramLabel = "NAME|FILE", description = "a drill that `althing drill list` prints, or a file")
@@ -190,7 +188,6 @@ public final class DrillCommands {
         }
     }
 
-    /** {@code althing drill report}. */
     @Command(name = "report", mixinStandardHelpOptions = true, description = "Judge a recorded history again and write its report anew.")
     public static final class Report implements Callable<Integer> {
         @Parameters(index = "0", paramLabel = "HISTORY", description = "a history.jsonl that a drill wrote")

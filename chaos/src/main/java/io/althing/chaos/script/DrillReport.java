@@ -19,7 +19,6 @@ public record DrillReport(String drill, String question, boolean passed, DrillFi
         List<CheckResult> verdicts) {
     private static final String EXPECTED = "expected";
 
-    /** Copies the verdicts. */
     public DrillReport {
         verdicts = List.copyOf(verdicts);
     }

@@ -72,7 +72,6 @@ public record DrillScript(String name, String question, int nodes, Duration dura
      * @param regionLostAfter in the drill's global policy
      */
     public record Rollouts(int users, List<String> versions, Duration patience, Optional<Duration> regionLostAfter) {
-        /** Copies the versions. */
         public Rollouts {
             versions = List.copyOf(versions);
         }

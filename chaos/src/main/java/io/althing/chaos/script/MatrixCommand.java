@@ -19,7 +19,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code althing drill matrix}. */
 @Command(name = "matrix", mixinStandardHelpOptions = true, description = "Every fault on three and on five nodes; goes on where it was interrupted.")
 public final class MatrixCommand implements Callable<Integer> {
     @Option(names = "--nodes", split = ",", defaultValue = "3,5", description = "how many nodes (default: ${DEFAULT-VALUE})")

@@ -224,7 +224,8 @@ final class Acts {
                 case Step.EditPolicy s -> cluster.agents().get(s.region()).policy(
                         cluster.library().regionFile(Library.REGIONS.get(s.region()), s.file()));
                 case Step.Forge s -> new Forgery(cluster, dice).vote(s.region());
-                case Step.Intrigue s -> new Schemer(cluster, Library.REGIONS.get(s.region())).does(s.intrigue());
+                case Step.Intrigue s ->
+                    new MaliciousRegion(cluster, Library.REGIONS.get(s.region())).does(s.intrigue());
                 case Step.Impersonate s -> new Forgery(cluster, dice).impersonate(s.region(), s.other());
                 default -> throw new IllegalStateException("nobody takes " + step);
             }

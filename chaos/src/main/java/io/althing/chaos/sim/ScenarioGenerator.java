@@ -111,7 +111,7 @@ final class ScenarioGenerator {
         if (own.chance(0.25)) {
             int region = own.below(regions);
             for (long at = own.between(0, 10_000); at < span; at += own.between(1_000, 8_000)) {
-                at(at, new Step.Intrigue(region, own.pick(List.of(Intrigues.values()))));
+                at(at, new Step.Intrigue(region, own.pick(List.of(MaliciousAct.values()))));
             }
         }
     }

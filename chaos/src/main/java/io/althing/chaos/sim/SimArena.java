@@ -88,7 +88,7 @@ public final class SimArena {
         }
         for (int i = 0; i < nodes.size(); i++) {
             Region region = Library.REGIONS.get(i);
-            var around = new SimAgent.Surroundings(agenda, promises, codecs.json(),
+            var around = new SimAgent.Dependencies(agenda, promises, codecs.json(),
                     library.keys(region).signer(), dice.of("agents"));
             agents.add(new SimAgent(region, around,
                     new SimAgent.Habits(variety.refresh(), variety.pulse(),

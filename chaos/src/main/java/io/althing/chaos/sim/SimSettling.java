@@ -25,7 +25,7 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
-import io.althing.serving.ActualWeights;
+import io.althing.serving.route.ActualWeights;
 import io.althing.store.AuditReader;
 import java.io.IOException;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.althing.chaos.sim;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.althing.cli.Output;
+import io.althing.cli.options.Output;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
@@ -17,7 +17,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code althing chaos simulate}. */
 @Command(name = "simulate", mixinStandardHelpOptions = true, description = "Live many lives of simulated clusters under faults, and check every promise after every event.")
 public final class SimulateCommand implements Callable<Integer> {
     private static final long MINUTE = 60_000_000_000L;

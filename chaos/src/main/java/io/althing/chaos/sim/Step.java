@@ -107,7 +107,7 @@ public sealed interface Step {
     record Forge(int region) implements Step {}
 
     /** Somebody of a region harms others with what its own token and key allow. */
-    record Intrigue(int region, Intrigues intrigue) implements Step {}
+    record Intrigue(int region, MaliciousAct intrigue) implements Step {}
 
     /** An agent of one region asks for what only another's may. */
     record Impersonate(int region, int other) implements Step {}

@@ -1,7 +1,7 @@
 package io.althing.chaos.strategy;
 
 import io.althing.chaos.cluster.Scratch;
-import io.althing.cli.Output;
+import io.althing.cli.options.Output;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
@@ -17,7 +17,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code althing bench strategies}. */
 @Command(name = "strategies", mixinStandardHelpOptions = true, description = "Roll versions out by every strategy to users of three real regions. Exit code 0 only if every promise is kept.")
 public final class BenchStrategies implements Callable<Integer> {
     private static final List<Strategy> ALL = List.of(new BlueGreen(), new Shadow(), new Bandit(), new KilledModel(),

@@ -2,12 +2,12 @@ package io.althing.chaos.users;
 
 import io.althing.chaos.sim.promise.Breaches;
 import io.althing.chaos.sim.time.Agenda;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.FeedbackSink.Fate;
-import io.althing.serving.FeedbackSink.Feedback;
+import io.althing.serving.gateway.FeedbackSink.Fate;
+import io.althing.serving.gateway.FeedbackSink.Feedback;
+import io.althing.serving.route.ActualWeights;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -4,7 +4,7 @@ import io.althing.agent.AgentStatus;
 import io.althing.canary.ArmCounts;
 import io.althing.chaos.sim.promise.Breaches;
 import io.althing.chaos.sim.time.Agenda;
-import io.althing.serving.CanaryShare;
+import io.althing.registry.CanaryShare;
 import java.util.ArrayDeque;
 import java.util.Deque;
 

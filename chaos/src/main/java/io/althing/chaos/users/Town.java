@@ -76,7 +76,7 @@ final class Town {
         var clock = new SimClock(agenda, dice.of("clock").between(0, 1L << 40));
         this.node = new SimNode(parts, log, log.add("node-" + REGION, clock), clock,
                 new SimNode.Pulse(TICK, promises));
-        this.agent = new SimAgent(REGION, new SimAgent.Surroundings(agenda, promises, codecs.json(),
+        this.agent = new SimAgent(REGION, new SimAgent.Dependencies(agenda, promises, codecs.json(),
                 library.keys(REGION).signer(), dice.of("agent")),
                 new SimAgent.Habits(Duration.ofSeconds(4), Duration.ofSeconds(2), place -> {
                     var now = new Served(place, world);

@@ -2,7 +2,7 @@ package io.althing.chaos.users;
 
 import io.althing.chaos.sim.Library;
 import io.althing.chaos.sim.QuietLogs;
-import io.althing.cli.Output;
+import io.althing.cli.options.Output;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
 import java.util.Optional;
@@ -11,7 +11,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code althing chaos users}. */
 @Command(name = "users", mixinStandardHelpOptions = true, description = "Live many rollouts as their users do, and check what users were promised.")
 public final class UsersCommand implements Callable<Integer> {
     private static final long PROGRESS = 10_000_000_000L;

@@ -46,7 +46,6 @@ public final class People implements AutoCloseable {
      * @param patience with one rollout; then it is aborted
      */
     public record Plan(ServedModel model, List<String> versions, Duration patience) {
-        /** Copies the versions. */
         public Plan {
             versions = List.copyOf(versions);
         }

@@ -28,7 +28,6 @@ public final class FaultyNode {
 
     /** What is wrong with a node. */
     public enum Fault {
-        /** Nothing. */
         NONE,
         /** No fault but that it cosigns by itself: it makes no checkpoints and neither asks nor is asked by other regions. */
         ALONE,

@@ -2,7 +2,6 @@ package io.althing.chaos.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.chaos.canary.rule.UsualRule;
 import io.althing.page.Page;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -14,8 +13,6 @@ import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import picocli.CommandLine;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -79,66 +76,5 @@ class BenchCanaryTest {
         assertThat(exit).isZero();
         assertThat(out.toString()).startsWith("---\nallMet: true");
         assertThat(Files.readString(page)).contains("<svg");
-    }
-
-    @Test
-    void recorded_traffic_is_judged_check_by_check() throws Exception {
-        Path recording = directory.resolve("traffic.csv");
-        StringBuilder csv = new StringBuilder(Recording.HEADER + "\n");
-        for (int check = 1; check <= 10; check++) {
-            for (int i = 0; i < 400; i++) {
-                boolean canary = i % 4 == 0;
-                csv.append(check).append(",u").append(check * 1000 + i).append(canary ? ",canary" : ",stable")
-                        .append(",error_rate,")
-                        .append(i % (canary ? 16 : 99) == 0 ? 1 : 0).append('\n');
-            }
-        }
-        Files.writeString(recording, csv);
-        StringWriter out = new StringWriter();
-        int exit = new CommandLine(new CanaryReplay()).setOut(new PrintWriter(out)).execute(recording.toString(),
-                "--policy", policy().toString(), "-o", "json");
-        assertThat(exit).isZero();
-        assertThat(out.toString().lines()).hasSize(10).last().asString().contains("\"verdict\":\"Rollback\"");
-    }
-
-    @ParameterizedTest
-    @EnumSource(UsualRule.class)
-    void each_usual_rule_can_judge_the_same_recording(UsualRule rule) throws Exception {
-        Path recording = directory.resolve("traffic.csv");
-        Files.writeString(recording, Recording.HEADER + "\n1,,canary,error_rate,1\n1,,stable,error_rate,0\n");
-        StringWriter out = new StringWriter();
-        int exit = new CommandLine(new CanaryReplay()).setOut(new PrintWriter(out)).execute(recording.toString(),
-                "--policy", policy().toString(), "--judge", rule.toString(), "-o", "json");
-        assertThat(exit).isZero();
-        assertThat(out.toString().lines()).singleElement().asString().contains("\"check\":1", "\"score\":");
-    }
-
-    @Test
-    void a_faulty_recording_is_named_by_file_and_line() throws Exception {
-        Path recording = directory.resolve("bad.csv");
-        Files.writeString(recording, Recording.HEADER + "\n1,u1,blue,error_rate,1\n");
-        StringWriter err = new StringWriter();
-        CommandLine line = new CommandLine(new CanaryReplay()).setErr(new PrintWriter(err));
-        line.setExecutionExceptionHandler((e, l, p) -> {
-            l.getErr().println(e.getMessage());
-            return 2;
-        });
-        assertThat(line.execute(recording.toString(), "--policy", policy().toString())).isEqualTo(2);
-        assertThat(err.toString()).contains("bad.csv:2: arm must be canary or stable");
-    }
-
-    private Path policy() throws Exception {
-        Path policy = directory.resolve("eu-west.yaml");
-        Files.writeString(policy, """
-                apiVersion: althing.io/v1
-                kind: RegionPolicy
-                metadata: {region: eu-west, owner: ml-platform-eu}
-                spec:
-                  profile: standard
-                  analysis:
-                    metrics:
-                      - {name: error_rate, kind: rate, bad: increase, promoteWithin: {absolute: 0.005}, share: 1}
-                """);
-        return policy;
     }
 }

@@ -9,7 +9,6 @@ import java.util.List;
  * @param findings what was seen, one sentence each
  */
 public record Outcome(boolean held, List<String> findings) {
-    /** Copies the list. */
     public Outcome {
         findings = List.copyOf(findings);
     }

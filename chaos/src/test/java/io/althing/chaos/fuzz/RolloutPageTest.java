@@ -93,7 +93,7 @@ class RolloutPageTest {
             var proposal = new Proposal("r" + i, ask.actor(), new NodeId("node"), ask.revision(),
                     seals.signed(ask.command()));
             Instant now = SimClock.BEGINNING.plusSeconds(20L * i);
-            Registry.Verdict verdict = registry.apply(state, proposal, new Applied(i, now, now));
+            Registry.Decision verdict = registry.apply(state, proposal, new Applied(i, now, now));
             state.take(verdict.delta());
             if (verdict.outcome() instanceof Outcome.Accepted accepted) {
                 seen.accept(proposal.command(), accepted.events());

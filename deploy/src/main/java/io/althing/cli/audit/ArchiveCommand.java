@@ -6,7 +6,7 @@ import io.althing.audit.ColdRefill;
 import io.althing.audit.DirectoryColdStore;
 import io.althing.audit.Tile;
 import io.althing.audit.note.Checkpoint;
-import io.althing.cli.ClusterOptions;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ExitCode;
@@ -22,7 +22,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code althing audit archive}. */
 @Command(name = "archive", mixinStandardHelpOptions = true, description = {
         "Old entries in a cold store: see what lies there, move more, check that all is still served, fill a store up.",
         "A node has a cold store if its configuration names one under audit.cold. Nothing is ever pruned."}, subcommands = {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.audit.note.Checkpoint;
 import io.althing.audit.verify.BundleEntries;
 import io.althing.audit.verify.LogDiff;
-import io.althing.cli.ClusterOptions;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +13,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code althing audit diff}. */
 @Command(name = "diff", description = {
         "Compare two logs by a few tiles: equal up to the shorter one, or from which entry on they differ. Each is a region's name, a directory or an address; write ./NAME for a directory that is named like a region.",
         "Exit code 0 if they agree, 1 if they differ."})

@@ -3,7 +3,7 @@ package io.althing.cli.audit;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.althing.audit.entry.EntryFilter;
-import io.althing.cli.ClusterOptions;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ExitCode;
@@ -20,7 +20,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code althing audit entries}. */
 @Command(name = "entries", description = "Find entries by model, version, region, actor, action, rollout, request id and time, newest first. Asks a region, and believes it; `prove` or `export` what matters.")
 final class EntriesCommand implements Callable<Integer> {
     private static final int PAGE = 500;

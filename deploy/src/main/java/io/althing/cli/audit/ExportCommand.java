@@ -7,7 +7,7 @@ import io.althing.audit.note.Checkpoint;
 import io.althing.audit.verify.AuditBundle;
 import io.althing.audit.verify.BundleEntries;
 import io.althing.audit.verify.VerificationReport;
-import io.althing.cli.ClusterOptions;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
@@ -31,7 +31,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code althing audit export}. */
 @Command(name = "export", description = {
         "Write entries as files, after verifying the log they come from.",
         "jsonl: one entry a line with index, leaf hash, exact bytes (base64) and value. csv: a lossy summary, marked as such. bundle: a directory with checkpoint, tiles, a receipt for each entry, policy, keys, blobs and a page that says how to verify it without us."})

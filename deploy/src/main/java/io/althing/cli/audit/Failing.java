@@ -1,10 +1,10 @@
 package io.althing.cli.audit;
 
 import io.althing.audit.json.MalformedException;
-import io.althing.cli.ClusterOptions;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ExitCode;
-import io.althing.client.Trouble;
+import io.althing.client.FileErrors;
 import io.althing.client.Unreached;
 import io.althing.client.UserError;
 import java.io.IOException;
@@ -70,7 +70,7 @@ final class Failing {
     }
 
     private static UserError unreadable(String log, IOException e) {
-        if (Trouble.isFull(e)) {
+        if (FileErrors.isFull(e)) {
             return new UserError(ExitCode.USAGE,
                     "what was read from " + log + " cannot be written: the disk is full; make room", e);
         }

@@ -6,7 +6,7 @@ import io.althing.audit.TreeReader;
 import io.althing.audit.json.MalformedException;
 import io.althing.audit.note.CheckpointReader;
 import io.althing.audit.verify.DirectoryTiles;
-import io.althing.cli.ClusterOptions;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
@@ -21,7 +21,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code althing audit fetch}. */
 @Command(name = "fetch", description = "Copy a region's audit log, entries and tiles, into a directory, as it is served.")
 final class FetchCommand implements Callable<Integer> {
     @Mixin

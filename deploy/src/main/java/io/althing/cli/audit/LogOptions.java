@@ -5,7 +5,7 @@ import io.althing.audit.note.CheckpointReader;
 import io.althing.audit.note.TrustPolicy;
 import io.althing.audit.verify.BundleCheck;
 import io.althing.audit.verify.DirectoryTiles;
-import io.althing.cli.ClusterOptions;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;

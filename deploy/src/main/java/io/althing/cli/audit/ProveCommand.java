@@ -9,7 +9,7 @@ import io.althing.audit.note.Trust;
 import io.althing.audit.note.TrustCheck;
 import io.althing.audit.proof.TlogProof;
 import io.althing.audit.verify.BundleEntries;
-import io.althing.cli.ClusterOptions;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
@@ -24,7 +24,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code althing audit prove}. */
 @Command(name = "prove", description = {
         "Make receipts: for each audit index a .tlog-proof and the entry's exact bytes. The proof is computed here from the log's tiles and checked before it is written.",
         "A write's answer names its audit index; `althing audit entries --request-id ID` finds it."})

@@ -2,7 +2,7 @@ package io.althing.cli.audit;
 
 import io.althing.audit.note.Trust;
 import io.althing.audit.verify.BundleEntries;
-import io.althing.cli.ClusterOptions;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
@@ -18,7 +18,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code althing audit report}. */
 @Command(name = "report", description = "Write a report for auditors: the verified size and root, who cosigned, a statement of completeness, and the entries of a period, model or region. The log is verified first. Letters that the PDF's fonts lack are printed as #; the HTML has them all.")
 final class ReportCommand implements Callable<Integer> {
     @Mixin

@@ -4,7 +4,7 @@ import io.althing.audit.json.MalformedException;
 import io.althing.audit.note.Trust;
 import io.althing.audit.note.TrustCheck;
 import io.althing.audit.note.TrustPolicy;
-import io.althing.client.Trouble;
+import io.althing.client.FileErrors;
 import io.althing.client.UserError;
 import io.althing.files.EditedText;
 import java.io.IOException;
@@ -60,7 +60,7 @@ final class TrustPolicies {
         try {
             return TrustPolicy.parse(EditedText.read(file).replace("\r\n", "\n").getBytes(StandardCharsets.UTF_8));
         } catch (CharacterCodingException e) {
-            throw UserError.usage(Trouble.with(file, e));
+            throw UserError.usage(FileErrors.with(file, e));
         } catch (IOException e) {
             throw UserError.usage("the trust policy cannot be read: " + Failing.why(e));
         } catch (MalformedException e) {

@@ -9,7 +9,7 @@ import io.althing.audit.proof.TlogProof;
 import io.althing.audit.verify.BundleCheck;
 import io.althing.audit.verify.Finding;
 import io.althing.audit.verify.VerificationReport;
-import io.althing.cli.ClusterOptions;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
@@ -26,7 +26,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code althing audit verify}. */
 @Command(name = "verify", description = {
         "Recompute the log from its entries, check the signatures below its checkpoint, and name whatever is not as they say. Of every region by default; of a directory with --dir (in a bundle also receipts, entries.jsonl, blobs and keys, but not the CSV); or one receipt with --receipt, which needs no network.",
         "Exit code 0 if nothing is wrong, 1 if something is, 3 if a log cannot be read or has no checkpoint yet, 5 if a bundle is whole but nothing outside it vouches for its keys."})

@@ -9,7 +9,7 @@ import io.althing.audit.verify.AuditMonitor;
 import io.althing.audit.verify.AuditMonitor.Check;
 import io.althing.audit.verify.MonitorFile;
 import io.althing.audit.verify.MonitorStore;
-import io.althing.cli.ClusterOptions;
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
@@ -32,7 +32,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code althing audit watch}. */
 @Command(name = "watch", description = {
         "Look at every region's log again and again, keep the newest believed checkpoint in a file of one's own, and raise the alarm when a region shows anything that is not a continuation of it: a rewritten past, a fork between regions, newest entries that no region has any more while most regions answer, a checkpoint without its signatures.",
         "Ends with exit code 1 at the first alarm, with the evidence beside the file, where that of earlier alarms stays. A region that does not answer is no alarm. Ends with exit code 3 once no region can be read for a minute and one refuses the token. Keep the file where the cluster's operators cannot reach it."})

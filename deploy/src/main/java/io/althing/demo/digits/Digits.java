@@ -23,7 +23,6 @@ import java.util.zip.GZIPInputStream;
 public record Digits(List<Digit> all, Sha256 digest) {
     private static final String FILE = "digits.csv.gz";
 
-    /** Takes a copy of the list. */
     public Digits {
         all = List.copyOf(all);
     }

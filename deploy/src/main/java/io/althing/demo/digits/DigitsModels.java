@@ -1,8 +1,8 @@
 package io.althing.demo.digits;
 
 import io.althing.registry.VersionId;
-import io.althing.serving.ModelSchema;
-import io.althing.serving.TensorSpec;
+import io.althing.serving.oip.ModelSchema;
+import io.althing.serving.oip.TensorSpec;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;

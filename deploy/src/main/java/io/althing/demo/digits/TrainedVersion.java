@@ -2,7 +2,7 @@ package io.althing.demo.digits;
 
 import io.althing.registry.Sha256;
 import io.althing.registry.VersionId;
-import io.althing.serving.ModelSchema;
+import io.althing.serving.oip.ModelSchema;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +34,6 @@ public record TrainedVersion(VersionId version, OnnxWriter model, ModelSchema sc
      */
     public record Lineage(Sha256 dataset, String trainer, Optional<VersionId> parent,
             Map<String, String> parameters) {
-        /** Copies the parameters. */
         public Lineage {
             parameters = Map.copyOf(parameters);
         }

@@ -20,7 +20,6 @@ import java.util.Map;
  */
 public record DemoReport(List<StepReport> steps, List<Region> regions, TrafficLog traffic, Timeline timeline,
         EvidenceLog evidence, Story story, String lastLine) {
-    /** Copies the lists. */
     public DemoReport {
         steps = List.copyOf(steps);
         regions = List.copyOf(regions);

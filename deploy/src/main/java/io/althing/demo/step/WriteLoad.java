@@ -31,7 +31,6 @@ public final class WriteLoad implements AutoCloseable {
 
     /** What became of a load. */
     public record Result(List<Acknowledged> acknowledged, int repeats) {
-        /** Copies the list. */
         public Result {
             acknowledged = List.copyOf(acknowledged);
         }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.client.JsonNodes;
 import io.althing.demo.digits.Digit;
 import io.althing.demo.digits.DigitCall;
-import io.althing.serving.GatewaySettings;
+import io.althing.serving.gateway.GatewaySettings;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientResponse;

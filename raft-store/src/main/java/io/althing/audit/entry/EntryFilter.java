@@ -25,7 +25,6 @@ public record EntryFilter(Optional<Instant> from, Optional<Instant> until,
     /** Every entry. */
     public static final EntryFilter ALL = new EntryFilter(Optional.empty(), Optional.empty(), Map.of());
 
-    /** Copies the fields. */
     public EntryFilter {
         var copy = new EnumMap<EntryField, String>(EntryField.class);
         copy.putAll(fields);

@@ -22,7 +22,6 @@ public sealed interface Json {
 
     /** An array. */
     record JArray(List<Json> items) implements Json {
-        /** Copies the items. */
         public JArray {
             items = List.copyOf(items);
         }

@@ -2,7 +2,6 @@ package io.althing.audit.note;
 
 import io.althing.audit.StrictBase64;
 import io.althing.audit.json.MalformedException;
-import io.althing.audit.witness.Cosigner;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.PrivateKey;
@@ -95,7 +94,7 @@ public final class NoteSigner {
 
     /**
      * Cosigns a checkpoint: at this time it was the largest tree of its log seen by this key's owner, consistent with all before. Call it
-     * through {@link Cosigner} only, which keeps that promise.
+     * through {@code Cosigner} only, which keeps that promise.
      *
      * @param time
      *            seconds since 1970

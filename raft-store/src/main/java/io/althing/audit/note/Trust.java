@@ -14,7 +14,6 @@ public sealed interface Trust {
      *            every good cosignature by a witness of the policy
      */
     record Trusted(Checkpoint checkpoint, List<Cosignature> cosignatures) implements Trust {
-        /** Copies the list. */
         public Trusted {
             cosignatures = List.copyOf(cosignatures);
         }

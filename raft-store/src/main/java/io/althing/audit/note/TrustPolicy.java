@@ -33,7 +33,6 @@ public record TrustPolicy(List<LogKey> logs, Map<String, Member> members, Option
 
     /** At least {@code needed} of the named members. */
     public record Group(int needed, List<String> names) implements Member {
-        /** Copies the list. */
         public Group {
             names = List.copyOf(names);
         }

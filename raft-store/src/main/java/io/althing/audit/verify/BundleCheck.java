@@ -49,7 +49,6 @@ public final class BundleCheck {
      *            a sentence for each thing beside the log that is wrong; looked for only if the log is whole
      */
     public record Outcome(VerificationReport log, long receipts, long exported, List<String> faults) {
-        /** Copies the list. */
         public Outcome {
             faults = List.copyOf(faults);
         }

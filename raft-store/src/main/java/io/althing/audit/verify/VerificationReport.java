@@ -17,7 +17,6 @@ public sealed interface VerificationReport {
      *            how many further findings were left out
      */
     record Damaged(List<Finding> findings, long more) implements VerificationReport {
-        /** Copies the list. */
         public Damaged {
             findings = List.copyOf(findings);
         }

@@ -126,9 +126,9 @@ public final class Formation {
      *
      * @return whether the cluster is new
      */
-    public boolean complete(IdentityService desk, Ask ask, BooleanSupplier stopping)
+    public boolean complete(IdentityService identities, Ask ask, BooleanSupplier stopping)
             throws IOException, StartRefused, InterruptedException {
-        if (desk.identity().stage() == NodeIdentity.Stage.FORMED) {
+        if (identities.identity().stage() == NodeIdentity.Stage.FORMED) {
             return false;
         }
         boolean seed = config.genesis().seed(config.self().node()).isPresent();
@@ -142,7 +142,7 @@ public final class Formation {
                         config.self() + " was stopped while it waited for its first start");
             }
             List<Member> open = others.stream().filter(o -> !met.containsKey(o.node())).toList();
-            met.putAll(askAll(desk, ask, open, seed));
+            met.putAll(askAll(identities, ask, open, seed));
             if (met.size() < needed) {
                 if (round % 20 == 0) {
                     LOG.info("{} waits for {} before its first start; start them, or check their addresses",
@@ -152,21 +152,21 @@ public final class Formation {
                 TimeUnit.MILLISECONDS.sleep(250);
             }
         }
-        desk.formed(met);
+        identities.formed(met);
         LOG.info("{} is formed with {}", config.self(), met.keySet());
         return seed;
     }
 
-    private Map<NodeId, Incarnation> askAll(IdentityService desk, Ask ask, List<Member> open, boolean seed)
+    private Map<NodeId, Incarnation> askAll(IdentityService identities, Ask ask, List<Member> open, boolean seed)
             throws StartRefused, InterruptedException {
         List<Future<IdentityResponse>> answers = new ArrayList<>();
         for (Member peer : open) {
-            answers.add(ask.ask(peer, desk.question()));
+            answers.add(ask.ask(peer, identities.question()));
         }
         Map<NodeId, Incarnation> met = new TreeMap<>();
         for (int i = 0; i < open.size(); i++) {
             Optional<IdentityResponse> answer = await(answers.get(i));
-            if (answer.isPresent() && (judge(desk, open.get(i), answer.get()) || seed)) {
+            if (answer.isPresent() && (judge(identities, open.get(i), answer.get()) || seed)) {
                 met.put(open.get(i).node(), Incarnation.of(answer.get().getIncarnation().toByteArray()));
             }
         }
@@ -183,7 +183,7 @@ public final class Formation {
     }
 
     /** Whether the answer comes from a formed node; refuses if it shows that this node must not start. */
-    private boolean judge(IdentityService desk, Member peer, IdentityResponse answer) throws StartRefused {
+    private boolean judge(IdentityService identities, Member peer, IdentityResponse answer) throws StartRefused {
         if (!answer.getCluster().equals(config.genesis().clusterId())) {
             throw new StartRefused(StartRefused.Kind.WRONG_DIRECTORY,
                     peer + " answers for cluster '" + answer.getCluster() + "', not '" + config.genesis().clusterId()
@@ -196,7 +196,7 @@ public final class Formation {
         }
         if (!answer.getRecorded().isEmpty()) {
             Incarnation recorded = Incarnation.of(answer.getRecorded().toByteArray());
-            if (!recorded.equals(desk.identity().incarnation())) {
+            if (!recorded.equals(identities.identity().incarnation())) {
                 throw new StartRefused(StartRefused.Kind.WIPED,
                         "node '" + config.self().node() + "' has been part of this cluster before (" + peer.node()
                                 + " has met it) but its data directory " + config.dataDir()

@@ -1,10 +1,9 @@
 package io.althing.raft.formation;
 
-import io.althing.raft.JraftOptions;
 import java.time.Duration;
 
 /**
- * What may be tuned. What may not is fixed in {@link JraftOptions}: the log and the vote are synced to disk before they count, entries
+ * What may be tuned. What may not is fixed in {@code JraftOptions}: the log and the vote are synced to disk before they count, entries
  * carry checksums, reads ask a quorum.
  */
 public record RaftSettings(Timing timing, Snapshots snapshots, Limits limits) {

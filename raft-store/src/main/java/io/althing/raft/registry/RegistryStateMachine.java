@@ -1,7 +1,6 @@
 package io.althing.raft.registry;
 
 import io.althing.codec.Codecs;
-import io.althing.raft.Forwarded;
 import io.althing.raft.ReplicatedStateMachine;
 import io.althing.raft.formation.Member;
 import io.althing.registry.RegistryState;

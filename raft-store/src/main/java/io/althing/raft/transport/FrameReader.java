@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 /** Cuts a connection's bytes into frames. Runs on the connection's event loop. */
 final class FrameReader implements Handler<Buffer> {
-    private final Consumer<Frame> frames;
+    private final Consumer<RaftFrame> frames;
     private final Consumer<String> broken;
     private final RecordParser parser;
     private Expect expect;
@@ -23,11 +23,11 @@ final class FrameReader implements Handler<Buffer> {
      * @param withPreface whether the other side must begin with the preface
      * @param broken told once, with the reason, when the bytes are not frames; nothing is read after that
      */
-    FrameReader(boolean withPreface, Consumer<Frame> frames, Consumer<String> broken) {
+    FrameReader(boolean withPreface, Consumer<RaftFrame> frames, Consumer<String> broken) {
         this.frames = frames;
         this.broken = broken;
         this.expect = withPreface ? Expect.PREFACE : Expect.LENGTH;
-        this.parser = RecordParser.newFixed(withPreface ? Frame.PREFACE.length : 4);
+        this.parser = RecordParser.newFixed(withPreface ? RaftFrame.PREFACE.length : 4);
         parser.handler(this::piece);
     }
 
@@ -44,7 +44,7 @@ final class FrameReader implements Handler<Buffer> {
         }
         switch (expect) {
             case PREFACE -> {
-                if (!Arrays.equals(piece.getBytes(), Frame.PREFACE)) {
+                if (!Arrays.equals(piece.getBytes(), RaftFrame.PREFACE)) {
                     fail("it does not begin as this protocol does");
                     return;
                 }
@@ -52,14 +52,14 @@ final class FrameReader implements Handler<Buffer> {
             }
             case LENGTH -> {
                 long length = piece.getUnsignedInt(0);
-                if (length < 1 || length > Frame.MAX_LENGTH) {
-                    fail("a frame of " + length + " bytes; the limit is " + Frame.MAX_LENGTH);
+                if (length < 1 || length > RaftFrame.MAX_LENGTH) {
+                    fail("a frame of " + length + " bytes; the limit is " + RaftFrame.MAX_LENGTH);
                     return;
                 }
                 next(Expect.REST, (int) length);
             }
             case REST -> {
-                Optional<Frame> frame = Frame.decode(piece);
+                Optional<RaftFrame> frame = RaftFrame.decode(piece);
                 if (frame.isEmpty()) {
                     fail("a malformed frame");
                     return;

@@ -17,7 +17,7 @@ final class InboundConnection implements Connection {
     private final Map<String, Object> attributes = new ConcurrentHashMap<>();
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
-    private final Deque<Frame> parked = new ArrayDeque<>();
+    private final Deque<RaftFrame> parked = new ArrayDeque<>();
     private final NetSocket socket;
     private final Outlet outlet;
     private final String remote;
@@ -96,7 +96,7 @@ final class InboundConnection implements Connection {
     }
 
     /** Holds back this frame and all that follow; nothing more is read from the socket. */
-    synchronized void park(Frame frame) {
+    synchronized void park(RaftFrame frame) {
         if (!parking) {
             parking = true;
             socket.pause();
@@ -105,13 +105,13 @@ final class InboundConnection implements Connection {
     }
 
     /** Keeps the frame if frames are being held back. */
-    synchronized boolean parkIfParking(Frame frame) {
+    synchronized boolean parkIfParking(RaftFrame frame) {
         return parking && parked.add(frame);
     }
 
     /** Frames held back so far; from here on they are not. To be followed by {@link #readOn} when they have been served. */
-    synchronized List<Frame> unpark() {
-        List<Frame> all = new ArrayList<>(parked);
+    synchronized List<RaftFrame> unpark() {
+        List<RaftFrame> all = new ArrayList<>(parked);
         parked.clear();
         parking = false;
         return all;

@@ -14,7 +14,8 @@ record InboundRequest(TransportParts wire, InboundConnection connection, long id
         Message message = (Message) response;
         MessageTable.Type type = wire.table().className(message.getClass().getName())
                 .orElseThrow(() -> new IllegalArgumentException(message.getClass().getName() + " is not in the table"));
-        Buffer bytes = new Frame(Frame.Kind.RESPONSE, type.number(), id, new byte[0], message.toByteArray()).encode();
+        Buffer bytes = new RaftFrame(RaftFrame.Kind.RESPONSE, type.number(), id, new byte[0], message.toByteArray())
+                .encode();
         wire.send(LinkFaults.Direction.RESPONSE, connection.faultsName(), type.number(), () -> {
             if (!connection.outlet().write(bytes)) {
                 wire.refusals().refuse(Refusals.Kind.NOT_READING, connection.remote(), "it does not read its answers");

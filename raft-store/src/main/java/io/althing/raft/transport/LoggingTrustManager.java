@@ -9,15 +9,15 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Decides as another does, and tells of each certificate that is not accepted: whose it was, from where, and why. */
 final class LoggingTrustManager extends X509ExtendedTrustManager {
-    private final X509ExtendedTrustManager judge;
+    private final X509ExtendedTrustManager delegate;
     private final Refusals refusals;
 
     private interface Check {
         void run() throws CertificateException;
     }
 
-    LoggingTrustManager(X509ExtendedTrustManager judge, Refusals refusals) {
-        this.judge = judge;
+    LoggingTrustManager(X509ExtendedTrustManager delegate, Refusals refusals) {
+        this.delegate = delegate;
         this.refusals = refusals;
     }
 
@@ -51,39 +51,39 @@ final class LoggingTrustManager extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        tell(chain, host(engine), () -> judge.checkClientTrusted(chain, authType, engine));
+        tell(chain, host(engine), () -> delegate.checkClientTrusted(chain, authType, engine));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        tell(chain, host(engine), () -> judge.checkServerTrusted(chain, authType, engine));
+        tell(chain, host(engine), () -> delegate.checkServerTrusted(chain, authType, engine));
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
-        tell(chain, host(socket), () -> judge.checkClientTrusted(chain, authType, socket));
+        tell(chain, host(socket), () -> delegate.checkClientTrusted(chain, authType, socket));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
-        tell(chain, host(socket), () -> judge.checkServerTrusted(chain, authType, socket));
+        tell(chain, host(socket), () -> delegate.checkServerTrusted(chain, authType, socket));
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        tell(chain, "a caller", () -> judge.checkClientTrusted(chain, authType));
+        tell(chain, "a caller", () -> delegate.checkClientTrusted(chain, authType));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        tell(chain, "a peer", () -> judge.checkServerTrusted(chain, authType));
+        tell(chain, "a peer", () -> delegate.checkServerTrusted(chain, authType));
     }
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return judge.getAcceptedIssuers();
+        return delegate.getAcceptedIssuers();
     }
 }

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 final class OutboundRequest {
     private static final Logger LOG = LoggerFactory.getLogger(OutboundRequest.class);
 
-    private final Frame frame;
+    private final RaftFrame frame;
     private final InvokeCallback callback;
     private final AtomicBoolean ended = new AtomicBoolean();
     private volatile @Nullable Timeout timeout;
@@ -22,12 +22,12 @@ final class OutboundRequest {
     /** An answer or a failure. */
     record Answer(@Nullable Object result, @Nullable Throwable failure) {}
 
-    OutboundRequest(Frame frame, InvokeCallback callback) {
+    OutboundRequest(RaftFrame frame, InvokeCallback callback) {
         this.frame = frame;
         this.callback = callback;
     }
 
-    Frame frame() {
+    RaftFrame frame() {
         return frame;
     }
 

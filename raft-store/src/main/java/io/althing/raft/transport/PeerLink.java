@@ -85,7 +85,7 @@ final class PeerLink {
             }
             outlet = to;
             state = State.OPEN;
-            to.write(Buffer.buffer(Frame.PREFACE));
+            to.write(Buffer.buffer(RaftFrame.PREFACE));
             while (!waiting.isEmpty()) {
                 transmit(to, waiting.remove());
             }
@@ -111,7 +111,7 @@ final class PeerLink {
     }
 
     private void transmit(Outlet to, OutboundRequest call) {
-        Frame frame = call.frame();
+        RaftFrame frame = call.frame();
         wire.send(LinkFaults.Direction.REQUEST, peerNode, frame.number(), () -> {
             if (!to.write(frame.encode())) {
                 end(call, new ConnectionFailureException(
@@ -120,7 +120,7 @@ final class PeerLink {
         });
     }
 
-    private void answered(Frame frame) {
+    private void answered(RaftFrame frame) {
         OutboundRequest call = calls.remove(frame.id());
         if (call == null) {
             return;
@@ -128,7 +128,7 @@ final class PeerLink {
         call.end(() -> read(frame));
     }
 
-    private OutboundRequest.Answer read(Frame frame) {
+    private OutboundRequest.Answer read(RaftFrame frame) {
         return switch (frame.kind()) {
             case RESPONSE -> parse(frame);
             case REFUSAL -> new OutboundRequest.Answer(null, new RemotingException(
@@ -139,7 +139,7 @@ final class PeerLink {
         };
     }
 
-    private OutboundRequest.Answer parse(Frame frame) {
+    private OutboundRequest.Answer parse(RaftFrame frame) {
         try {
             var type = wire.table().number(frame.number());
             return type.isPresent()

@@ -210,10 +210,10 @@ final class TransportClient implements RpcClient {
         Message message = (Message) request;
         MessageTable.Type type = wire.table().className(message.getClass().getName())
                 .orElseThrow(() -> new RemotingException(message.getClass().getName() + " is not in the table"));
-        Frame frame = Frame.request(type, ids.incrementAndGet(), message);
-        if (frame.size() - 4 > Frame.MAX_LENGTH) {
+        RaftFrame frame = RaftFrame.request(type, ids.incrementAndGet(), message);
+        if (frame.size() - 4 > RaftFrame.MAX_LENGTH) {
             throw new RemotingException(
-                    "a message of " + frame.size() + " bytes is over the limit of " + Frame.MAX_LENGTH);
+                    "a message of " + frame.size() + " bytes is over the limit of " + RaftFrame.MAX_LENGTH);
         }
         PeerLink link = link(endpoint);
         OutboundRequest call = new OutboundRequest(frame, callback);

@@ -145,13 +145,13 @@ final class TransportServer implements RpcServer {
         return Duration.between(now, end.isBefore(cap) ? end : cap);
     }
 
-    private void request(Context loop, InboundConnection connection, Frame frame) {
+    private void request(Context loop, InboundConnection connection, RaftFrame frame) {
         if (connection.parkIfParking(frame)) {
             return;
         }
         Optional<MessageTable.Type> type = wire.table().number(frame.number());
         RpcProcessor<?> processor = type.map(t -> processors.get(t.className())).orElse(null);
-        if (frame.kind() != Frame.Kind.REQUEST || type.isEmpty() || processor == null) {
+        if (frame.kind() != RaftFrame.Kind.REQUEST || type.isEmpty() || processor == null) {
             refuse(connection, frame, Refusals.Kind.UNKNOWN_MESSAGE,
                     "message " + frame.number() + " is not served here");
             return;
@@ -173,7 +173,7 @@ final class TransportServer implements RpcServer {
         }
     }
 
-    private static Optional<AppendEntriesRequestHeader> header(Frame frame) {
+    private static Optional<AppendEntriesRequestHeader> header(RaftFrame frame) {
         try {
             return Optional.of(AppendEntriesRequestHeader.parseFrom(frame.header()));
         } catch (InvalidProtocolBufferException e) {
@@ -181,7 +181,7 @@ final class TransportServer implements RpcServer {
         }
     }
 
-    private boolean mustWait(Context loop, InboundConnection connection, Frame frame) {
+    private boolean mustWait(Context loop, InboundConnection connection, RaftFrame frame) {
         Optional<InboundConnection> older = lanes.enter(ByteString.copyFrom(frame.header()), connection);
         if (older.isEmpty()) {
             return false;
@@ -197,7 +197,7 @@ final class TransportServer implements RpcServer {
         return true;
     }
 
-    private void dispatch(InboundConnection connection, Frame frame, MessageTable.Type type,
+    private void dispatch(InboundConnection connection, RaftFrame frame, MessageTable.Type type,
             RpcProcessor<?> processor, Supplier<@Nullable Executor> executor) {
         if (!connection.begin()) {
             return;
@@ -215,7 +215,8 @@ final class TransportServer implements RpcServer {
     }
 
     @SuppressWarnings("unchecked")
-    private void handle(InboundConnection connection, Frame frame, MessageTable.Type type, RpcProcessor<?> processor) {
+    private void handle(InboundConnection connection, RaftFrame frame, MessageTable.Type type,
+            RpcProcessor<?> processor) {
         try {
             if (connection.isClosed()) {
                 return;
@@ -266,14 +267,15 @@ final class TransportServer implements RpcServer {
         }
     }
 
-    private void refuse(InboundConnection connection, Frame frame, Refusals.Kind kind, String reason) {
+    private void refuse(InboundConnection connection, RaftFrame frame, Refusals.Kind kind, String reason) {
         wire.refusals().refuse(kind, connection.remote(), reason);
         reply(connection, frame, reason);
     }
 
-    private static void reply(InboundConnection connection, Frame frame, String reason) {
+    private static void reply(InboundConnection connection, RaftFrame frame, String reason) {
         connection.outlet().write(
-                new Frame(Frame.Kind.REFUSAL, 0, frame.id(), new byte[0], reason.getBytes(StandardCharsets.UTF_8))
+                new RaftFrame(RaftFrame.Kind.REFUSAL, 0, frame.id(), new byte[0],
+                        reason.getBytes(StandardCharsets.UTF_8))
                         .encode());
     }
 

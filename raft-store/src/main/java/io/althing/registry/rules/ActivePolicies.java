@@ -14,7 +14,6 @@ import java.util.List;
  * @param regions one of each region that is not absent
  */
 public record ActivePolicies(long policySet, GlobalPolicy global, List<RegionPolicy> regions) {
-    /** Copies the list. */
     public ActivePolicies {
         regions = List.copyOf(regions);
     }

@@ -26,19 +26,20 @@ final class AgentLeases {
 
     private AgentLeases() {}
 
-    static Outcome report(DecisionContext asked, Command.ReportAgent command) {
-        RegionAgents before = of(asked.state(), command.region());
+    static Outcome report(DecisionContext context, Command.ReportAgent command) {
+        RegionAgents before = of(context.state(), command.region());
         AgentReport report = command.report();
         Optional<RegionAgents.Member> known = before.find(report.name(), report.journal());
-        if (!asked.signedBy(command.region(), command)) {
+        if (!context.signedBy(command.region(), command)) {
             return DecisionContext.badSignature(command.region(), "report");
         }
         if (known.isEmpty() && before.living().stream().filter(m -> !command.silent().contains(m.revision()))
                 .count() >= MOST_AGENTS) {
             return DecisionContext.notNow("too-many-agents", "a region has at most " + MOST_AGENTS + " agents");
         }
-        var self = new RegionAgents.Member(report, Math.clamp(command.call(), 0, before.call() + 1), asked.at().index(),
-                asked.at().time(), false);
+        var self = new RegionAgents.Member(report, Math.clamp(command.call(), 0, before.call() + 1),
+                context.at().index(),
+                context.at().time(), false);
         var members = new ArrayList<>(before.members());
         known.ifPresentOrElse(former -> members.set(members.indexOf(former), self), () -> members.add(self));
         var news = new ArrayList<String>();
@@ -58,26 +59,26 @@ final class AgentLeases {
                 .filter(former -> former.name().equals(report.name())).flatMap(former -> former.policy().stream())
                 .toList();
         Optional<Sha256> edited = report.policy().filter(file -> !files.isEmpty() && !files.contains(file));
-        return changed(asked, before, members, edited.or(before::policy), news);
+        return changed(context, before, members, edited.or(before::policy), news);
     }
 
     /** An agent that still runs joins again by itself. */
-    static Outcome forget(DecisionContext asked, Command.ForgetAgent command) {
-        RegionAgents before = of(asked.state(), command.region());
+    static Outcome forget(DecisionContext context, Command.ForgetAgent command) {
+        RegionAgents before = of(context.state(), command.region());
         List<RegionAgents.Member> rest = before.members().stream()
                 .filter(member -> !member.report().name().equals(command.name())).toList();
         return rest.size() == before.members().size()
                 ? DecisionContext.noSuch("agent", Table.key(command.region(), command.name()))
-                : changed(asked, before, rest, before.policy(),
-                        List.of(command.name() + " was forgotten by " + asked.actor().id()));
+                : changed(context, before, rest, before.policy(),
+                        List.of(command.name() + " was forgotten by " + context.actor().id()));
     }
 
     /** The sort is stable, so a leader stays until it is silent, or has no users while another agent has. */
-    private static Outcome changed(DecisionContext asked, RegionAgents before, List<RegionAgents.Member> all,
+    private static Outcome changed(DecisionContext context, RegionAgents before, List<RegionAgents.Member> all,
             Optional<Sha256> policy, List<String> news) {
         Optional<RegionAgents.Member> dropped = all.stream().filter(RegionAgents.Member::silent)
                 .min(Comparator.comparing(RegionAgents.Member::revision))
-                .filter(oldest -> all.size() > MOST_AGENTS && asked.follows(FeatureLevel.STILL_SERVED));
+                .filter(oldest -> all.size() > MOST_AGENTS && context.follows(FeatureLevel.STILL_SERVED));
         List<RegionAgents.Member> members = all.stream().filter(member -> !dropped.equals(Optional.of(member))).sorted(
                 Comparator.comparing(RegionAgents.Member::silent).thenComparing(member -> member.report().unused()))
                 .limit(MOST_AGENTS).toList();
@@ -86,7 +87,7 @@ final class AgentLeases {
         boolean same = leader.flatMap(report -> before.find(report.name(), report.journal()))
                 .filter(member -> before.leader().equals(Optional.of(member))).isPresent();
         List<Sha256> files = members.stream().flatMap(member -> member.report().policy().stream()).toList();
-        var after = new RegionAgents(before.region(), same ? before.term() : asked.at().index(),
+        var after = new RegionAgents(before.region(), same ? before.term() : context.at().index(),
                 policy.filter(files::contains).or(() -> files.stream().findFirst()), members);
         var events = new ArrayList<Event>(List.of(new Event.AgentsHeard(after)));
         if (!same || !news.isEmpty()) {
@@ -97,9 +98,10 @@ final class AgentLeases {
     }
 
     /** Refuses what an agent said under an earlier term, which it gives as the expected revision. */
-    static Optional<Outcome> fenced(DecisionContext asked, Region region) {
-        return asked.proposal().expectedRevision()
-                .flatMap(term -> asked.state().get(Table.AGENTS, region.value()).filter(agents -> agents.term() != term)
+    static Optional<Outcome> fenced(DecisionContext context, Region region) {
+        return context.proposal().expectedRevision()
+                .flatMap(term -> context.state().get(Table.AGENTS, region.value())
+                        .filter(agents -> agents.term() != term)
                         .map(agents -> DecisionContext.notNow("lease-lost", "the agents of " + region + " are in term "
                                 + agents.term() + ", not " + term + ": the leader has changed")));
     }

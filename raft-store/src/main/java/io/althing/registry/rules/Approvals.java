@@ -69,9 +69,9 @@ public final class Approvals {
     }
 
     /** The agreed time by which they must have come: the shortest deadline of the regions that ask for any. */
-    static Optional<Long> deadline(DecisionContext asked, List<RegionPolicy.Gates> gates) {
+    static Optional<Long> deadline(DecisionContext context, List<RegionPolicy.Gates> gates) {
         return gates.stream().filter(g -> g.approvals() > 0).map(RegionPolicy.Gates::approvalDeadlineMillis)
-                .min(Long::compare).map(millis -> asked.agreed() + millis);
+                .min(Long::compare).map(millis -> context.agreed() + millis);
     }
 
     /** How many approvals are missing, of whom, and how long they may take. */
@@ -83,13 +83,13 @@ public final class Approvals {
                 + ": althing rollout approve " + rollout.id();
     }
 
-    static Outcome approve(DecisionContext asked, Command.ApproveRollout command) {
-        Optional<Rollout> found = asked.state().get(Table.ROLLOUTS, command.rollout().value());
+    static Outcome approve(DecisionContext context, Command.ApproveRollout command) {
+        Optional<Rollout> found = context.state().get(Table.ROLLOUTS, command.rollout().value());
         if (found.isEmpty()) {
             return DecisionContext.noSuch("rollout", command.rollout());
         }
         Rollout rollout = found.get();
-        Optional<Outcome> stale = asked.staleOrBlind("rollout", rollout.id(), rollout.revision());
+        Optional<Outcome> stale = context.staleOrBlind("rollout", rollout.id(), rollout.revision());
         if (stale.isPresent()) {
             return stale.get();
         }
@@ -98,8 +98,8 @@ public final class Approvals {
                     "rollout " + rollout.id() + " is " + rollout.state());
         }
         return switch (command.meaning()) {
-            case APPROVE -> approved(asked, command, rollout);
-            case REJECT -> rejected(asked, command, rollout);
+            case APPROVE -> approved(context, command, rollout);
+            case REJECT -> rejected(context, command, rollout);
         };
     }
 
@@ -116,37 +116,39 @@ public final class Approvals {
                 .distinct().toList();
     }
 
-    private static Outcome approved(DecisionContext asked, Command.ApproveRollout command, Rollout rollout) {
-        String who = asked.actor().id();
-        List<String> people = asked.actor().people();
-        Actor.Role strictest = role(gates(asked.state(), rollout));
-        List<Actor.Role> wanted = wanted(asked.state(), rollout);
-        if (wanted.stream().noneMatch(asked.actor()::has)) {
+    private static Outcome approved(DecisionContext context, Command.ApproveRollout command, Rollout rollout) {
+        String who = context.actor().id();
+        List<String> people = context.actor().people();
+        Actor.Role strictest = role(gates(context.state(), rollout));
+        List<Actor.Role> wanted = wanted(context.state(), rollout);
+        if (wanted.stream().noneMatch(context.actor()::has)) {
             return DecisionContext.refuse(new Rejection.NotPermitted(who, "ApproveRollout",
                     "the regions' policies want the approval of people with the role "
                             + wanted.stream().map(role -> role.name().toLowerCase(Locale.ROOT))
                                     .collect(Collectors.joining(" or "))));
         }
-        if (sameHand(asked, rollout.requestedBy(), rollout.requesters())) {
+        if (sameHand(context, rollout.requestedBy(), rollout.requesters())) {
             return DecisionContext.refuse(new Rejection.NotPermitted(who, "ApproveRollout",
                     "whoever requests a rollout cannot approve it, nor can anybody in their name; ask another approver"));
         }
-        if (rollout.approvals().stream().anyMatch(a -> sameHand(asked, a.by(), a.people()))) {
+        if (rollout.approvals().stream().anyMatch(a -> sameHand(context, a.by(), a.people()))) {
             return DecisionContext.notNow("approved-before", String.join(", ", people)
                     + " approved it already; another person must");
         }
-        var approval = new Rollout.Approval(who, people, command.comment(), asked.at().time(),
-                Optional.of(Actor.Role.APPROVER).filter(role -> !asked.actor().has(strictest)));
-        var story = new Unfolding(asked);
+        var approval = new Rollout.Approval(who, people, command.comment(), context.at().time(),
+                Optional.of(Actor.Role.APPROVER).filter(role -> !context.actor().has(strictest)));
+        var story = new PendingEvents(context);
         story.add(new Event.RolloutApproved(rollout.id(), approval));
         boolean enough = story.state().get(Table.ROLLOUTS, rollout.id().value())
                 .filter(r -> missing(story.state(), r).values().stream().allMatch(more -> more <= 0)).isPresent();
         if (!enough) {
             return story.accepted();
         }
-        Optional<Outcome> full = asked.follows(FeatureLevel.RULES) ? RolloutRequests.tooMany(asked) : Optional.empty();
-        return Succession.refusal(asked, rollout).or(() -> full).orElseGet(() -> {
-            start(story, asked, rollout);
+        Optional<Outcome> full = context.follows(FeatureLevel.RULES)
+                ? RolloutRequests.tooMany(context)
+                : Optional.empty();
+        return Succession.refusal(context, rollout).or(() -> full).orElseGet(() -> {
+            start(story, context, rollout);
             return StartGates.mutual(story.state(), rollout)
                     .map(why -> DecisionContext.notNow("requires",
                             why + ". End this rollout first: althing rollout abort " + rollout.id()))
@@ -155,34 +157,36 @@ public final class Approvals {
     }
 
     /** What the last approval brings about. */
-    static void start(Unfolding story, DecisionContext asked, Rollout rollout) {
-        Succession.begin(story, asked, rollout.model(), rollout.id());
-        story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.RUNNING, "approved by " + asked.actor().id()));
+    static void start(PendingEvents story, DecisionContext context, Rollout rollout) {
+        Succession.begin(story, context, rollout.model(), rollout.id());
+        story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.RUNNING, "approved by " + context.actor().id()));
     }
 
     /**
      * Whether somebody is behind both the caller's act and an earlier one. Two people may act through one service, each named; a service that
      * acts in its own name once is nobody else's voice.
      */
-    static boolean sameHand(DecisionContext asked, String by, List<String> people) {
-        List<String> now = asked.actor().people();
+    static boolean sameHand(DecisionContext context, String by, List<String> people) {
+        List<String> now = context.actor().people();
         String service = by.toLowerCase(Locale.ROOT);
         return !Collections.disjoint(now, people)
-                || (asked.follows(FeatureLevel.RULES) && asked.actor().id().equalsIgnoreCase(by)
+                || (context.follows(FeatureLevel.RULES) && context.actor().id().equalsIgnoreCase(by)
                         && (now.contains(service) || people.contains(service)));
     }
 
-    private static Outcome rejected(DecisionContext asked, Command.ApproveRollout command, Rollout rollout) {
+    private static Outcome rejected(DecisionContext context, Command.ApproveRollout command, Rollout rollout) {
         if (command.comment().isBlank()) {
             return DecisionContext.invalid("comment", "",
                     "say why the rollout is rejected; it is kept in the audit log");
         }
-        String by = "rejected by " + asked.actor().id() + ": ";
+        String by = "rejected by " + context.actor().id() + ": ";
         String why = by + command.comment();
-        var story = new Unfolding(asked);
-        if (asked.follows(FeatureLevel.RULES)) {
+        var story = new PendingEvents(context);
+        if (context.follows(FeatureLevel.RULES)) {
             Succession.leave(story, rollout, region -> true,
-                    asked.follows(FeatureLevel.NAMED_WAY_BACK) ? by + Reasons.repeated(asked, command.comment()) : why,
+                    context.follows(FeatureLevel.NAMED_WAY_BACK)
+                            ? by + Reasons.repeated(context, command.comment())
+                            : why,
                     why);
         } else {
             story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.ABORTED, why));
@@ -191,12 +195,12 @@ public final class Approvals {
     }
 
     /** Ends a rollout that still waits for approvals. */
-    static List<Event> atDeadline(DecisionContext asked, RolloutId id) {
-        return asked.state().get(Table.ROLLOUTS, id.value())
+    static List<Event> atDeadline(DecisionContext context, RolloutId id) {
+        return context.state().get(Table.ROLLOUTS, id.value())
                 .filter(r -> r.state() == Rollout.State.AWAITING_APPROVAL).<List<Event>>map(
                         rollout -> List.of(new Event.RolloutMoved(id, Rollout.State.ABORTED, "not approved in time: "
                                 + rollout.approvals().size() + " of "
-                                + (rollout.approvals().size() + awaited(asked.state(), rollout).values().stream()
+                                + (rollout.approvals().size() + awaited(context.state(), rollout).values().stream()
                                         .mapToInt(Integer::intValue).sum())
                                 + " approvals came")))
                 .orElseGet(List::of);

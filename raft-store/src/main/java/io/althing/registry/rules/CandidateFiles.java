@@ -4,6 +4,7 @@ import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.LeftOut;
+import io.althing.registry.FieldFault;
 import io.althing.registry.PolicySet;
 import io.althing.registry.PolicyState;
 import io.althing.registry.Region;
@@ -49,7 +50,7 @@ final class CandidateFiles {
             return new Together(policies, Optional.of(policy));
         }
 
-        List<PolicyRules.Fault> faults(List<Region> regions) {
+        List<FieldFault> faults(List<Region> regions) {
             return PolicyRules.faults(List.copyOf(policies.values()),
                     global.orElseGet(() -> Policies.builtInGlobal(regions)), regions);
         }
@@ -139,8 +140,8 @@ final class CandidateFiles {
     }
 
     /** What the step from one set to the other does wrong; what was wrong before stops nobody. */
-    private List<PolicyRules.Fault> faults(Together from, Together to) {
-        List<PolicyRules.Fault> before = from.faults(Regions.all(state));
+    private List<FieldFault> faults(Together from, Together to) {
+        List<FieldFault> before = from.faults(Regions.all(state));
         return to.faults(Regions.all(state)).stream().filter(fault -> !before.contains(fault)).toList();
     }
 

@@ -18,22 +18,22 @@ final class ClusterDecisions {
 
     private ClusterDecisions() {}
 
-    static Outcome decide(DecisionContext asked, Command.OfCluster command) {
+    static Outcome decide(DecisionContext context, Command.OfCluster command) {
         return switch (command) {
-            case Command.FormCluster c -> form(asked, c);
-            case Command.RecordMembership c -> membership(asked, c);
-            case Command.RaiseFeatureLevel c -> raise(asked, c);
-            case Command.RenewTargets c -> renew(asked, c);
-            case Command.SetRegionKeys c -> keys(asked, c);
+            case Command.FormCluster c -> form(context, c);
+            case Command.RecordMembership c -> membership(context, c);
+            case Command.RaiseFeatureLevel c -> raise(context, c);
+            case Command.RenewTargets c -> renew(context, c);
+            case Command.SetRegionKeys c -> keys(context, c);
             case Command.NoteDelivery c -> DecisionContext.accept(new Event.DeliveryNoted(c.webhook(), c.next()));
-            case Command.IssueToken c -> TokenDecisions.issue(asked, c);
-            case Command.RevokeToken c -> TokenDecisions.revoke(asked, c);
-            case Command.Tick c -> tick(asked, c, Deadlines.AT_ONCE);
+            case Command.IssueToken c -> TokenDecisions.issue(context, c);
+            case Command.RevokeToken c -> TokenDecisions.revoke(context, c);
+            case Command.Tick c -> tick(context, c, Deadlines.AT_ONCE);
         };
     }
 
-    static Outcome form(DecisionContext asked, Command.FormCluster command) {
-        Optional<Genesis> present = asked.state().get(Table.GENESIS, Table.ONLY);
+    static Outcome form(DecisionContext context, Command.FormCluster command) {
+        Optional<Genesis> present = context.state().get(Table.GENESIS, Table.ONLY);
         if (present.isPresent()) {
             return DecisionContext.refuse(new Rejection.AlreadyExists("cluster", present.get().clusterId(),
                     "the cluster is formed already; its genesis cannot change"));
@@ -49,8 +49,8 @@ final class ClusterDecisions {
                 : DecisionContext.accept(formed, new Event.FeatureLevelRaised(level));
     }
 
-    static Outcome membership(DecisionContext asked, Command.RecordMembership command) {
-        boolean known = asked.state().get(Table.REGIONS, command.region().value()).isPresent();
+    static Outcome membership(DecisionContext context, Command.RecordMembership command) {
+        boolean known = context.state().get(Table.REGIONS, command.region().value()).isPresent();
         if (!known) {
             return DecisionContext.noSuch("region", command.region());
         }
@@ -58,8 +58,8 @@ final class ClusterDecisions {
                 command.change(), command.reason()));
     }
 
-    static Outcome keys(DecisionContext asked, Command.SetRegionKeys command) {
-        if (asked.state().get(Table.REGIONS, command.region().value()).isEmpty()) {
+    static Outcome keys(DecisionContext context, Command.SetRegionKeys command) {
+        if (context.state().get(Table.REGIONS, command.region().value()).isEmpty()) {
             return DecisionContext.noSuch("region", command.region());
         }
         boolean good = !command.publicKeys().isEmpty() && command.publicKeys().stream().noneMatch(String::isBlank);
@@ -69,8 +69,8 @@ final class ClusterDecisions {
                         "a region without a key could say nothing any more; give one, or two while one follows the other");
     }
 
-    private static Outcome renew(DecisionContext asked, Command.RenewTargets command) {
-        List<Event> events = asked.state().all(Table.TARGETS, command.model() + "/").stream()
+    private static Outcome renew(DecisionContext context, Command.RenewTargets command) {
+        List<Event> events = context.state().all(Table.TARGETS, command.model() + "/").stream()
                 .<Event>map(
                         t -> new Event.TargetChanged(t.model(), t.region(), t.stable(), t.canary(), command.reason()))
                 .toList();
@@ -79,22 +79,22 @@ final class ClusterDecisions {
                 : DecisionContext.accept(events);
     }
 
-    static Outcome raise(DecisionContext asked, Command.RaiseFeatureLevel command) {
-        int agreed = FeatureLevel.agreed(asked.state());
+    static Outcome raise(DecisionContext context, Command.RaiseFeatureLevel command) {
+        int agreed = FeatureLevel.agreed(context.state());
         return command.to() == agreed + 1
                 ? DecisionContext.accept(new Event.FeatureLevelRaised(command.to()))
                 : DecisionContext.notNow(FeatureLevel.RULE, "the cluster is at feature level " + agreed
                         + " and rises by one at a time, not to " + command.to());
     }
 
-    static Outcome tick(DecisionContext asked, Command.Tick command, int deadlines) {
+    static Outcome tick(DecisionContext context, Command.Tick command, int deadlines) {
         if (command.elapsedMillis() < 0) {
             return DecisionContext.invalid("elapsedMillis", command.elapsedMillis(), "time does not run backwards");
         }
-        long agreed = asked.agreed() + Math.min(command.elapsedMillis(), LONGEST_TICK_MILLIS);
+        long agreed = context.agreed() + Math.min(command.elapsedMillis(), LONGEST_TICK_MILLIS);
         var events = new ArrayList<Event>();
         events.add(new Event.TimePassed(agreed));
-        events.addAll(Deadlines.due(asked, agreed, deadlines));
+        events.addAll(Deadlines.due(context, agreed, deadlines));
         return DecisionContext.accept(events);
     }
 }

@@ -1,10 +1,10 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Deadline;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.RegistryState;
+import io.althing.registry.RollbackVoteId;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
 import java.util.List;
@@ -42,40 +42,40 @@ final class Deadlines {
      *
      * @param most so many are settled; with 0 the first is over without that
      */
-    static List<Event> due(DecisionContext asked, long agreed, int most) {
-        var story = new Unfolding(asked);
-        for (var row : asked.state().range(Table.DEADLINES, "", Optional.empty(), Math.max(1, most))) {
+    static List<Event> due(DecisionContext context, long agreed, int most) {
+        var story = new PendingEvents(context);
+        for (var row : context.state().range(Table.DEADLINES, "", Optional.empty(), Math.max(1, most))) {
             Deadline deadline = row.value();
             if (deadline.due() > agreed || story.events().size() >= ENOUGH_EVENTS) {
                 break;
             }
-            if (asked.follows(FeatureLevel.RULES)
+            if (context.follows(FeatureLevel.RULES)
                     && story.state().get(Table.DEADLINES, deadline.key()).isEmpty()) {
                 continue; // what an earlier one brought about has ended it
             }
-            if (asked.follows(FeatureLevel.LATE_HARM) && justTold(story, deadline)) {
+            if (context.follows(FeatureLevel.LATE_HARM) && justTold(story, deadline)) {
                 continue; // the regions get all of the time anew
             }
             story.add(new Event.DeadlinePassed(deadline));
-            story.addAll(most == 0 ? List.of() : settled(asked.in(story.state()), deadline));
+            story.addAll(most == 0 ? List.of() : settled(context.in(story.state()), deadline));
         }
         return story.events();
     }
 
     /** Whether this waits for confirmations of a model whose targets an earlier deadline of the same tick has changed. */
-    private static boolean justTold(Unfolding story, Deadline deadline) {
+    private static boolean justTold(PendingEvents story, Deadline deadline) {
         return deadline.kind() == Deadline.Kind.CONFIRMATION && story.state().get(Table.ROLLOUTS, deadline.id())
                 .filter(rollout -> story.events().stream().anyMatch(
                         event -> event instanceof Event.TargetChanged told && told.model().equals(rollout.model())))
                 .isPresent();
     }
 
-    private static List<Event> settled(DecisionContext asked, Deadline deadline) {
+    private static List<Event> settled(DecisionContext context, Deadline deadline) {
         return switch (deadline.kind()) {
-            case ROLLBACK_VOTE -> RollbackVoteDecisions.atDeadline(asked, new RollbackVoteId(deadline.id()));
-            case CONFIRMATION -> RolloutEnd.atDeadline(asked, new RolloutId(deadline.id()));
-            case APPROVAL -> Approvals.atDeadline(asked, new RolloutId(deadline.id()));
-            case CANDIDATE -> PolicyDecisions.atDeadline(asked, Long.parseLong(deadline.id()));
+            case ROLLBACK_VOTE -> RollbackVoteDecisions.atDeadline(context, new RollbackVoteId(deadline.id()));
+            case CONFIRMATION -> RolloutEnd.atDeadline(context, new RolloutId(deadline.id()));
+            case APPROVAL -> Approvals.atDeadline(context, new RolloutId(deadline.id()));
+            case CANDIDATE -> PolicyDecisions.atDeadline(context, Long.parseLong(deadline.id()));
         };
     }
 }

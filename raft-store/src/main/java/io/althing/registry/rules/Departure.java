@@ -31,7 +31,7 @@ final class Departure {
     private Departure() {}
 
     /** The region leaves as many rollouts as fit into an audit entry; the controller asks for the {@link #remaining} ones. */
-    static void fromRollouts(Unfolding story, Region region, boolean absent, String why) {
+    static void fromRollouts(PendingEvents story, Region region, boolean absent, String why) {
         RegistryState state = story.state();
         List<Rollout> rollouts = concerned(state, region);
         int most = atOnce(state, rollouts);
@@ -94,7 +94,7 @@ final class Departure {
     }
 
     /** A region that got its first version keeps that target: it may serve it already, and has no other. */
-    private static void leave(Unfolding story, Rollout rollout, RegionRollout part, String why) {
+    private static void leave(PendingEvents story, Rollout rollout, RegionRollout part, String why) {
         if (rollout.state() == Rollout.State.AWAITING_APPROVAL) {
             Succession.leave(story, rollout, part.region()::equals, why);
         } else if (part.phase() == RegionRollout.Phase.WAITING) {
@@ -148,8 +148,8 @@ final class Departure {
     }
 
     /** Whatever waits for a number of regions is counted again without the absent one. */
-    static void fromQuorums(Unfolding story, DecisionContext asked, Region region) {
-        DecisionContext now = asked.in(story.state());
+    static void fromQuorums(PendingEvents story, DecisionContext context, Region region) {
+        DecisionContext now = context.in(story.state());
         story.state().all(Table.OPEN_ROLLBACK_VOTES, "")
                 .forEach(open -> RollbackVoteDecisions.without(story, open.rollbackVote(), region));
         story.addAll(PolicyDecisions.recount(now));
@@ -157,7 +157,7 @@ final class Departure {
     }
 
     /** Versions become ready whose files a majority of the present regions holds now. */
-    static void recountHolders(Unfolding story, DecisionContext now) {
+    static void recountHolders(PendingEvents story, DecisionContext now) {
         Stream<ModelVersion> held = story.state().all(Table.VERSIONS, "").stream()
                 .filter(v -> !v.ready() && ModelDecisions.majority(now, v.verifiedIn()));
         story.addAll((now.follows(FeatureLevel.REACH)

@@ -1,5 +1,6 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
@@ -41,40 +42,40 @@ final class EmergencyRollback {
         }
     }
 
-    static Outcome rollback(DecisionContext asked, Command.RollbackModel command) {
+    static Outcome rollback(DecisionContext context, Command.RollbackModel command) {
         ModelName model = command.model();
-        Optional<VersionId> condemned = command.version().or(() -> asked.follows(FeatureLevel.RULES)
-                ? UnnamedVersion.meant(asked, command)
-                : Rollbacks.latest(asked.state(), model).map(Rollout::version));
+        Optional<VersionId> condemned = command.version().or(() -> context.follows(FeatureLevel.RULES)
+                ? UnnamedVersion.meant(context, command)
+                : Rollbacks.latest(context.state(), model).map(Rollout::version));
         if (condemned.isEmpty()) {
             return DecisionContext.noSuch("served model", model);
         }
         VersionId version = condemned.get();
-        if (asked.state().get(Table.VERSIONS, Table.key(model, version)).isEmpty()) {
+        if (context.state().get(Table.VERSIONS, Table.key(model, version)).isEmpty()) {
             return DecisionContext.noSuch("version", Table.key(model, version));
         }
-        if (!asked.follows(FeatureLevel.RULES)) {
-            return FirstEmergencyRollback.rollback(asked, command, version);
+        if (!context.follows(FeatureLevel.RULES)) {
+            return FirstEmergencyRollback.rollback(context, command, version);
         }
-        Reach reach = reach(asked.state(), command, version);
-        List<ServingTarget> sent = Stream.concat(reach.back().stream(), redirected(asked, command, reach).stream())
+        Reach reach = reach(context.state(), command, version);
+        List<ServingTarget> sent = Stream.concat(reach.back().stream(), redirected(context, command, reach).stream())
                 .toList();
-        return unfit(asked, command.regions(), command.reason())
+        return unfit(context, command.regions(), command.reason())
                 .or(() -> command.version().isPresent()
                         ? Optional.empty()
-                        : UnnamedVersion.ambiguous(asked.state(), command, version)
+                        : UnnamedVersion.ambiguous(context.state(), command, version)
                                 .or(() -> reach.back().isEmpty()
                                         ? Optional.empty()
-                                        : UnnamedVersion.notNewest(asked, command, version))
+                                        : UnnamedVersion.notNewest(context, command, version))
                                 .or(() -> reach.regions().isEmpty() || !reach.leaving().isEmpty()
                                         ? Optional.empty()
-                                        : UnnamedVersion.onlyElsewhere(asked, command, version)))
-                .or(() -> command.to().flatMap(to -> unfitGoal(asked, model, sent, version, to)))
-                .or(() -> reach.regions().isEmpty() && sent.isEmpty() && !returns(asked.state(), command, version)
-                        ? Optional.of(nowhere(asked.state(), command, version, reach.stuck()))
+                                        : UnnamedVersion.onlyElsewhere(context, command, version)))
+                .or(() -> command.to().flatMap(to -> unfitGoal(context, model, sent, version, to)))
+                .or(() -> reach.regions().isEmpty() && sent.isEmpty() && !returns(context.state(), command, version)
+                        ? Optional.of(nowhere(context.state(), command, version, reach.stuck()))
                         : Optional.empty())
-                .or(() -> UnnamedVersion.afterAnother(asked, command, version))
-                .orElseGet(() -> takenBack(asked, command, version, reach));
+                .or(() -> UnnamedVersion.afterAnother(context, command, version))
+                .orElseGet(() -> takenBack(context, command, version, reach));
     }
 
     private static Reach reach(RegistryState state, Command.RollbackModel command, VersionId version) {
@@ -93,21 +94,21 @@ final class EmergencyRollback {
     }
 
     /** Targets of regions that the version has yet to leave, for another version than the one that the person names. */
-    private static List<ServingTarget> redirected(DecisionContext asked, Command.RollbackModel command, Reach reach) {
-        return served(asked.state(), command.model()).stream()
-                .filter(t -> asked.follows(FeatureLevel.NAMED_WAY_BACK) && command.to().isPresent())
-                .filter(t -> (reach.leaving().contains(t.region()) || late(asked, command, t))
+    private static List<ServingTarget> redirected(DecisionContext context, Command.RollbackModel command, Reach reach) {
+        return served(context.state(), command.model()).stream()
+                .filter(t -> context.follows(FeatureLevel.NAMED_WAY_BACK) && command.to().isPresent())
+                .filter(t -> (reach.leaving().contains(t.region()) || late(context, command, t))
                         && !reach.back().contains(t))
                 .filter(t -> !t.stable().equals(command.to())).toList();
     }
 
     /** Whether all users of a region asked for get the named version until its target comes up, and the region has served the one named instead. */
-    private static boolean late(DecisionContext asked, Command.RollbackModel command, ServingTarget target) {
-        return asked.follows(FeatureLevel.LEAVING) && !in(List.of(target), command.regions()).isEmpty()
+    private static boolean late(DecisionContext context, Command.RollbackModel command, ServingTarget target) {
+        return context.follows(FeatureLevel.LEAVING) && !in(List.of(target), command.regions()).isEmpty()
                 && target.actual().filter(actual -> actual.weightBasisPoints() == 0)
                         .flatMap(ServingTarget.Actual::stable).filter(target.lingering()::contains)
                         .filter(version -> command.version().equals(Optional.of(version))).isPresent()
-                && WayBack.served(asked.state(), target).stream()
+                && WayBack.served(context.state(), target).stream()
                         .anyMatch(served -> command.to().equals(Optional.of(served.version())));
     }
 
@@ -127,11 +128,11 @@ final class EmergencyRollback {
         return targets.stream().filter(t -> regions.isEmpty() || regions.contains(t.region())).toList();
     }
 
-    static Optional<Outcome> unfit(DecisionContext asked, List<Region> regions, String reason) {
+    static Optional<Outcome> unfit(DecisionContext context, List<Region> regions, String reason) {
         if (reason.isBlank()) {
             return Optional.of(DecisionContext.invalid("reason", "", "say why; it is kept in the audit log"));
         }
-        return regions.stream().filter(r -> asked.state().get(Table.REGIONS, r.value()).isEmpty()).findFirst()
+        return regions.stream().filter(r -> context.state().get(Table.REGIONS, r.value()).isEmpty()).findFirst()
                 .map(r -> DecisionContext.noSuch("region", r));
     }
 
@@ -163,9 +164,9 @@ final class EmergencyRollback {
     }
 
     /** Why nobody may go to the version asked for. */
-    static Optional<Outcome> unfitGoal(DecisionContext asked, ModelName model, List<ServingTarget> concerned,
+    static Optional<Outcome> unfitGoal(DecisionContext context, ModelName model, List<ServingTarget> concerned,
             VersionId condemned, VersionId to) {
-        RegistryState state = asked.state();
+        RegistryState state = context.state();
         Optional<ModelVersion> goal = state.get(Table.VERSIONS, Table.key(model, to));
         if (goal.isEmpty()) {
             return Optional.of(DecisionContext.noSuch("version", Table.key(model, to)));
@@ -179,7 +180,7 @@ final class EmergencyRollback {
                     + "). It comes back only by a new rollout with a reason and approvals: althing rollout start "
                     + model + " " + to + " --reason TEXT"));
         }
-        if (asked.follows(FeatureLevel.RULES) && !goal.get().ready()) {
+        if (context.follows(FeatureLevel.RULES) && !goal.get().ready()) {
             return Optional.of(DecisionContext.notNow("not-ready", "too few regions have the files of " + model + " "
                     + to + ", so it cannot be served. Without --to each region returns to the newest version that it"
                     + " served and that never failed"));
@@ -192,7 +193,7 @@ final class EmergencyRollback {
                 : Optional.of(
                         DecisionContext.invalid("to", to, "a rollback goes to a version that was served well before; "
                                 + RolloutEnd.names(never) + " never served it"
-                                + (asked.follows(FeatureLevel.REGIONAL_ROLLBACK)
+                                + (context.follows(FeatureLevel.REGIONAL_ROLLBACK)
                                         ? ", or it failed or was stopped there since"
                                         : "")));
     }
@@ -207,7 +208,7 @@ final class EmergencyRollback {
     /** Whether the region has answered nobody with its canary yet, and has another way back. */
     private static boolean loading(RegistryState state, ServingTarget target, VersionId version) {
         return FeatureLevel.agreed(state) >= FeatureLevel.LEAVING && target.canary()
-                .map(ServingTarget.CanaryShare::version)
+                .map(CanaryShare::version)
                 .filter(next -> target.actual().filter(actual -> actual.answersWith(next)).isEmpty())
                 .flatMap(next -> WayBack.orCanary(state, target, version).filter(back -> !back.equals(next)))
                 .isPresent();
@@ -226,55 +227,55 @@ final class EmergencyRollback {
     /** The same while the newer version's rollout is paused or it still loads, or a person names the way back: the holdback goes back alone. */
     private static boolean holdback(RegistryState state, Command.RollbackModel command, VersionId version,
             ServingTarget target, Optional<VersionId> goal) {
-        return goal.isPresent() && !target.canary().map(ServingTarget.CanaryShare::version).equals(goal)
+        return goal.isPresent() && !target.canary().map(CanaryShare::version).equals(goal)
                 && (command.to().isEmpty() || FeatureLevel.agreed(state) >= FeatureLevel.NAMED_WAY_BACK)
                 && !monitoring(state, command, version, List.of(target),
                         r -> !RollbackVoteDecisions.isOpen(state, r)).isEmpty();
     }
 
-    private static Outcome takenBack(DecisionContext asked, Command.RollbackModel command, VersionId version,
+    private static Outcome takenBack(DecisionContext context, Command.RollbackModel command, VersionId version,
             Reach reach) {
         ModelName model = command.model();
-        String why = "rolled back: " + RolloutSteps.why(asked, Reasons.repeated(asked, command.reason()));
-        var story = new Unfolding(asked);
+        String why = "rolled back: " + RolloutSteps.why(context, Reasons.repeated(context, command.reason()));
+        var story = new PendingEvents(context);
         boolean everywhere = command.regions().isEmpty();
         if (everywhere) {
             story.add(new Event.VersionQuarantined(model, version,
-                    "rolled back: " + RolloutSteps.why(asked, command.reason())));
+                    "rolled back: " + RolloutSteps.why(context, command.reason())));
         }
         List<Region> rid = Stream
-                .of(reach.regions().stream(), lingering(asked, command, version),
-                        returning(asked.state(), command, version)
+                .of(reach.regions().stream(), lingering(context, command, version),
+                        returning(context.state(), command, version)
                                 .filter(r -> !everywhere || reach.regions().isEmpty()))
                 .flatMap(regions -> regions).distinct().sorted().toList();
         story.add(new Event.ModelRolledBack(model, version, rid, command.reason(),
                 Optional.of(Reach.regions(reach.stuck()))
-                        .filter(kept -> !everywhere && !kept.isEmpty() && asked.follows(FeatureLevel.LATE_HARM))));
-        List<RegionRollout> ahead = ahead(asked.state(), command, version, reach.back());
-        Rollbacks.running(asked.state(), model)
-                .ifPresent(r -> ahead.forEach(part -> story.addAll(RolloutSteps.monitored(asked, r, part))));
-        List<ServingTarget> behind = Stream.concat(reach.back().stream(), redirected(asked, command, reach).stream())
+                        .filter(kept -> !everywhere && !kept.isEmpty() && context.follows(FeatureLevel.LATE_HARM))));
+        List<RegionRollout> ahead = ahead(context.state(), command, version, reach.back());
+        Rollbacks.running(context.state(), model)
+                .ifPresent(r -> ahead.forEach(part -> story.addAll(RolloutSteps.monitored(context, r, part))));
+        List<ServingTarget> behind = Stream.concat(reach.back().stream(), redirected(context, command, reach).stream())
                 .filter(t -> ahead.stream().noneMatch(p -> p.region().equals(t.region()))).toList();
         List<Event.TargetChanged> targets = behind.stream().map(t -> {
-            Optional<VersionId> goal = command.to().or(() -> WayBack.orCanary(asked.state(), t, version));
-            boolean stays = holdback(asked.state(), command, version, t, goal);
+            Optional<VersionId> goal = command.to().or(() -> WayBack.orCanary(context.state(), t, version));
+            boolean stays = holdback(context.state(), command, version, t, goal);
             return new Event.TargetChanged(model, t.region(), goal, t.canary().filter(c -> stays), why);
         }).toList();
         List<Region> regions = targets.stream().filter(t -> t.canary().isEmpty()).map(Event.TargetChanged::region)
                 .toList();
-        Rollbacks.latest(asked.state(), model).ifPresent(rollout -> {
+        Rollbacks.latest(context.state(), model).ifPresent(rollout -> {
             if (rollout.version().equals(version)) {
                 leaveOwn(story, rollout, reach, why);
             } else if (runs(rollout) && rollout.state() != Rollout.State.AWAITING_APPROVAL && !regions.isEmpty()) {
-                displace(story, rollout, regions, Reasons.becauseOf(asked, version, rollout, why));
+                displace(story, rollout, regions, Reasons.becauseOf(context, version, rollout, why));
             }
         });
-        Rollbacks.running(asked.state(), model).filter(r -> asked.follows(FeatureLevel.NAMED_WAY_BACK))
+        Rollbacks.running(context.state(), model).filter(r -> context.follows(FeatureLevel.NAMED_WAY_BACK))
                 .ifPresent(r -> ahead.forEach(part -> unmonitored(story, r, part.region())));
-        Succession.beside(asked.state(), model, version)
+        Succession.beside(context.state(), model, version)
                 .ifPresent(rollout -> Succession.leave(story, rollout,
                         region -> everywhere || reach.regions().contains(region)
-                                || (asked.follows(FeatureLevel.NAMED_WAY_BACK)
+                                || (context.follows(FeatureLevel.NAMED_WAY_BACK)
                                         && Reach.regions(reach.stuck()).contains(region)),
                         why));
         targets.forEach(story::add);
@@ -282,7 +283,7 @@ final class EmergencyRollback {
     }
 
     /** Regions that wait for a monitoring which was cut short leave the rollout. */
-    static void unmonitored(Unfolding story, Rollout rollout, Region required) {
+    static void unmonitored(PendingEvents story, Rollout rollout, Region required) {
         Rollbacks.parts(story.state(), rollout).stream().filter(p -> p.phase() == RegionRollout.Phase.WAITING)
                 .filter(p -> ModelPolicies.of(story.state(), rollout, p).gates().requiresMonitored().contains(required))
                 .forEach(p -> story.add(new Event.RegionRolledBack(rollout.id(), p.region(), false, false,
@@ -306,10 +307,10 @@ final class EmergencyRollback {
     }
 
     /** Regions asked for that were told to leave the version before, and have not confirmed it. */
-    private static Stream<Region> lingering(DecisionContext asked, Command.RollbackModel command, VersionId version) {
-        return in(asked.state().all(Table.TARGETS, command.model() + "/"), command.regions()).stream()
-                .filter(t -> asked.follows(FeatureLevel.LATE_HARM)
-                        && Regions.lingering(asked.state(), t).contains(version))
+    private static Stream<Region> lingering(DecisionContext context, Command.RollbackModel command, VersionId version) {
+        return in(context.state().all(Table.TARGETS, command.model() + "/"), command.regions()).stream()
+                .filter(t -> context.follows(FeatureLevel.LATE_HARM)
+                        && Regions.lingering(context.state(), t).contains(version))
                 .map(ServingTarget::region);
     }
 
@@ -324,7 +325,7 @@ final class EmergencyRollback {
     }
 
     /** The regions leave the rollout of the version itself, at once even if it was leaving them in steps. */
-    private static void leaveOwn(Unfolding story, Rollout rollout, Reach reach, String why) {
+    private static void leaveOwn(PendingEvents story, Rollout rollout, Reach reach, String why) {
         Rollbacks.hurry(story, rollout, reach.leaving(), why);
         boolean goesBack = rollout.state() == Rollout.State.ROLLING_BACK && !reach.leaving().isEmpty();
         boolean nobody = reach.regions().isEmpty() && FeatureLevel.agreed(story.state()) >= FeatureLevel.REGIONS;
@@ -351,7 +352,7 @@ final class EmergencyRollback {
     }
 
     /** The regions leave the rollout because another version is taken back. That decides nothing about this one, so a vote on it goes on. */
-    static void displace(Unfolding story, Rollout rollout, List<Region> regions, String why) {
+    static void displace(PendingEvents story, Rollout rollout, List<Region> regions, String why) {
         if (FeatureLevel.agreed(story.state()) >= FeatureLevel.LATE_HARM
                 && RollbackVoteDecisions.isOpen(story.state(), rollout)) {
             takeOut(story, rollout, regions, List.of(), why);
@@ -360,7 +361,7 @@ final class EmergencyRollback {
         }
     }
 
-    private static void takeOut(Unfolding story, Rollout rollout, List<Region> regions, List<Region> harmed,
+    private static void takeOut(PendingEvents story, Rollout rollout, List<Region> regions, List<Region> harmed,
             String why) {
         for (RegionRollout part : Rollbacks.parts(story.state(), rollout)) {
             boolean leaves = regions.isEmpty() || regions.contains(part.region());
@@ -373,7 +374,7 @@ final class EmergencyRollback {
     }
 
     /** The regions, or all, leave the rollout, which goes on in the others; without any others it ends. */
-    static void leave(Unfolding story, Rollout rollout, List<Region> regions, List<Region> harmed, String why) {
+    static void leave(PendingEvents story, Rollout rollout, List<Region> regions, List<Region> harmed, String why) {
         takeOut(story, rollout, regions, harmed, why);
         boolean over = Rollbacks.parts(story.state(), rollout).stream()
                 .allMatch(p -> p.phase() == RegionRollout.Phase.ROLLED_BACK);

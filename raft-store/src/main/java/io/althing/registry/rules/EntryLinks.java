@@ -19,7 +19,6 @@ import java.util.TreeSet;
  * @param outcomeOf the entries whose effect or outcome in a region this act reports
  */
 public record EntryLinks(List<Long> undoes, List<Long> outcomeOf) {
-    /** Copies the lists. */
     public EntryLinks {
         undoes = List.copyOf(undoes);
         outcomeOf = List.copyOf(outcomeOf);

@@ -20,12 +20,12 @@ import java.util.Optional;
 final class Findings {
     private Findings() {}
 
-    static Outcome report(DecisionContext asked, Command.ReportFinding command) {
-        Optional<RolloutSteps.Place> found = RolloutSteps.place(asked.state(), command.rollout(), command.region());
+    static Outcome report(DecisionContext context, Command.ReportFinding command) {
+        Optional<RolloutSteps.Place> found = RolloutSteps.place(context.state(), command.rollout(), command.region());
         if (found.isEmpty()) {
             return DecisionContext.noSuch("rollout", Table.key(command.rollout(), command.region()));
         }
-        if (!asked.signedBy(command.region(), command)) {
+        if (!context.signedBy(command.region(), command)) {
             return DecisionContext.badSignature(command.region(), "finding");
         }
         RolloutSteps.Place place = found.get();
@@ -35,8 +35,8 @@ final class Findings {
                         && place.rollout().state() == Rollout.State.RUNNING
                 : place.part().compares() && place.rollout().state().analysed();
         // a report that was on its way when the step began is of the step before
-        boolean again = command.finding() == Finding.INCONCLUSIVE && asksAgain(asked.state(), place)
-                && asked.agreed() - place.part().stepSince() >= place.policy().analysis().maxDurationMillis() / 2;
+        boolean again = command.finding() == Finding.INCONCLUSIVE && asksAgain(context.state(), place)
+                && context.agreed() - place.part().stepSince() >= place.policy().analysis().maxDurationMillis() / 2;
         if (place.part().findings().contains(command.finding()) && !again) {
             return DecisionContext.notNow("reported", command.region() + " has reported this already; a finding counts"
                     + " once in a rollout");
@@ -45,7 +45,7 @@ final class Findings {
             return DecisionContext.notNow("not-at-step", "rollout " + place.rollout().id() + " is "
                     + place.rollout().state() + " and " + command.region() + " is " + place.part().phase());
         }
-        return taken(asked, place, command);
+        return taken(context, place, command);
     }
 
     /** Whether a person was asked at an earlier step, and is asked again if this one is held up. */
@@ -56,91 +56,92 @@ final class Findings {
                 && part.phase() == RegionRollout.Phase.CANARY && part.passed() < part.step();
     }
 
-    private static Outcome taken(DecisionContext asked, RolloutSteps.Place place, Command.ReportFinding command) {
+    private static Outcome taken(DecisionContext context, RolloutSteps.Place place, Command.ReportFinding command) {
         String what = command.region() + ": " + command.finding() + ": " + command.basis();
         RegionPolicy.Analysis analysis = place.policy().analysis();
         return switch (command.finding()) {
-            case VALID -> found(asked, command, Event.FindingEffect.VALIDATED).accepted();
-            case INVALID -> invalid(asked, place, command, command.region() + " did not accept "
+            case VALID -> found(context, command, Event.FindingEffect.VALIDATED).accepted();
+            case INVALID -> invalid(context, place, command, command.region() + " did not accept "
                     + place.rollout().version() + " before any traffic: " + command.basis());
-            case INCONCLUSIVE -> inconclusive(asked, place, command, analysis.onInconclusive(), what);
+            case INCONCLUSIVE -> inconclusive(context, place, command, analysis.onInconclusive(), what);
             case NO_DATA -> switch (analysis.onNoData()) {
-                case WAIT -> found(asked, command, Event.FindingEffect.NONE).accepted();
-                case INCONCLUSIVE -> inconclusive(asked, place, command, analysis.onInconclusive(), what);
-                case ROLLBACK -> leaves(asked, place, command, what);
+                case WAIT -> found(context, command, Event.FindingEffect.NONE).accepted();
+                case INCONCLUSIVE -> inconclusive(context, place, command, analysis.onInconclusive(), what);
+                case ROLLBACK -> leaves(context, place, command, what);
             };
             case DRIFT, ANOMALY, EARLY_WARNING, RISK -> place.policy().signals().stream()
                     .filter(rule -> rule.signal() == command.finding()).findFirst()
-                    .map(rule -> reaction(asked, place, command, rule.reaction(), what))
+                    .map(rule -> reaction(context, place, command, rule.reaction(), what))
                     .orElseGet(() -> DecisionContext.notNow("no-reaction", command.region()
                             + "'s policy has no reaction to " + command.finding()));
         };
     }
 
-    private static Unfolding found(DecisionContext asked, Command.ReportFinding command, Event.FindingEffect effect) {
-        var story = new Unfolding(asked);
+    private static PendingEvents found(DecisionContext context, Command.ReportFinding command,
+            Event.FindingEffect effect) {
+        var story = new PendingEvents(context);
         story.add(new Event.FindingReported(command.rollout(), command.region(), command.finding(), effect,
                 command.basis(), command.signature()));
         return story;
     }
 
     /** A region that served the version to everybody before the rollout only leaves the rollout. */
-    private static Outcome invalid(DecisionContext asked, RolloutSteps.Place place, Command.ReportFinding command,
+    private static Outcome invalid(DecisionContext context, RolloutSteps.Place place, Command.ReportFinding command,
             String why) {
         RegionRollout part = place.part();
-        if (!asked.follows(FeatureLevel.RULES) || !part.previous().equals(Optional.of(place.rollout().version()))) {
-            return leaves(asked, place, command, why);
+        if (!context.follows(FeatureLevel.RULES) || !part.previous().equals(Optional.of(place.rollout().version()))) {
+            return leaves(context, place, command, why);
         }
-        Unfolding story = found(asked, command, Event.FindingEffect.NONE);
+        PendingEvents story = found(context, command, Event.FindingEffect.NONE);
         story.add(new Event.RegionRolledBack(part.rollout(), part.region(), false, false, part.lastCheck(), why
                 + "; it serves the version on, as before the rollout"));
         return story.accepted();
     }
 
-    private static Outcome leaves(DecisionContext asked, RolloutSteps.Place place, Command.ReportFinding command,
+    private static Outcome leaves(DecisionContext context, RolloutSteps.Place place, Command.ReportFinding command,
             String why) {
-        Unfolding story = found(asked, command, Event.FindingEffect.NONE);
+        PendingEvents story = found(context, command, Event.FindingEffect.NONE);
         story.addAll(WayBack.leave(story.state(), place.part(), place.rollout().model(), place.rollout().version(),
                 WayBack.Harm.NONE, why));
         return story.accepted();
     }
 
-    private static Outcome inconclusive(DecisionContext asked, RolloutSteps.Place place,
+    private static Outcome inconclusive(DecisionContext context, RolloutSteps.Place place,
             Command.ReportFinding command, RegionPolicy.OnInconclusive then, String what) {
         return switch (then) {
-            case EXTEND -> found(asked, command, Event.FindingEffect.NONE).accepted();
-            case PROMOTE -> found(asked, command, Event.FindingEffect.LET_GO).accepted();
-            case ROLLBACK -> leaves(asked, place, command, what);
-            case PAUSE -> pause(asked, place, command, Event.FindingEffect.LET_GO,
+            case EXTEND -> found(context, command, Event.FindingEffect.NONE).accepted();
+            case PROMOTE -> found(context, command, Event.FindingEffect.LET_GO).accepted();
+            case ROLLBACK -> leaves(context, place, command, what);
+            case PAUSE -> pause(context, place, command, Event.FindingEffect.LET_GO,
                     what + "; to go on without further evidence: althing rollout resume " + place.rollout().id()
                             + ", to end it: althing rollout abort " + place.rollout().id());
         };
     }
 
-    private static Outcome reaction(DecisionContext asked, RolloutSteps.Place place, Command.ReportFinding command,
+    private static Outcome reaction(DecisionContext context, RolloutSteps.Place place, Command.ReportFinding command,
             RegionPolicy.Reaction reaction, String what) {
         return switch (reaction) {
-            case NOTIFY -> found(asked, command, Event.FindingEffect.NONE).accepted();
-            case SLOW -> found(asked, command, Event.FindingEffect.SLOWED).accepted();
-            case PAUSE -> postponed(asked, place)
-                    ? postpone(asked, command, what)
-                    : pause(asked, place, command, Event.FindingEffect.NONE,
+            case NOTIFY -> found(context, command, Event.FindingEffect.NONE).accepted();
+            case SLOW -> found(context, command, Event.FindingEffect.SLOWED).accepted();
+            case PAUSE -> postponed(context, place)
+                    ? postpone(context, command, what)
+                    : pause(context, place, command, Event.FindingEffect.NONE,
                             what + "; an operator decides: althing rollout resume " + place.rollout().id()
                                     + ", or althing rollout abort " + place.rollout().id());
-            case VOTE -> vote(asked, place, command);
+            case VOTE -> vote(context, place, command);
         };
     }
 
     /** Whether the region would take its next step as soon as the rollout goes on, before it could ask. */
-    private static boolean postponed(DecisionContext asked, RolloutSteps.Place place) {
-        return asked.follows(FeatureLevel.SIGNALS) && place.rollout().state() == Rollout.State.PAUSED
+    private static boolean postponed(DecisionContext context, RolloutSteps.Place place) {
+        return context.follows(FeatureLevel.SIGNALS) && place.rollout().state() == Rollout.State.PAUSED
                 && place.part().stepPassed();
     }
 
     /** The region asks again only about a signal that lasts, so the reason of the pause names it now. */
-    private static Outcome postpone(DecisionContext asked, Command.ReportFinding command, String what) {
-        Unfolding story = found(asked, command, Event.FindingEffect.POSTPONED);
-        story.add(RolloutSteps.paused(asked.state(), command.rollout(), what));
+    private static Outcome postpone(DecisionContext context, Command.ReportFinding command, String what) {
+        PendingEvents story = found(context, command, Event.FindingEffect.POSTPONED);
+        story.add(RolloutSteps.paused(context.state(), command.rollout(), what));
         return story.accepted();
     }
 
@@ -148,31 +149,31 @@ final class Findings {
      * Asks a person by stopping the rollout. One that is stopped for another reason would go on with a word that was no answer to this, so the
      * region has to ask again afterwards.
      */
-    private static Outcome pause(DecisionContext asked, RolloutSteps.Place place, Command.ReportFinding command,
+    private static Outcome pause(DecisionContext context, RolloutSteps.Place place, Command.ReportFinding command,
             Event.FindingEffect effect, String why) {
         Rollout rollout = place.rollout();
-        if (rollout.state() == Rollout.State.PAUSED && asked.follows(FeatureLevel.RULES)) {
+        if (rollout.state() == Rollout.State.PAUSED && context.follows(FeatureLevel.RULES)) {
             return DecisionContext.notNow("paused", "rollout " + rollout.id() + " is paused for another reason ("
                     + rollout.why() + "); report this again once it goes on, since a person decides on it");
         }
-        Unfolding story = found(asked, command, effect);
+        PendingEvents story = found(context, command, effect);
         if (rollout.state() == Rollout.State.RUNNING
-                || (rollout.state() == Rollout.State.MONITORING && asked.follows(FeatureLevel.RULES))) {
+                || (rollout.state() == Rollout.State.MONITORING && context.follows(FeatureLevel.RULES))) {
             story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.PAUSED, why));
         }
         return story.accepted();
     }
 
     /** Every region votes by its own checks; none has rolled back yet. */
-    private static Outcome vote(DecisionContext asked, RolloutSteps.Place place, Command.ReportFinding command) {
-        Unfolding story = found(asked, command, Event.FindingEffect.NONE);
+    private static Outcome vote(DecisionContext context, RolloutSteps.Place place, Command.ReportFinding command) {
+        PendingEvents story = found(context, command, Event.FindingEffect.NONE);
         Rollout rollout = place.rollout();
-        if (!RollbackVoteDecisions.isOpen(asked.state(), rollout)) {
-            List<Region> voters = RollbackVoteDecisions.voters(asked, rollout);
-            GlobalPolicy.RollbackVoteRules rules = Policies.global(asked.state(), rollout.policySet()).rollbackVote();
-            story.add(new Event.RollbackVoteOpened(RollbackVoteId.of(rollout.id(), asked.at().index()), rollout.id(),
-                    Optional.of(command.region()).filter(region -> asked.follows(FeatureLevel.RULES)), voters,
-                    asked.agreed() + rules.deadlineMillis(), Optional.empty(), false, Optional.empty(),
+        if (!RollbackVoteDecisions.isOpen(context.state(), rollout)) {
+            List<Region> voters = RollbackVoteDecisions.voters(context, rollout);
+            GlobalPolicy.RollbackVoteRules rules = Policies.global(context.state(), rollout.policySet()).rollbackVote();
+            story.add(new Event.RollbackVoteOpened(RollbackVoteId.of(rollout.id(), context.at().index()), rollout.id(),
+                    Optional.of(command.region()).filter(region -> context.follows(FeatureLevel.RULES)), voters,
+                    context.agreed() + rules.deadlineMillis(), Optional.empty(), false, Optional.empty(),
                     Optional.empty(), Optional.empty()));
         }
         return story.accepted();

@@ -17,16 +17,16 @@ import java.util.stream.Collectors;
 final class FirstEmergencyRollback {
     private FirstEmergencyRollback() {}
 
-    static Outcome rollback(DecisionContext asked, Command.RollbackModel command, VersionId version) {
-        List<ServingTarget> all = EmergencyRollback.served(asked.state(), command.model());
+    static Outcome rollback(DecisionContext context, Command.RollbackModel command, VersionId version) {
+        List<ServingTarget> all = EmergencyRollback.served(context.state(), command.model());
         List<ServingTarget> concerned = EmergencyRollback.in(all, command.regions()).stream()
                 .filter(t -> t.names(version)).toList();
-        return EmergencyRollback.unfit(asked, command.regions(), command.reason())
+        return EmergencyRollback.unfit(context, command.regions(), command.reason())
                 .or(() -> concerned.isEmpty() ? Optional.of(nowhere(command, version, all)) : Optional.empty())
                 .or(() -> command.to()
-                        .flatMap(to -> EmergencyRollback.unfitGoal(asked, command.model(), concerned, version, to)))
-                .or(() -> noWayBack(asked.state(), command, version, concerned))
-                .orElseGet(() -> takenBack(asked, command, version, concerned));
+                        .flatMap(to -> EmergencyRollback.unfitGoal(context, command.model(), concerned, version, to)))
+                .or(() -> noWayBack(context.state(), command, version, concerned))
+                .orElseGet(() -> takenBack(context, command, version, concerned));
     }
 
     private static Outcome nowhere(Command.RollbackModel command, VersionId version, List<ServingTarget> all) {
@@ -52,15 +52,15 @@ final class FirstEmergencyRollback {
                         + command.model() + " --reason TEXT"));
     }
 
-    private static Outcome takenBack(DecisionContext asked, Command.RollbackModel command, VersionId version,
+    private static Outcome takenBack(DecisionContext context, Command.RollbackModel command, VersionId version,
             List<ServingTarget> concerned) {
-        String why = "rolled back: " + RolloutSteps.why(asked, command.reason());
-        var story = new Unfolding(asked);
+        String why = "rolled back: " + RolloutSteps.why(context, command.reason());
+        var story = new PendingEvents(context);
         story.add(new Event.ModelRolledBack(command.model(), version,
                 concerned.stream().map(ServingTarget::region).toList(), command.reason()));
-        Optional<Rollout> active = Rollbacks.running(asked.state(), command.model());
-        List<RegionRollout> ahead = EmergencyRollback.ahead(asked.state(), command, version, concerned);
-        active.ifPresent(r -> ahead.forEach(part -> story.addAll(RolloutSteps.monitored(asked, r, part))));
+        Optional<Rollout> active = Rollbacks.running(context.state(), command.model());
+        List<RegionRollout> ahead = EmergencyRollback.ahead(context.state(), command, version, concerned);
+        active.ifPresent(r -> ahead.forEach(part -> story.addAll(RolloutSteps.monitored(context, r, part))));
         List<ServingTarget> behind = concerned.stream()
                 .filter(t -> ahead.stream().noneMatch(p -> p.region().equals(t.region()))).toList();
         List<Region> regions = behind.stream().map(ServingTarget::region).toList();
@@ -69,7 +69,7 @@ final class FirstEmergencyRollback {
                 .ifPresent(r -> EmergencyRollback.leave(story, r, own ? command.regions() : regions,
                         own ? regions : List.of(), why));
         for (ServingTarget target : behind) {
-            Optional<VersionId> goal = command.to().or(() -> WayBack.of(asked.state(), target, version));
+            Optional<VersionId> goal = command.to().or(() -> WayBack.of(context.state(), target, version));
             story.add(new Event.TargetChanged(command.model(), target.region(), goal, Optional.empty(), why));
         }
         if (Rollbacks.running(story.state(), command.model()).filter(r -> r.version().equals(version))

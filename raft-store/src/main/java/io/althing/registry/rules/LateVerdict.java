@@ -29,12 +29,12 @@ final class LateVerdict {
      * The region's target, if all users there are to get the version of the rollout. A region that left the rollout may have kept the version for
      * want of another, or have been sent to it by another rollback; then only a verdict counts that the registry has not heard.
      */
-    static Optional<ServingTarget> target(DecisionContext asked, RolloutSteps.Place place, long check) {
+    static Optional<ServingTarget> target(DecisionContext context, RolloutSteps.Place place, long check) {
         Rollout rollout = place.rollout();
-        return asked.state().get(Table.TARGETS, Table.key(rollout.model(), place.part().region()))
-                .filter(t -> (asked.follows(FeatureLevel.RULES) && !rollout.state().analysed() && (place.part().full()
+        return context.state().get(Table.TARGETS, Table.key(rollout.model(), place.part().region()))
+                .filter(t -> (context.follows(FeatureLevel.RULES) && !rollout.state().analysed() && (place.part().full()
                         || (!place.part().open() && check > place.part().lastCheck())))
-                        || (asked.follows(FeatureLevel.LATE_HARM) && unheard(asked.state(), place.part(), check)))
+                        || (context.follows(FeatureLevel.LATE_HARM) && unheard(context.state(), place.part(), check)))
                 .filter(t -> t.stable().equals(Optional.of(rollout.version())));
     }
 
@@ -51,35 +51,35 @@ final class LateVerdict {
                 : part.why().startsWith(FAILED + ":") || part.why().startsWith(FAILED + " in " + part.region() + ",");
     }
 
-    static Outcome taken(DecisionContext asked, Command.OpenRollbackVote command, RolloutSteps.Place place,
+    static Outcome taken(DecisionContext context, Command.OpenRollbackVote command, RolloutSteps.Place place,
             ServingTarget target) {
-        var story = new Unfolding(asked);
-        taken(story, asked, place, target, command.evidence().check(), command.basis());
+        var story = new PendingEvents(context);
+        taken(story, context, place, target, command.evidence().check(), command.basis());
         return story.accepted();
     }
 
-    static void taken(Unfolding story, DecisionContext asked, RolloutSteps.Place place, ServingTarget target,
+    static void taken(PendingEvents story, DecisionContext context, RolloutSteps.Place place, ServingTarget target,
             long check, String basis) {
         Rollout rollout = place.rollout();
         Region region = place.part().region();
         ModelName model = rollout.model();
         VersionId version = rollout.version();
-        Optional<VersionId> goal = WayBack.orCanary(asked.state(), target, version);
+        Optional<VersionId> goal = WayBack.orCanary(context.state(), target, version);
         String why = FAILED + " in " + region + ", which could not say so before "
                 + (rollout.state().analysed() ? "it left the rollout: " : "the rollout ended: ") + basis
-                + (goal.isEmpty() && asked.follows(FeatureLevel.LATE_HARM)
+                + (goal.isEmpty() && context.follows(FeatureLevel.LATE_HARM)
                         ? WayBack.nothing(model, region)
                         : "");
         story.add(new Event.VersionQuarantined(model, version, why));
         Succession.condemned(story, model, version, why);
         story.add(new Event.RegionRolledBack(rollout.id(), region, false, false, check, why));
         Optional<Rollout> next = Rollbacks.running(story.state(), model).filter(r -> !r.id().equals(rollout.id()))
-                .filter(r -> r.state() != Rollout.State.AWAITING_APPROVAL || !asked.follows(FeatureLevel.REACH));
+                .filter(r -> r.state() != Rollout.State.AWAITING_APPROVAL || !context.follows(FeatureLevel.REACH));
         next.filter(r -> goal.isEmpty() || goal.equals(Optional.of(r.version()))
-                || (asked.follows(FeatureLevel.REGIONAL_ROLLBACK) && r.version().equals(version)
+                || (context.follows(FeatureLevel.REGIONAL_ROLLBACK) && r.version().equals(version)
                         && !trustsEveryRegion(story, r)))
                 .ifPresent(r -> EmergencyRollback.displace(story, r, List.of(region),
-                        Reasons.becauseOf(asked, version, r, why)));
+                        Reasons.becauseOf(context, version, r, why)));
         story.add(new Event.TargetChanged(model, region, goal,
                 target.canary().filter(c -> goal.isPresent() && !goal.equals(Optional.of(c.version()))), why));
         next.ifPresent(r -> next(story, r, version, why));
@@ -89,7 +89,7 @@ final class LateVerdict {
     }
 
     /** The same for a region that had left the rollout by then. If that still runs elsewhere, a person decides. */
-    static void afterLeaving(Unfolding story, Rollout rollout, String why) {
+    static void afterLeaving(PendingEvents story, Rollout rollout, String why) {
         story.add(new Event.VersionQuarantined(rollout.model(), rollout.version(), why));
         Succession.condemned(story, rollout.model(), rollout.version(), why);
         if (rollout.state().analysed()) {
@@ -99,18 +99,18 @@ final class LateVerdict {
         }
     }
 
-    private static void pause(Unfolding story, Rollout rollout, String why) {
+    private static void pause(PendingEvents story, Rollout rollout, String why) {
         story.add(RolloutSteps.paused(story.state(), rollout.id(),
                 why + ". To roll it back: " + Rollbacks.command(rollout.model(), rollout.version())
                         + ", to go on: althing rollout resume " + rollout.id()));
     }
 
-    private static boolean trustsEveryRegion(Unfolding story, Rollout rollout) {
+    private static boolean trustsEveryRegion(PendingEvents story, Rollout rollout) {
         return Policies.global(story.state(), rollout.policySet()).rollbackVote().untrustedRegions() == 0;
     }
 
     /** A rollout that still brings the version is taken back like one that was voted down. Where one region's word may be false, a person decides. */
-    private static void next(Unfolding story, Rollout next, VersionId failed, String why) {
+    private static void next(PendingEvents story, Rollout next, VersionId failed, String why) {
         boolean brings = next.version().equals(failed);
         if (brings && trustsEveryRegion(story, next)) {
             Rollbacks.withoutVote(story, next, Reasons.repeated(story.state(), why, FeatureLevel.AS_SEEN));

@@ -1,5 +1,6 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Leftover;
@@ -27,7 +28,7 @@ public final class Leftovers {
     static void targetChanged(Draft draft, ServingTarget before, Event.TargetChanged event) {
         ServingTarget after = before.aimed(event.stable(), event.canary(), before.index());
         List<VersionId> unconfirmed = Stream
-                .concat(before.stable().stream(), before.canary().map(ServingTarget.CanaryShare::version).stream())
+                .concat(before.stable().stream(), before.canary().map(CanaryShare::version).stream())
                 .filter(v -> !before.confirmed() && before.fault().filter(f -> f.version().equals(v)).isEmpty())
                 .filter(v -> before.actual().filter(actual -> actual.answersWith(v)).isEmpty()).toList();
         change(draft, event.model(), event.region(), was -> was

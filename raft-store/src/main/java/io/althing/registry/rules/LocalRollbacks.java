@@ -26,37 +26,37 @@ import java.util.stream.Stream;
 final class LocalRollbacks {
     private LocalRollbacks() {}
 
-    static Outcome report(DecisionContext asked, Command.ReportLocalRollback command) {
+    static Outcome report(DecisionContext context, Command.ReportLocalRollback command) {
         Region region = command.region();
         LocalRollback rollback = command.rollback();
-        if (!asked.signedBy(region, command)) {
+        if (!context.signedBy(region, command)) {
             return DecisionContext.badSignature(region, "report");
         }
-        if (asked.state().get(Table.REPORTED_JOURNALS, Table.key(region, rollback.journal().journal()))
+        if (context.state().get(Table.REPORTED_JOURNALS, Table.key(region, rollback.journal().journal()))
                 .filter(mark -> mark.sequence() >= rollback.journal().sequence()).isPresent()) {
             return DecisionContext.notNow("replayed", "journal entry " + rollback.journal().sequence() + " of region "
                     + region + " is in the log already");
         }
         // a registry that was restored from a backup may not know the rollout
-        Optional<RolloutSteps.Place> place = RolloutSteps.place(asked.state(), rollback.rollout(), region);
-        List<Region> promoted = place.stream().flatMap(p -> Rollbacks.parts(asked.state(), p.rollout()).stream())
+        Optional<RolloutSteps.Place> place = RolloutSteps.place(context.state(), rollback.rollout(), region);
+        List<Region> promoted = place.stream().flatMap(p -> Rollbacks.parts(context.state(), p.rollout()).stream())
                 .filter(RegionRollout::full).map(RegionRollout::region).toList();
-        var story = new Unfolding(asked);
+        var story = new PendingEvents(context);
         story.add(new Event.LocalRollbackReported(rollback.rollout(), region, rollback, promoted, command.signature()));
-        place.filter(p -> rollback.harmful() && unheard(asked.state(), p, rollback))
-                .ifPresent(p -> counted(story, asked, p, rollback));
+        place.filter(p -> rollback.harmful() && unheard(context.state(), p, rollback))
+                .ifPresent(p -> counted(story, context, p, rollback));
         return story.accepted();
     }
 
     /** An agent sends no verdict if the region's target came back to the version only after it had looked, so the report stands for one. */
-    private static void counted(Unfolding story, DecisionContext asked, RolloutSteps.Place place,
+    private static void counted(PendingEvents story, DecisionContext context, RolloutSteps.Place place,
             LocalRollback rollback) {
         long check = place.part().lastCheck();
-        Optional<ServingTarget> back = LateVerdict.target(asked, place, check)
-                .filter(target -> asked.follows(FeatureLevel.REACH));
+        Optional<ServingTarget> back = LateVerdict.target(context, place, check)
+                .filter(target -> context.follows(FeatureLevel.REACH));
         if (back.isPresent()) {
-            LateVerdict.taken(story, asked, place, back.get(), check, rollback.why());
-        } else if (left(asked.state(), place)) {
+            LateVerdict.taken(story, context, place, back.get(), check, rollback.why());
+        } else if (left(context.state(), place)) {
             LateVerdict.afterLeaving(story, place.rollout(), "analysis failed in " + place.part().region()
                     + ", which could not report it in time: " + rollback.why());
         }

@@ -27,23 +27,23 @@ final class ModelDecisions {
 
     private ModelDecisions() {}
 
-    static Outcome decide(DecisionContext asked, Command.OfModel command) {
+    static Outcome decide(DecisionContext context, Command.OfModel command) {
         return switch (command) {
-            case Command.CreateModel c -> create(asked, c);
-            case Command.SetTag c -> setTag(asked, c);
-            case Command.DeleteTag c -> deleteTag(asked, c);
-            case Command.RegisterVersion c -> register(asked, c);
-            case Command.ConfirmArtifacts c -> confirm(asked, c);
-            case Command.ForgetArtifacts c -> forget(asked, c);
-            case Command.ReportArtifactsLost c -> lose(asked, c);
-            case Command.LiftQuarantine c -> lift(asked, c);
-            case Command.MoveAlias c -> moveAlias(asked, c);
-            case Command.DeleteAlias c -> deleteAlias(asked, c);
+            case Command.CreateModel c -> create(context, c);
+            case Command.SetTag c -> setTag(context, c);
+            case Command.DeleteTag c -> deleteTag(context, c);
+            case Command.RegisterVersion c -> register(context, c);
+            case Command.ConfirmArtifacts c -> confirm(context, c);
+            case Command.ForgetArtifacts c -> forget(context, c);
+            case Command.ReportArtifactsLost c -> lose(context, c);
+            case Command.LiftQuarantine c -> lift(context, c);
+            case Command.MoveAlias c -> moveAlias(context, c);
+            case Command.DeleteAlias c -> deleteAlias(context, c);
         };
     }
 
-    static Outcome create(DecisionContext asked, Command.CreateModel command) {
-        if (asked.state().get(Table.MODELS, command.model().value()).isPresent()) {
+    static Outcome create(DecisionContext context, Command.CreateModel command) {
+        if (context.state().get(Table.MODELS, command.model().value()).isPresent()) {
             return DecisionContext.refuse(new Rejection.AlreadyExists("model", command.model().value(),
                     "model '" + command.model() + "' exists already; choose another name"));
         }
@@ -54,8 +54,8 @@ final class ModelDecisions {
         return DecisionContext.accept(new Event.ModelCreated(command.model(), command.description(), command.owner()));
     }
 
-    static Outcome setTag(DecisionContext asked, Command.SetTag command) {
-        if (asked.state().get(Table.MODELS, command.model().value()).isEmpty()) {
+    static Outcome setTag(DecisionContext context, Command.SetTag command) {
+        if (context.state().get(Table.MODELS, command.model().value()).isEmpty()) {
             return DecisionContext.noSuch("model", command.model());
         }
         if (!TAG_KEY.matcher(command.key()).matches()) {
@@ -67,44 +67,45 @@ final class ModelDecisions {
                     "at most " + TAG_LIMIT + " characters");
         }
         String key = Table.key(command.model(), command.key());
-        Optional<Outcome> stale = asked.proposal().expectedRevision().isEmpty()
+        Optional<Outcome> stale = context.proposal().expectedRevision().isEmpty()
                 ? Optional.empty()
-                : asked.stale("tag", key, asked.state().get(Table.TAGS, key).map(Tag::revision).orElse(0L));
-        return stale.or(() -> sparesApprovals(asked, command.model(), command.key(), Optional.of(command.value())))
+                : context.stale("tag", key, context.state().get(Table.TAGS, key).map(Tag::revision).orElse(0L));
+        return stale.or(() -> sparesApprovals(context, command.model(), command.key(), Optional.of(command.value())))
                 .orElseGet(
                         () -> DecisionContext
                                 .accept(new Event.TagSet(command.model(), command.key(), command.value())));
     }
 
-    static Outcome deleteTag(DecisionContext asked, Command.DeleteTag command) {
+    static Outcome deleteTag(DecisionContext context, Command.DeleteTag command) {
         String key = Table.key(command.model(), command.key());
-        return asked.state().get(Table.TAGS, key)
-                .map(tag -> asked.stale("tag", key, tag.revision())
-                        .or(() -> sparesApprovals(asked, command.model(), command.key(), Optional.empty()))
+        return context.state().get(Table.TAGS, key)
+                .map(tag -> context.stale("tag", key, tag.revision())
+                        .or(() -> sparesApprovals(context, command.model(), command.key(), Optional.empty()))
                         .orElseGet(() -> DecisionContext.accept(new Event.TagDeleted(command.model(), command.key()))))
                 .orElseGet(() -> DecisionContext.noSuch("tag", key));
     }
 
     /** An operator must not be able to choose a policy under which nobody else has to agree. */
-    private static Optional<Outcome> sparesApprovals(DecisionContext asked, ModelName model, String key,
+    private static Optional<Outcome> sparesApprovals(DecisionContext context, ModelName model, String key,
             Optional<String> value) {
-        if (asked.actor().has(Actor.Role.ADMIN) || !asked.follows(FeatureLevel.REGIONS)) {
+        if (context.actor().has(Actor.Role.ADMIN) || !context.follows(FeatureLevel.REGIONS)) {
             return Optional.empty();
         }
-        return Optional.of(ModelPolicies.laxer(asked.state(), model, key, value)).filter(regions -> !regions.isEmpty())
-                .map(regions -> DecisionContext.refuse(new Rejection.NotPermitted(asked.actor().id(),
-                        asked.proposal().command().getClass().getSimpleName(),
+        return Optional.of(ModelPolicies.laxer(context.state(), model, key, value))
+                .filter(regions -> !regions.isEmpty())
+                .map(regions -> DecisionContext.refuse(new Rejection.NotPermitted(context.actor().id(),
+                        context.proposal().command().getClass().getSimpleName(),
                         "with this change of the tag " + key + ", rollouts of " + model
                                 + " would need less approval in " + RolloutEnd.names(regions)
                                 + "; ask an admin to make it")));
     }
 
-    static Outcome register(DecisionContext asked, Command.RegisterVersion command) {
+    static Outcome register(DecisionContext context, Command.RegisterVersion command) {
         String key = Table.key(command.model(), command.version());
-        if (asked.state().get(Table.MODELS, command.model().value()).isEmpty()) {
+        if (context.state().get(Table.MODELS, command.model().value()).isEmpty()) {
             return DecisionContext.noSuch("model", command.model());
         }
-        if (asked.state().get(Table.VERSIONS, key).isPresent()) {
+        if (context.state().get(Table.VERSIONS, key).isPresent()) {
             return DecisionContext.refuse(new Rejection.AlreadyExists("version", key, "version '" + command.version()
                     + "' of model '" + command.model() + "' is registered already and immutable; register a new one"));
         }
@@ -115,7 +116,7 @@ final class ModelDecisions {
             return DecisionContext.invalid("ioSchema", "empty", "name at least one input and one output");
         }
         Optional<VersionId> unknownParent = command.lineage().parent()
-                .filter(p -> asked.state().get(Table.VERSIONS, Table.key(command.model(), p)).isEmpty());
+                .filter(p -> context.state().get(Table.VERSIONS, Table.key(command.model(), p)).isEmpty());
         if (unknownParent.isPresent()) {
             return DecisionContext.invalid("lineage.parent", unknownParent.get(), "no such version of this model");
         }
@@ -124,9 +125,9 @@ final class ModelDecisions {
                         command.artifacts(), command.ioSchema(), command.lineage(), command.metrics()));
     }
 
-    static Outcome confirm(DecisionContext asked, Command.ConfirmArtifacts command) {
+    static Outcome confirm(DecisionContext context, Command.ConfirmArtifacts command) {
         String key = Table.key(command.model(), command.version());
-        Optional<ModelVersion> found = asked.state().get(Table.VERSIONS, key);
+        Optional<ModelVersion> found = context.state().get(Table.VERSIONS, key);
         if (found.isEmpty()) {
             return DecisionContext.noSuch("version", key);
         }
@@ -137,7 +138,7 @@ final class ModelDecisions {
         }
         var events = new ArrayList<Event>();
         events.add(new Event.ArtifactsVerified(command.model(), command.version(), command.region()));
-        if (!version.ready() && majority(asked,
+        if (!version.ready() && majority(context,
                 Stream.concat(version.verifiedIn().stream(), Stream.of(command.region())).toList())) {
             events.add(new Event.VersionReady(command.model(), command.version()));
         }
@@ -145,15 +146,15 @@ final class ModelDecisions {
     }
 
     /** Whether more than half of the regions that are not absent hold a version's files. */
-    static boolean majority(DecisionContext asked, List<Region> holders) {
-        List<Region> present = asked.presentRegions();
-        return 2 * holders.stream().filter(r -> present.contains(r) || !asked.follows(FeatureLevel.REGIONS))
+    static boolean majority(DecisionContext context, List<Region> holders) {
+        List<Region> present = context.presentRegions();
+        return 2 * holders.stream().filter(r -> present.contains(r) || !context.follows(FeatureLevel.REGIONS))
                 .count() > present.size();
     }
 
-    static Outcome forget(DecisionContext asked, Command.ForgetArtifacts command) {
+    static Outcome forget(DecisionContext context, Command.ForgetArtifacts command) {
         Optional<ModelVersion> found = Retention
-                .permitted(asked.state(), command.region(), command.model(), asked.at().time()).stream()
+                .permitted(context.state(), command.region(), command.model(), context.at().time()).stream()
                 .filter(v -> v.version().equals(command.version()) && v.verifiedIn().contains(command.region()))
                 .findFirst();
         if (found.isEmpty()) {
@@ -162,12 +163,12 @@ final class ModelDecisions {
         }
         List<Region> holders = found.get().verifiedIn().stream().filter(r -> !r.equals(command.region())).toList();
         return DecisionContext.accept(new Event.ArtifactsForgotten(command.model(), command.version(),
-                command.region(), found.get().ready() && majority(asked, holders)));
+                command.region(), found.get().ready() && majority(context, holders)));
     }
 
     /** The version stays ready: agents keep their own copy of what a rollback needs. */
-    static Outcome lose(DecisionContext asked, Command.ReportArtifactsLost command) {
-        return asked.state().get(Table.VERSIONS, Table.key(command.model(), command.version()))
+    static Outcome lose(DecisionContext context, Command.ReportArtifactsLost command) {
+        return context.state().get(Table.VERSIONS, Table.key(command.model(), command.version()))
                 .filter(v -> v.verifiedIn().contains(command.region()))
                 .map(v -> DecisionContext
                         .accept(new Event.ArtifactsForgotten(v.model(), v.version(), command.region(), v.ready())))
@@ -175,9 +176,9 @@ final class ModelDecisions {
                         command.model() + " " + command.version() + " is not verified in " + command.region()));
     }
 
-    static Outcome lift(DecisionContext asked, Command.LiftQuarantine command) {
+    static Outcome lift(DecisionContext context, Command.LiftQuarantine command) {
         String key = Table.key(command.model(), command.version());
-        Optional<ModelVersion> found = asked.state().get(Table.VERSIONS, key);
+        Optional<ModelVersion> found = context.state().get(Table.VERSIONS, key);
         if (found.isEmpty()) {
             return DecisionContext.noSuch("version", key);
         }
@@ -187,27 +188,27 @@ final class ModelDecisions {
         }
         return found.get().quarantine().isPresent()
                 ? DecisionContext.accept(new Event.VersionCleared(command.model(), command.version(),
-                        RolloutSteps.why(asked, command.reason())))
+                        RolloutSteps.why(context, command.reason())))
                 : DecisionContext.notNow("not-quarantined", command.model() + " " + command.version()
                         + " is not quarantined");
     }
 
-    static Outcome moveAlias(DecisionContext asked, Command.MoveAlias command) {
+    static Outcome moveAlias(DecisionContext context, Command.MoveAlias command) {
         String version = Table.key(command.model(), command.version());
-        if (asked.state().get(Table.VERSIONS, version).isEmpty()) {
+        if (context.state().get(Table.VERSIONS, version).isEmpty()) {
             return DecisionContext.noSuch("version", version);
         }
         String key = Table.key(command.model(), command.alias());
-        long revision = asked.state().get(Table.ALIASES, key).map(Alias::revision).orElse(0L);
-        return asked.staleOrBlind("alias", key, revision).orElseGet(
+        long revision = context.state().get(Table.ALIASES, key).map(Alias::revision).orElse(0L);
+        return context.staleOrBlind("alias", key, revision).orElseGet(
                 () -> DecisionContext
                         .accept(new Event.AliasMoved(command.model(), command.alias(), command.version())));
     }
 
-    static Outcome deleteAlias(DecisionContext asked, Command.DeleteAlias command) {
+    static Outcome deleteAlias(DecisionContext context, Command.DeleteAlias command) {
         String key = Table.key(command.model(), command.alias());
-        return asked.state().get(Table.ALIASES, key)
-                .map(alias -> asked.staleOrBlind("alias", key, alias.revision())
+        return context.state().get(Table.ALIASES, key)
+                .map(alias -> context.staleOrBlind("alias", key, alias.revision())
                         .orElseGet(
                                 () -> DecisionContext.accept(new Event.AliasDeleted(command.model(), command.alias()))))
                 .orElseGet(() -> DecisionContext.noSuch("alias", key));

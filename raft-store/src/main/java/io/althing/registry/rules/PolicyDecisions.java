@@ -3,6 +3,7 @@ package io.althing.registry.rules;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.FieldFault;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.GlobalPolicyFile;
 import io.althing.registry.LeftOut;
@@ -27,26 +28,26 @@ final class PolicyDecisions {
 
     private PolicyDecisions() {}
 
-    static Outcome decide(DecisionContext asked, Command.OfPolicies command) {
+    static Outcome decide(DecisionContext context, Command.OfPolicies command) {
         return switch (command) {
-            case Command.ProposeRegionPolicy c -> proposeRegion(asked, c);
-            case Command.ProposeGlobalPolicy c -> proposeGlobal(asked, c);
-            case Command.AssembleCandidate c -> assemble(asked, c);
-            case Command.VoteOnCandidate c -> vote(asked, c);
+            case Command.ProposeRegionPolicy c -> proposeRegion(context, c);
+            case Command.ProposeGlobalPolicy c -> proposeGlobal(context, c);
+            case Command.AssembleCandidate c -> assemble(context, c);
+            case Command.VoteOnCandidate c -> vote(context, c);
         };
     }
 
-    static Outcome proposeRegion(DecisionContext asked, Command.ProposeRegionPolicy command) {
+    static Outcome proposeRegion(DecisionContext context, Command.ProposeRegionPolicy command) {
         RegionPolicy policy = command.policy();
         Region region = policy.region();
-        if (!asked.signedBy(region, command)) {
+        if (!context.signedBy(region, command)) {
             return DecisionContext.badSignature(region, "policy file");
         }
-        Optional<Outcome> fault = first(PolicyRules.faults(policy, FeatureLevel.agreed(asked.state())));
+        Optional<Outcome> fault = first(PolicyRules.faults(policy, FeatureLevel.agreed(context.state())));
         if (fault.isPresent()) {
             return fault.get();
         }
-        Optional<RegionPolicyFile> present = asked.state().get(Table.REGION_POLICIES, region.value());
+        Optional<RegionPolicyFile> present = context.state().get(Table.REGION_POLICIES, region.value());
         long revision = present.map(RegionPolicyFile::revision).orElse(0L);
         if (command.replaces() != revision) {
             return DecisionContext.notNow("replaced", "this file was signed to replace revision " + command.replaces()
@@ -62,13 +63,13 @@ final class PolicyDecisions {
                         command.commit()));
     }
 
-    static Outcome proposeGlobal(DecisionContext asked, Command.ProposeGlobalPolicy command) {
-        Optional<Outcome> fault = first(PolicyRules.faults(command.policy(), Regions.all(asked.state())));
+    static Outcome proposeGlobal(DecisionContext context, Command.ProposeGlobalPolicy command) {
+        Optional<Outcome> fault = first(PolicyRules.faults(command.policy(), Regions.all(context.state())));
         if (fault.isPresent()) {
             return fault.get();
         }
-        Optional<GlobalPolicyFile> present = asked.state().get(Table.GLOBAL_POLICIES, Table.ONLY);
-        Optional<Outcome> stale = asked.stale("policy", "global", present.map(GlobalPolicyFile::revision).orElse(0L));
+        Optional<GlobalPolicyFile> present = context.state().get(Table.GLOBAL_POLICIES, Table.ONLY);
+        Optional<Outcome> stale = context.stale("policy", "global", present.map(GlobalPolicyFile::revision).orElse(0L));
         if (stale.isPresent()) {
             return stale.get();
         }
@@ -80,13 +81,13 @@ final class PolicyDecisions {
         return DecisionContext.accept(new Event.GlobalPolicyProposed(command.policy(), digest, file, command.commit()));
     }
 
-    private static Optional<Outcome> first(List<PolicyRules.Fault> faults) {
+    private static Optional<Outcome> first(List<FieldFault> faults) {
         return faults.stream().findFirst().map(f -> DecisionContext.invalid(f.field(), f.value(), f.problem()
                 + (faults.size() > 1 ? " (and " + (faults.size() - 1) + " more faults)" : "")));
     }
 
-    static Outcome assemble(DecisionContext asked, Command.AssembleCandidate command) {
-        PolicyState policies = asked.policyState();
+    static Outcome assemble(DecisionContext context, Command.AssembleCandidate command) {
+        PolicyState policies = context.policyState();
         if (policies.candidate() != 0) {
             return DecisionContext.notNow("candidate-open",
                     "candidate policy set " + policies.candidate() + " is being voted on");
@@ -95,7 +96,7 @@ final class PolicyDecisions {
             return DecisionContext.invalid("policySet", command.policySet(),
                     "the next policy set is " + (policies.active() + 1));
         }
-        var files = new CandidateFiles(asked.state(), asked.presentRegions());
+        var files = new CandidateFiles(context.state(), context.presentRegions());
         if (!files.changes()) {
             List<Event> leftOut = files.leftOut();
             return leftOut.isEmpty()
@@ -106,21 +107,21 @@ final class PolicyDecisions {
         List<String> missing = files.missing();
         var events = new ArrayList<>(files.leftOut());
         if (missing.isEmpty()) {
-            events.add(files.candidate(asked.agreed() + command.deadlineMillis()));
+            events.add(files.candidate(context.agreed() + command.deadlineMillis()));
         }
         return events.isEmpty()
                 ? DecisionContext.notNow("files-missing", String.join("; ", missing))
                 : DecisionContext.accept(events);
     }
 
-    static Outcome vote(DecisionContext asked, Command.VoteOnCandidate command) {
-        Optional<PolicySet> found = asked.state().get(Table.POLICY_SETS, Table.ordinal(command.policySet()))
+    static Outcome vote(DecisionContext context, Command.VoteOnCandidate command) {
+        Optional<PolicySet> found = context.state().get(Table.POLICY_SETS, Table.ordinal(command.policySet()))
                 .filter(e -> e.state() == PolicySet.State.CANDIDATE && e.attempt() == command.attempt());
         if (found.isEmpty()) {
             return DecisionContext.notNow("no-such-candidate",
                     "candidate " + command.policySet() + " (try " + command.attempt() + ") is not being voted on");
         }
-        if (!asked.signedBy(command.region(), command)) {
+        if (!context.signedBy(command.region(), command)) {
             return DecisionContext.badSignature(command.region(), "vote on the candidate");
         }
         PolicySet candidate = found.get();
@@ -128,7 +129,7 @@ final class PolicyDecisions {
         if (unfounded.isPresent()) {
             return unfounded.get();
         }
-        if (!asked.presentRegions().contains(command.region())) {
+        if (!context.presentRegions().contains(command.region())) {
             return DecisionContext.notNow("absent", "region " + command.region() + " is marked absent and has no vote");
         }
         if (candidate.votes().stream().anyMatch(v -> v.region().equals(command.region()))) {
@@ -141,7 +142,7 @@ final class PolicyDecisions {
         events.add(new Event.CandidateVoted(command.policySet(), vote));
         var votes = new ArrayList<>(candidate.votes());
         votes.add(vote);
-        events.addAll(settle(asked, candidate, votes));
+        events.addAll(settle(context, candidate, votes));
         return DecisionContext.accept(events);
     }
 
@@ -158,27 +159,27 @@ final class PolicyDecisions {
     }
 
     /** What the votes on the candidate come to now that fewer regions count. */
-    static List<Event> recount(DecisionContext asked) {
-        return asked.state().get(Table.POLICY_SETS, Table.ordinal(asked.policyState().candidate()))
+    static List<Event> recount(DecisionContext context) {
+        return context.state().get(Table.POLICY_SETS, Table.ordinal(context.policyState().candidate()))
                 .filter(c -> c.state() == PolicySet.State.CANDIDATE)
-                .map(c -> settle(asked, c, c.votes())).orElseGet(List::of);
+                .map(c -> settle(context, c, c.votes())).orElseGet(List::of);
     }
 
-    private static List<Event> settle(DecisionContext asked, PolicySet candidate, List<PolicySet.PolicyVote> cast) {
-        List<PolicySet.PolicyVote> votes = cast.stream().filter(v -> Regions.present(asked.state(), v.region()))
+    private static List<Event> settle(DecisionContext context, PolicySet candidate, List<PolicySet.PolicyVote> cast) {
+        List<PolicySet.PolicyVote> votes = cast.stream().filter(v -> Regions.present(context.state(), v.region()))
                 .toList();
-        int regions = asked.presentRegions().size();
-        int needed = needed(asked, regions);
+        int regions = context.presentRegions().size();
+        int needed = needed(context, regions);
         long yes = votes.stream().filter(PolicySet.PolicyVote::accept).count();
         long no = votes.size() - yes;
         if (yes >= needed) {
             return List.of(new Event.PolicySetActivated(candidate.number()));
         }
-        return regions - no < needed ? rejected(asked, candidate, votes, "") : List.of();
+        return regions - no < needed ? rejected(context, candidate, votes, "") : List.of();
     }
 
     /** The candidate falls; the policies that kept it from being agreed are left out of the next one. */
-    private static List<Event> rejected(DecisionContext asked, PolicySet candidate,
+    private static List<Event> rejected(DecisionContext context, PolicySet candidate,
             List<PolicySet.PolicyVote> votes,
             String undecided) {
         var events = new ArrayList<Event>();
@@ -188,32 +189,32 @@ final class PolicyDecisions {
                 DecisionContext.brief(undecided + (undecided.isEmpty() || why.isEmpty() ? "" : "; ") + why,
                         LONGEST_WHY)));
         Optional<Long> open = Optional.of(candidate.attempt())
-                .filter(attempt -> !undecided.isEmpty() && asked.follows(FeatureLevel.RULES));
-        List<Region> hopeless = hopeless(asked, candidate, votes);
-        for (Region region : hopeless.isEmpty() ? mostObjected(asked, candidate, votes) : hopeless) {
+                .filter(attempt -> !undecided.isEmpty() && context.follows(FeatureLevel.RULES));
+        List<Region> hopeless = hopeless(context, candidate, votes);
+        for (Region region : hopeless.isEmpty() ? mostObjected(context, candidate, votes) : hopeless) {
             String because = votes.stream().flatMap(v -> v.objections().stream()
                     .filter(o -> o.region().equals(region)).map(o -> rejects(v, o))).collect(Collectors.joining("; "));
-            var leftOut = new LeftOut(DecisionContext.brief(because, LONGEST_WHY), true, asked.policyState().active(),
+            var leftOut = new LeftOut(DecisionContext.brief(because, LONGEST_WHY), true, context.policyState().active(),
                     open.filter(attempt -> hopeless.isEmpty()));
             Optional.ofNullable(candidate.files().get(region))
                     .map(digest -> new Event.PolicyLeftOut(Optional.of(region), digest, leftOut))
-                    .map(out -> hopeless.isEmpty() ? postponed(asked, candidate, out).orElse(out) : out)
+                    .map(out -> hopeless.isEmpty() ? postponed(context, candidate, out).orElse(out) : out)
                     .ifPresent(events::add);
         }
         return events;
     }
 
     /** A policy that only makes way for the others gets its own vote after theirs; not if they need it, or the same candidate would fall without end. */
-    private static Optional<Event.PolicyLeftOut> postponed(DecisionContext asked, PolicySet candidate,
+    private static Optional<Event.PolicyLeftOut> postponed(DecisionContext context, PolicySet candidate,
             Event.PolicyLeftOut out) {
-        if (!asked.follows(FeatureLevel.GATES)) {
+        if (!context.follows(FeatureLevel.GATES)) {
             return Optional.empty();
         }
         var later = new Event.PolicyLeftOut(out.region(), out.digest(),
                 new LeftOut(out.leftOut().why(), true, out.leftOut().policySet(), Optional.of(candidate.attempt())));
-        var story = new Unfolding(asked);
+        var story = new PendingEvents(context);
         story.add(later);
-        var next = new CandidateFiles(story.state(), asked.presentRegions());
+        var next = new CandidateFiles(story.state(), context.presentRegions());
         return next.includes(out.digest()) ? Optional.empty() : Optional.of(later);
     }
 
@@ -227,28 +228,28 @@ final class PolicyDecisions {
     }
 
     /** The policies with too many objections to be agreed on. */
-    private static List<Region> hopeless(DecisionContext asked, PolicySet candidate,
+    private static List<Region> hopeless(DecisionContext context, PolicySet candidate,
             List<PolicySet.PolicyVote> votes) {
-        int regions = asked.presentRegions().size();
+        int regions = context.presentRegions().size();
         return candidate.changed().stream()
-                .filter(r -> regions - noes(votes).applyAsLong(r) < needed(asked, regions)).toList();
+                .filter(r -> regions - noes(votes).applyAsLong(r) < needed(context, regions)).toList();
     }
 
     /** Where objections to several add up, the newest of those with the most, so that the others are agreed first. */
-    private static List<Region> mostObjected(DecisionContext asked, PolicySet candidate,
+    private static List<Region> mostObjected(DecisionContext context, PolicySet candidate,
             List<PolicySet.PolicyVote> votes) {
         return candidate.changed().stream().filter(r -> noes(votes).applyAsLong(r) > 0)
-                .max(Comparator.comparingLong(noes(votes)).thenComparing(r -> asked.state()
+                .max(Comparator.comparingLong(noes(votes)).thenComparing(r -> context.state()
                         .get(Table.REGION_POLICIES, r.value()).map(RegionPolicyFile::revision).orElse(0L)))
                 .stream().toList();
     }
 
-    private static int needed(DecisionContext asked, int regions) {
-        long active = asked.policyState().active();
+    private static int needed(DecisionContext context, int regions) {
+        long active = context.policyState().active();
         if (active == 0) {
             return regions;
         }
-        GlobalPolicy.QuorumRule rule = Policies.global(asked.state(), active).policyQuorum();
+        GlobalPolicy.QuorumRule rule = Policies.global(context.state(), active).policyQuorum();
         return switch (rule) {
             case ALL -> regions;
             case MAJORITY -> regions / 2 + 1;
@@ -256,11 +257,11 @@ final class PolicyDecisions {
         };
     }
 
-    static List<Event> atDeadline(DecisionContext asked, long number) {
-        return asked.state().get(Table.POLICY_SETS, Table.ordinal(number))
+    static List<Event> atDeadline(DecisionContext context, long number) {
+        return context.state().get(Table.POLICY_SETS, Table.ordinal(number))
                 .filter(c -> c.state() == PolicySet.State.CANDIDATE)
-                .map(c -> rejected(asked, c, c.votes(), "undecided at the deadline: " + c.votes().size() + " of "
-                        + asked.presentRegions().size() + " regions voted"))
+                .map(c -> rejected(context, c, c.votes(), "undecided at the deadline: " + c.votes().size() + " of "
+                        + context.presentRegions().size() + " regions voted"))
                 .orElseGet(List::of);
     }
 }

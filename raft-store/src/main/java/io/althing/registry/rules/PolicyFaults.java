@@ -1,13 +1,15 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.BasisPoints;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.FieldFault;
 import io.althing.registry.Finding;
 import io.althing.registry.MetricRule;
+import io.althing.registry.PolicyRanges;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionPolicy.Step;
 import io.althing.registry.Schedule;
 import io.althing.registry.Window;
-import io.althing.registry.rules.PolicyRules.Fault;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,7 +30,7 @@ final class PolicyFaults {
 
     private final RegionPolicy policy;
     private final boolean strict;
-    private final List<Fault> faults = new ArrayList<>();
+    private final List<FieldFault> faults = new ArrayList<>();
 
     private PolicyFaults(RegionPolicy policy, boolean strict) {
         this.policy = policy;
@@ -36,7 +38,7 @@ final class PolicyFaults {
     }
 
     /** As a cluster at this {@link FeatureLevel} judges it. */
-    static List<Fault> of(RegionPolicy policy, int level) {
+    static List<FieldFault> of(RegionPolicy policy, int level) {
         var all = new PolicyFaults(policy, level >= FeatureLevel.RULES);
         all.selector();
         all.steps();
@@ -52,7 +54,7 @@ final class PolicyFaults {
     }
 
     private void fault(String field, Object value, String problem) {
-        faults.add(new Fault(field, value.toString(), problem));
+        faults.add(new FieldFault(field, value.toString(), problem));
     }
 
     /** Whether the text names one model, or with {@code *} at its end all whose names begin so. */
@@ -78,15 +80,15 @@ final class PolicyFaults {
             String at = STEPS + "[" + i + "]";
             if (step instanceof Step.Mirror mirror) {
                 if (live) {
-                    fault(at + ".mirror", PolicyRules.percent(mirror.basisPoints()),
+                    fault(at + ".mirror", BasisPoints.percent(mirror.basisPoints()),
                             "comes after callers got answers of the canary; put it first");
                 } else if (mirror.basisPoints() < 1 || mirror.basisPoints() >= PolicyRules.FULL) {
-                    fault(at + ".mirror", PolicyRules.percent(mirror.basisPoints()),
+                    fault(at + ".mirror", BasisPoints.percent(mirror.basisPoints()),
                             "must be above 0 and below 100; the others are what the copies are compared with");
                 }
             } else if (step.basisPoints() > 0 || step instanceof Step.SetWeight) {
                 if (step.basisPoints() <= before || step.basisPoints() > PolicyRules.FULL) {
-                    fault(at + ".setWeight", PolicyRules.percent(step.basisPoints()),
+                    fault(at + ".setWeight", BasisPoints.percent(step.basisPoints()),
                             "weights must rise, from above 0 to 100");
                 }
                 before = step.basisPoints();
@@ -100,15 +102,15 @@ final class PolicyFaults {
             fault(STEPS, policy.steps().size() + " steps", "must begin with setWeight or mirror");
         }
         if (before != PolicyRules.FULL || !(policy.steps().get(policy.steps().size() - 1) instanceof Step.SetWeight)) {
-            fault(STEPS, "ends at " + PolicyRules.percent(before), "the last step must be setWeight: 100");
+            fault(STEPS, "ends at " + BasisPoints.percent(before), "the last step must be setWeight: 100");
         }
     }
 
     private void explore(String at, Step.Explore explore) {
         if (explore.least() < 1 || explore.least() > explore.basisPoints()
                 || explore.basisPoints() >= PolicyRules.FULL) {
-            fault(at + ".explore", PolicyRules.percent(explore.least()) + " to "
-                    + PolicyRules.percent(explore.basisPoints()),
+            fault(at + ".explore", BasisPoints.percent(explore.least()) + " to "
+                    + BasisPoints.percent(explore.basisPoints()),
                     "floor and ceiling must lie between 0 and 100, the floor first");
         }
         if (policy.analysis().metrics().stream().noneMatch(
@@ -225,13 +227,13 @@ final class PolicyFaults {
         int before = PolicyRules.FULL;
         for (int share : policy.rollback().minor()) {
             if (share >= before || share < 0) {
-                fault("spec.rollback.minor.gradual", PolicyRules.percent(share),
+                fault("spec.rollback.minor.gradual", BasisPoints.percent(share),
                         "shares must fall, from below 100 to 0");
             }
             before = share;
         }
         if (!policy.rollback().minor().isEmpty() && before != 0) {
-            fault("spec.rollback.minor.gradual", PolicyRules.percent(before), "must end with 0");
+            fault("spec.rollback.minor.gradual", BasisPoints.percent(before), "must end with 0");
         }
     }
 }

@@ -1,16 +1,18 @@
 package io.althing.registry.rules;
 
-import java.math.RoundingMode;
+import io.althing.registry.BasisPoints;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.FieldFault;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.MetricFaults;
+import io.althing.registry.PolicyRanges;
 import io.althing.registry.PolicySet;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,31 +30,22 @@ public final class PolicyRules {
         return BigDecimal.ONE.divide(alpha, 0, RoundingMode.HALF_UP).toPlainString() + " to 1";
     }
 
-    /**
-     * One thing wrong with a file.
-     *
-     * @param field path within the file, for example {@code spec.strategy.canary.steps}
-     * @param value what it says
-     * @param problem what is wrong and what would be right
-     */
-    public record Fault(String field, String value, String problem) {}
-
     /** What is wrong with a region's file taken alone, its policies for certain models included; empty if nothing. */
-    public static List<Fault> faults(RegionPolicy file) {
+    public static List<FieldFault> faults(RegionPolicy file) {
         return faults(file, FeatureLevel.RULES);
     }
 
     /** The same as a cluster at this {@link FeatureLevel} judges it. */
-    static List<Fault> faults(RegionPolicy file, int level) {
-        List<Fault> faults = new ArrayList<>(ownFaults(file, level));
+    static List<FieldFault> faults(RegionPolicy file, int level) {
+        List<FieldFault> faults = new ArrayList<>(ownFaults(file, level));
         notForAll(file).filter(fault -> level >= FeatureLevel.RULES).ifPresent(faults::add);
         for (int i = 0; i < file.forModels().size(); i++) {
             String at = "forModels[" + i + "].";
             RegionPolicy its = file.forModels().get(i);
-            ownFaults(its, level).forEach(f -> faults.add(new Fault(at + f.field(), f.value(), f.problem())));
+            ownFaults(its, level).forEach(f -> faults.add(new FieldFault(at + f.field(), f.value(), f.problem())));
             if (!its.region().equals(file.region()) || !its.forModels().isEmpty()
                     || its.selector().equals(RegionPolicy.Selector.ALL)) {
-                faults.add(new Fault(at + "spec.selector", its.selector().models().toString(),
+                faults.add(new FieldFault(at + "spec.selector", its.selector().models().toString(),
                         "must name models or tags; only the first policy of a file is for all"));
             }
         }
@@ -60,53 +53,56 @@ public final class PolicyRules {
     }
 
     /** Why the policy cannot be the first of its file, which holds wherever no other one does; empty if it can. */
-    public static Optional<Fault> notForAll(RegionPolicy first) {
+    public static Optional<FieldFault> notForAll(RegionPolicy first) {
         RegionPolicy.Selector selector = first.selector();
         return selector.equals(RegionPolicy.Selector.ALL)
                 ? Optional.empty()
-                : Optional.of(new Fault("spec.selector",
+                : Optional.of(new FieldFault("spec.selector",
                         Stream.concat(selector.models().stream(), selector.tags().stream()).toList().toString(),
                         "the first policy of a file is for all models; remove its selector, or put a policy without one"
                                 + " before it"));
     }
 
     /** What is wrong with one policy, without those for certain models. */
-    public static List<Fault> ownFaults(RegionPolicy policy) {
+    public static List<FieldFault> ownFaults(RegionPolicy policy) {
         return ownFaults(policy, FeatureLevel.RULES);
     }
 
-    private static List<Fault> ownFaults(RegionPolicy policy, int level) {
-        List<Fault> faults = PolicyRanges.faults(policy);
+    private static List<FieldFault> ownFaults(RegionPolicy policy, int level) {
+        List<FieldFault> faults = PolicyRanges.faults(policy);
         faults.addAll(PolicyFaults.of(policy, level));
         faults.addAll(MetricFaults.of(policy.analysis().metrics()));
         return faults;
     }
 
     /** What is wrong with the global file, given the regions there are. */
-    public static List<Fault> faults(GlobalPolicy global, List<Region> regions) {
-        List<Fault> faults = PolicyRanges.faults(global);
+    public static List<FieldFault> faults(GlobalPolicy global, List<Region> regions) {
+        List<FieldFault> faults = PolicyRanges.faults(global);
         if (global.waves().stream().anyMatch(List::isEmpty)) {
-            faults.add(new Fault("spec.waves", "an empty wave", "name the regions of each wave"));
+            faults.add(new FieldFault("spec.waves", "an empty wave", "name the regions of each wave"));
         }
         if (global.rollbackVote().untrustedRegions() > most(regions)) {
-            faults.add(new Fault("spec.rollbackVote.untrustedRegions", "" + global.rollbackVote().untrustedRegions(),
-                    "of " + regions.size() + " regions at most " + most(regions)
-                            + " may lie, or nobody would be left to decide"));
+            faults.add(
+                    new FieldFault("spec.rollbackVote.untrustedRegions", "" + global.rollbackVote().untrustedRegions(),
+                            "of " + regions.size() + " regions at most " + most(regions)
+                                    + " may lie, or nobody would be left to decide"));
         }
         var placed = new TreeSet<Region>();
         for (List<Region> wave : global.waves()) {
             for (Region region : wave) {
                 if (!regions.contains(region)) {
-                    faults.add(new Fault("spec.waves", region.value(), "there is no such region"));
+                    faults.add(new FieldFault("spec.waves", region.value(), "there is no such region"));
                 } else if (!placed.add(region)) {
                     faults.add(
-                            new Fault("spec.waves", region.value(), "is listed in two waves; name each region once"));
+                            new FieldFault("spec.waves", region.value(),
+                                    "is listed in two waves; name each region once"));
                 }
             }
         }
         regions.stream().filter(r -> !placed.contains(r)).forEach(
                 r -> faults.add(
-                        new Fault("spec.waves", r.value(), "is listed in no wave, so no version would ever reach it")));
+                        new FieldFault("spec.waves", r.value(),
+                                "is listed in no wave, so no version would ever reach it")));
         for (Region region : global.rollbackVote().votes().keySet()) {
             unknown("spec.rollbackVote.votes", region, regions, faults);
         }
@@ -115,10 +111,10 @@ public final class PolicyRules {
         }
         int votes = regions.stream().mapToInt(global.rollbackVote()::votesOf).sum();
         if (votes <= 0) {
-            faults.add(new Fault("spec.rollbackVote.votes", "0 in all",
+            faults.add(new FieldFault("spec.rollbackVote.votes", "0 in all",
                     "a vote without any region's vote can never be decided"));
         }
-        global.rollbackVote().needed().filter(needed -> needed > votes).ifPresent(needed -> faults.add(new Fault(
+        global.rollbackVote().needed().filter(needed -> needed > votes).ifPresent(needed -> faults.add(new FieldFault(
                 "spec.rollbackVote.quorum.votes", needed.toString(),
                 "can never be met; all regions together have " + votes + " votes")));
         return faults;
@@ -129,9 +125,9 @@ public final class PolicyRules {
         return Math.max(0, (regions.size() - 1) / 2);
     }
 
-    private static void unknown(String field, Region region, List<Region> regions, List<Fault> faults) {
+    private static void unknown(String field, Region region, List<Region> regions, List<FieldFault> faults) {
         if (!regions.contains(region)) {
-            faults.add(new Fault(field, region.value(), "there is no such region"));
+            faults.add(new FieldFault(field, region.value(), "there is no such region"));
         }
     }
 
@@ -140,26 +136,26 @@ public final class PolicyRules {
      *
      * @param regions all there are
      */
-    public static List<Fault> faults(List<RegionPolicy> files, GlobalPolicy global, List<Region> regions) {
+    public static List<FieldFault> faults(List<RegionPolicy> files, GlobalPolicy global, List<Region> regions) {
         var faults = new ArrayList<>(faults(global, regions));
         for (RegionPolicy file : files) {
             for (Region needed : requires(file).toList()) {
                 if (!regions.contains(needed)) {
-                    faults.add(new Fault(file.region() + ": spec.gates.requires", needed.value(),
+                    faults.add(new FieldFault(file.region() + ": spec.gates.requires", needed.value(),
                             "there is no such region"));
                 } else if (global.barrier() != GlobalPolicy.Barrier.FREE
                         && wave(global, needed) > wave(global, file.region())) {
-                    faults.add(new Fault(file.region() + ": spec.gates.requires", needed.value(),
+                    faults.add(new FieldFault(file.region() + ": spec.gates.requires", needed.value(),
                             "goes in a later wave than " + file.region() + ", so neither could ever start"));
                 } else if (global.barrier() == GlobalPolicy.Barrier.LOCKSTEP
                         && wave(global, needed) == wave(global, file.region())) {
-                    faults.add(new Fault(file.region() + ": spec.gates.requires", needed.value(),
+                    faults.add(new FieldFault(file.region() + ": spec.gates.requires", needed.value(),
                             "goes in the same wave as " + file.region()
                                     + ", and in lockstep each would wait for the other; put it in an earlier wave"));
                 }
             }
             if (reaches(file.region(), file.region(), files, new TreeSet<>())) {
-                faults.add(new Fault(file.region() + ": spec.gates.requires", file.region().value(),
+                faults.add(new FieldFault(file.region() + ": spec.gates.requires", file.region().value(),
                         "waits for itself in a circle; remove one of the requirements"));
             }
         }
@@ -186,11 +182,6 @@ public final class PolicyRules {
         return global.waves().size();
     }
 
-    /** Basis points as people write them. */
-    public static String percent(int basisPoints) {
-        return BigDecimal.valueOf(basisPoints, 2).stripTrailingZeros().toPlainString() + " %";
-    }
-
     /**
      * What one region's file, by its {@code accepts}, objects to in another's. The same rule runs in the agent that votes and
      * in whoever checks the vote afterwards.
@@ -214,7 +205,8 @@ public final class PolicyRules {
                             + bounds.forbidStrategies().stream().map(PolicyRules::strategy).toList()));
         }
         bounds.maxFirstWeightBasisPoints().filter(max -> first > max).ifPresent(max -> objections.add(objection(other,
-                steps, percent(first) + " at first", "accepts.others.maxFirstWeight: " + percent(max))));
+                steps, BasisPoints.percent(first) + " at first",
+                "accepts.others.maxFirstWeight: " + BasisPoints.percent(max))));
         long pause = firstPause(other);
         bounds.minFirstPauseMillis().filter(min -> pause < min).ifPresent(min -> objections.add(objection(other,
                 steps, "a first pause of " + PolicyRanges.duration(pause),

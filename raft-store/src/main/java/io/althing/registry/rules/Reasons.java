@@ -28,8 +28,8 @@ final class Reasons {
     private Reasons() {}
 
     /** As much of the reason as every region's events can repeat. The whole one belongs in an event that occurs once. */
-    static String repeated(DecisionContext asked, String reason) {
-        return repeated(asked.state(), reason, FeatureLevel.KEEP_SERVING);
+    static String repeated(DecisionContext context, String reason) {
+        return repeated(context.state(), reason, FeatureLevel.KEEP_SERVING);
     }
 
     /** The same for a reason that stays whole below the {@link FeatureLevel}. */
@@ -108,8 +108,8 @@ final class Reasons {
     }
 
     /** Why a region leaves a rollout when the version is taken back: the rollout's own version must not seem to have the fault. */
-    static String becauseOf(DecisionContext asked, VersionId version, Rollout rollout, String why) {
-        return asked.follows(FeatureLevel.AS_SEEN) && !rollout.version().equals(version)
+    static String becauseOf(DecisionContext context, VersionId version, Rollout rollout, String why) {
+        return context.follows(FeatureLevel.AS_SEEN) && !rollout.version().equals(version)
                 ? "because of " + version + ": " + why
                 : why;
     }

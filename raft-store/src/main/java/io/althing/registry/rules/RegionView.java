@@ -46,7 +46,6 @@ public record RegionView(Region region, String clusterId, long index, long agree
         Optional<PolicySet> candidate,
         List<RegionPolicy> proposed, Optional<RegionPolicyFile> file, GlobalPolicy global,
         SortedMap<ModelName, VersionId> back, Optional<Reports> reports) {
-    /** Copies the lists. */
     public RegionView {
         targets = List.copyOf(targets);
         rollouts = List.copyOf(rollouts);
@@ -70,7 +69,6 @@ public record RegionView(Region region, String clusterId, long index, long agree
      * @param agents empty if no agent of the region has a name
      */
     public record Reports(Optional<String> heartbeat, List<JournalMark> journals, Optional<RegionAgents> agents) {
-        /** Copies the list. */
         public Reports {
             journals = List.copyOf(journals);
         }
@@ -103,7 +101,6 @@ public record RegionView(Region region, String clusterId, long index, long agree
             Optional<GlobalPolicy.RollbackVoteRules> rules, Optional<Blob> checkCounts) {
         private static final int MOST_COUNTS_BYTES = 16 * 1024;
 
-        /** Copies the list. */
         public RollbackVoteView {
             votes = List.copyOf(votes);
         }

@@ -1,5 +1,6 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Conflict;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Finding;
@@ -73,7 +74,7 @@ public final class Regions {
         return target.canary().filter(share -> FeatureLevel.agreed(state) >= FeatureLevel.ABSENCES)
                 .filter(share -> state.get(Table.REGION_ROLLOUTS, Table.key(share.rollout(), target.region()))
                         .filter(RegionRollout::full).isPresent())
-                .map(ServingTarget.CanaryShare::version);
+                .map(CanaryShare::version);
     }
 
     /** Whether the version did harm in the region, or people took it back there. */

@@ -52,10 +52,10 @@ public final class Registry {
     }
 
     /** What became of the proposal and which rows it changes; a rejected one changes none. */
-    public record Verdict(Outcome outcome, StateDelta delta) {}
+    public record Decision(Outcome outcome, StateDelta delta) {}
 
     /** Judges the proposal and, if it holds, works out what it changes. */
-    public Verdict apply(RegistryState state, Proposal proposal, Applied at) {
+    public Decision apply(RegistryState state, Proposal proposal, Applied at) {
         return evolved(state, proposal, at, decide(state, proposal, at));
     }
 
@@ -70,11 +70,11 @@ public final class Registry {
     }
 
     /** Works out what an outcome of the proposal changes. */
-    public Verdict evolved(RegistryState state, Proposal proposal, Applied at, Outcome outcome) {
+    public Decision evolved(RegistryState state, Proposal proposal, Applied at, Outcome outcome) {
         return switch (outcome) {
-            case Outcome.Accepted accepted -> new Verdict(outcome,
+            case Outcome.Accepted accepted -> new Decision(outcome,
                     evolve(state, accepted.events(), proposal.command().blobs(), at));
-            case Outcome.Rejected rejected -> new Verdict(outcome, new StateDelta(List.of()));
+            case Outcome.Rejected rejected -> new Decision(outcome, new StateDelta(List.of()));
         };
     }
 
@@ -83,10 +83,11 @@ public final class Registry {
      *
      * @param deadlines so many are settled; with 0 the first that is due is given up
      */
-    public Verdict tick(RegistryState state, Proposal proposal, Applied at, int deadlines) {
-        var asked = new DecisionContext(state, proposal, at, signatures);
+    public Decision tick(RegistryState state, Proposal proposal, Applied at, int deadlines) {
+        var context = new DecisionContext(state, proposal, at, signatures);
         return proposal.command() instanceof Command.Tick tick
-                ? evolved(state, proposal, at, RolloutEnd.after(asked, ClusterDecisions.tick(asked, tick, deadlines)))
+                ? evolved(state, proposal, at,
+                        RolloutEnd.after(context, ClusterDecisions.tick(context, tick, deadlines)))
                 : apply(state, proposal, at);
     }
 
@@ -107,36 +108,36 @@ public final class Registry {
         if (early.isPresent()) {
             return DecisionContext.refuse(early.get());
         }
-        var asked = new DecisionContext(state, proposal, at, signatures);
-        return RolloutEnd.after(asked, judge(asked, command));
+        var context = new DecisionContext(state, proposal, at, signatures);
+        return RolloutEnd.after(context, dispatch(context, command));
     }
 
-    private static Outcome judge(DecisionContext asked, Command command) {
+    private static Outcome dispatch(DecisionContext context, Command command) {
         return switch (command) {
-            case Command.OfCluster c -> ClusterDecisions.decide(asked, c);
-            case Command.OfModel c -> ModelDecisions.decide(asked, c);
-            case Command.OfPolicies c -> PolicyDecisions.decide(asked, c);
-            case Command.OfPresence c -> RegionDecisions.decide(asked, c);
-            case Command.RequestRollout c -> RolloutRequests.request(asked, c);
-            case Command.ApproveRollout c -> Approvals.approve(asked, c);
-            case Command.AdvanceRegion c -> RolloutSteps.advance(asked, c);
+            case Command.OfCluster c -> ClusterDecisions.decide(context, c);
+            case Command.OfModel c -> ModelDecisions.decide(context, c);
+            case Command.OfPolicies c -> PolicyDecisions.decide(context, c);
+            case Command.OfPresence c -> RegionDecisions.decide(context, c);
+            case Command.RequestRollout c -> RolloutRequests.request(context, c);
+            case Command.ApproveRollout c -> Approvals.approve(context, c);
+            case Command.AdvanceRegion c -> RolloutSteps.advance(context, c);
             case Command.ReportStepPassed c ->
-                AgentLeases.fenced(asked, c.region()).orElseGet(() -> RolloutSteps.passed(asked, c));
-            case Command.PauseRollout c -> RolloutSteps.pause(asked, c);
-            case Command.ResumeRollout c -> RolloutSteps.resume(asked, c);
-            case Command.PromoteRollout c -> RolloutSteps.promote(asked, c);
-            case Command.AbortRollout c -> Rollbacks.abort(asked, c);
-            case Command.RollbackModel c -> EmergencyRollback.rollback(asked, c);
-            case Command.StopServing c -> StopServing.stop(asked, c);
-            case Command.ReportActual c -> ServingReports.actual(asked, c);
-            case Command.ReportUnservable c -> ServingReports.unservable(asked, c);
-            case Command.ReportRecovery c -> ServingReports.recovery(asked, c);
+                AgentLeases.fenced(context, c.region()).orElseGet(() -> RolloutSteps.passed(context, c));
+            case Command.PauseRollout c -> RolloutSteps.pause(context, c);
+            case Command.ResumeRollout c -> RolloutSteps.resume(context, c);
+            case Command.PromoteRollout c -> RolloutSteps.promote(context, c);
+            case Command.AbortRollout c -> Rollbacks.abort(context, c);
+            case Command.RollbackModel c -> EmergencyRollback.rollback(context, c);
+            case Command.StopServing c -> StopServing.stop(context, c);
+            case Command.ReportActual c -> ServingReports.actual(context, c);
+            case Command.ReportUnservable c -> ServingReports.unservable(context, c);
+            case Command.ReportRecovery c -> ServingReports.recovery(context, c);
             case Command.ReportFinding c ->
-                AgentLeases.fenced(asked, c.region()).orElseGet(() -> Findings.report(asked, c));
-            case Command.OpenRollbackVote c -> RollbackVoteDecisions.open(asked, c);
-            case Command.CallRollbackVote c -> RollbackVoteDecisions.call(asked, c);
-            case Command.ReportLocalRollback c -> LocalRollbacks.report(asked, c);
-            case Command.CastVote c -> RollbackVoteDecisions.vote(asked, c);
+                AgentLeases.fenced(context, c.region()).orElseGet(() -> Findings.report(context, c));
+            case Command.OpenRollbackVote c -> RollbackVoteDecisions.open(context, c);
+            case Command.CallRollbackVote c -> RollbackVoteDecisions.call(context, c);
+            case Command.ReportLocalRollback c -> LocalRollbacks.report(context, c);
+            case Command.CastVote c -> RollbackVoteDecisions.vote(context, c);
         };
     }
 

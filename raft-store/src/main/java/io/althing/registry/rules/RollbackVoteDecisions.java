@@ -1,7 +1,5 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.RollbackVote;
-import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
@@ -14,6 +12,8 @@ import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
+import io.althing.registry.RollbackVote;
+import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
@@ -31,36 +31,36 @@ final class RollbackVoteDecisions {
 
     private RollbackVoteDecisions() {}
 
-    static Outcome open(DecisionContext asked, Command.OpenRollbackVote command) {
+    static Outcome open(DecisionContext context, Command.OpenRollbackVote command) {
         Region region = command.region();
-        Optional<RolloutSteps.Place> found = RolloutSteps.place(asked.state(), command.rollout(), region);
+        Optional<RolloutSteps.Place> found = RolloutSteps.place(context.state(), command.rollout(), region);
         if (found.isEmpty()) {
             return DecisionContext.noSuch("rollout", Table.key(command.rollout(), region));
         }
-        if (!asked.signedBy(region, command)) {
+        if (!context.signedBy(region, command)) {
             return DecisionContext.badSignature(region, "verdict");
         }
         String mark = Table.key(region, command.journal().journal());
-        long seen = asked.state().get(Table.JOURNAL_MARKS, mark).map(JournalMark::sequence).orElse(0L);
+        long seen = context.state().get(Table.JOURNAL_MARKS, mark).map(JournalMark::sequence).orElse(0L);
         if (command.journal().sequence() <= seen) {
             return DecisionContext.notNow("replayed",
                     "journal entry " + command.journal().sequence() + " of region " + region
                             + " is in the log already");
         }
-        if (asked.state().get(Table.ROLLBACK_VOTES, command.rollbackVote().value()).isPresent()) {
+        if (context.state().get(Table.ROLLBACK_VOTES, command.rollbackVote().value()).isPresent()) {
             return DecisionContext
                     .refuse(new Rejection.AlreadyExists("rollbackVote", command.rollbackVote().value(),
                             "there is already a vote '"
                                     + command.rollbackVote() + "' already; an id is used once"));
         }
-        Optional<ServingTarget> late = LateVerdict.target(asked, found.get(), command.evidence().check());
-        return (late.isPresent() ? Optional.<Outcome>empty() : unfit(asked, command, found.get()))
+        Optional<ServingTarget> late = LateVerdict.target(context, found.get(), command.evidence().check());
+        return (late.isPresent() ? Optional.<Outcome>empty() : unfit(context, command, found.get()))
                 .or(() -> unproven(command, found.get()))
-                .orElseGet(() -> late.map(target -> LateVerdict.taken(asked, command, found.get(), target))
-                        .orElseGet(() -> opened(asked, command, found.get())));
+                .orElseGet(() -> late.map(target -> LateVerdict.taken(context, command, found.get(), target))
+                        .orElseGet(() -> opened(context, command, found.get())));
     }
 
-    private static Optional<Outcome> unfit(DecisionContext asked, Command.OpenRollbackVote command,
+    private static Optional<Outcome> unfit(DecisionContext context, Command.OpenRollbackVote command,
             RolloutSteps.Place place) {
         Rollout rollout = place.rollout();
         if (!rollout.state().analysed()) {
@@ -72,7 +72,7 @@ final class RollbackVoteDecisions {
                     .of(DecisionContext.notNow("not-serving", "region " + command.region() + " does not serve version '"
                             + rollout.version() + "'"));
         }
-        if (isOpen(asked.state(), rollout)) {
+        if (isOpen(context.state(), rollout)) {
             return Optional.of(
                     DecisionContext.notNow("rollback-vote-open", "rollback vote " + rollout.rollbackVote().orElseThrow()
                             + " is open already; vote in it"));
@@ -135,21 +135,21 @@ final class RollbackVoteDecisions {
                         "needs " + COMPONENTS + " components and a share of 0 or more"));
     }
 
-    private static Outcome opened(DecisionContext asked, Command.OpenRollbackVote command, RolloutSteps.Place place) {
+    private static Outcome opened(DecisionContext context, Command.OpenRollbackVote command, RolloutSteps.Place place) {
         Rollout rollout = place.rollout();
         Region region = command.region();
-        List<Region> voters = voters(asked, rollout);
-        GlobalPolicy.RollbackVoteRules rules = Policies.global(asked.state(), rollout.policySet()).rollbackVote();
+        List<Region> voters = voters(context, rollout);
+        GlobalPolicy.RollbackVoteRules rules = Policies.global(context.state(), rollout.policySet()).rollbackVote();
         var opened = new Event.RollbackVoteOpened(command.rollbackVote(), rollout.id(), Optional.of(region), voters,
-                asked.agreed() + rules.deadlineMillis(), Optional.of(command.checkCounts().digest()), command.minor(),
+                context.agreed() + rules.deadlineMillis(), Optional.of(command.checkCounts().digest()), command.minor(),
                 Optional.of(command.journal()), Optional.empty(), Optional.empty());
         var vote = new Vote(command.rollbackVote(), region, Vote.Choice.ROLLBACK, command.evidence(), command.basis(),
-                command.signature(), asked.at().time());
-        var story = new Unfolding(asked);
-        story.addAll(WayBack.leave(asked.state(), place.part(), rollout.model(), rollout.version(),
+                command.signature(), context.at().time());
+        var story = new PendingEvents(context);
+        story.addAll(WayBack.leave(context.state(), place.part(), rollout.model(), rollout.version(),
                 command.minor() ? WayBack.Harm.MINOR : WayBack.Harm.CRITICAL,
                 LateVerdict.FAILED + ": " + command.basis()));
-        if (asked.follows(FeatureLevel.REGIONS) && !Regions.present(asked.state(), region)) {
+        if (context.follows(FeatureLevel.REGIONS) && !Regions.present(context.state(), region)) {
             LateVerdict.afterLeaving(story, rollout,
                     "analysis failed in " + region + ", which is absent and has no vote: " + command.basis());
             return story.accepted();
@@ -159,34 +159,35 @@ final class RollbackVoteDecisions {
         story.add(new Event.VoteCast(rollout.id(), vote));
         story.state().get(Table.ROLLBACK_VOTES, command.rollbackVote().value())
                 .ifPresent(rollbackVote -> settle(story, rollbackVote,
-                        VoteCounting.count(FeatureLevel.agreed(asked.state()), rules, rollbackVote, List.of(vote)),
+                        VoteCounting.count(FeatureLevel.agreed(context.state()), rules, rollbackVote, List.of(vote)),
                         List.of()));
         return story.accepted();
     }
 
-    static Outcome call(DecisionContext asked, Command.CallRollbackVote command) {
-        return RolloutSteps.withRollout(asked, command.rollout(), rollout -> {
-            if (isOpen(asked.state(), rollout)) {
-                return DecisionContext.notNow("rollback-vote-open", waiting(asked.state(), rollout, asked.agreed()));
+    static Outcome call(DecisionContext context, Command.CallRollbackVote command) {
+        return RolloutSteps.withRollout(context, command.rollout(), rollout -> {
+            if (isOpen(context.state(), rollout)) {
+                return DecisionContext.notNow("rollback-vote-open",
+                        waiting(context.state(), rollout, context.agreed()));
             }
-            if (!rollout.state().analysed() || voters(asked, rollout).isEmpty()) {
+            if (!rollout.state().analysed() || voters(context, rollout).isEmpty()) {
                 return DecisionContext.notNow("not-running",
                         "rollout " + rollout.id() + " is " + rollout.state()
                                 + ", and no region analyses its version. To roll it back: "
                                 + Rollbacks.command(rollout.model(), rollout.version()));
             }
-            long deadline = asked.agreed()
-                    + Policies.global(asked.state(), rollout.policySet()).rollbackVote().deadlineMillis();
-            return EmergencyRollback.unfit(asked, List.of(), command.reason()).orElseGet(() -> DecisionContext.accept(
-                    new Event.RollbackVoteOpened(RollbackVoteId.of(rollout.id(), asked.at().index()), rollout.id(),
-                            Optional.empty(), voters(asked, rollout), deadline, Optional.empty(), false,
+            long deadline = context.agreed()
+                    + Policies.global(context.state(), rollout.policySet()).rollbackVote().deadlineMillis();
+            return EmergencyRollback.unfit(context, List.of(), command.reason()).orElseGet(() -> DecisionContext.accept(
+                    new Event.RollbackVoteOpened(RollbackVoteId.of(rollout.id(), context.at().index()), rollout.id(),
+                            Optional.empty(), voters(context, rollout), deadline, Optional.empty(), false,
                             Optional.empty(),
-                            Optional.of(asked.actor().id()), Optional.of(command.reason()))));
+                            Optional.of(context.actor().id()), Optional.of(command.reason()))));
         });
     }
 
     /** An absent region is waited for no longer. A vote that it cast for or against the version stands. */
-    static void without(Unfolding story, RollbackVoteId id, Region absent) {
+    static void without(PendingEvents story, RollbackVoteId id, Region absent) {
         RollbackVote open = story.state().get(Table.ROLLBACK_VOTES, id.value()).orElseThrow();
         boolean decided = story.state().get(Table.VOTES, Table.key(id, absent))
                 .filter(v -> v.choice() != Vote.Choice.ABSTAIN).isPresent();
@@ -199,14 +200,14 @@ final class RollbackVoteDecisions {
     }
 
     /** The regions that serve the version or are about to. */
-    static List<Region> voters(DecisionContext asked, Rollout rollout) {
-        return Rollbacks.parts(asked.state(), rollout).stream()
+    static List<Region> voters(DecisionContext context, Rollout rollout) {
+        return Rollbacks.parts(context.state(), rollout).stream()
                 .filter(p -> p.serves() || p.phase() == RegionRollout.Phase.WAITING).map(RegionRollout::region)
-                .filter(asked.presentRegions()::contains).toList();
+                .filter(context.presentRegions()::contains).toList();
     }
 
-    static Outcome vote(DecisionContext asked, Command.CastVote command) {
-        Optional<RollbackVote> found = asked.state().get(Table.ROLLBACK_VOTES, command.rollbackVote().value());
+    static Outcome vote(DecisionContext context, Command.CastVote command) {
+        Optional<RollbackVote> found = context.state().get(Table.ROLLBACK_VOTES, command.rollbackVote().value());
         if (found.isEmpty()) {
             return DecisionContext.noSuch("rollbackVote", command.rollbackVote());
         }
@@ -216,48 +217,50 @@ final class RollbackVoteDecisions {
             return DecisionContext.notNow("settled",
                     "rollback vote " + rollbackVote.id() + " is settled: " + rollbackVote.result());
         }
-        if (!rollbackVote.voters().contains(region) || !Regions.present(asked.state(), region)) {
+        if (!rollbackVote.voters().contains(region) || !Regions.present(context.state(), region)) {
             return DecisionContext.notNow("no-vote",
                     "region " + region + " has no vote in rollback vote " + rollbackVote.id());
         }
-        if (!asked.signedBy(region, command)) {
+        if (!context.signedBy(region, command)) {
             return DecisionContext.badSignature(region, "vote");
         }
         Optional<Outcome> malformed = malformed(command.evidence());
         if (malformed.isPresent()) {
             return malformed.get();
         }
-        List<Vote> votes = votes(asked.state(), rollbackVote.id());
+        List<Vote> votes = votes(context.state(), rollbackVote.id());
         Optional<Vote> former = votes.stream().filter(v -> v.region().equals(region)).findFirst();
         if (former.filter(v -> command.evidence().check() <= v.evidence().check()).isPresent()) {
             return DecisionContext.notNow("stale-check", "region " + region + " voted at check "
                     + former.get().evidence().check() + "; only a later check replaces a vote");
         }
         var vote = new Vote(rollbackVote.id(), region, command.choice(), command.evidence(), command.basis(),
-                command.signature(), asked.at().time());
-        var story = new Unfolding(asked);
+                command.signature(), context.at().time());
+        var story = new PendingEvents(context);
         story.add(new Event.VoteCast(rollbackVote.rollout(), vote));
         settle(story, rollbackVote,
-                VoteCounting.count(FeatureLevel.agreed(asked.state()), rules(asked.state(), rollbackVote), rollbackVote,
+                VoteCounting.count(FeatureLevel.agreed(context.state()), rules(context.state(), rollbackVote),
+                        rollbackVote,
                         votes(story.state(), rollbackVote.id())),
                 List.of());
         return story.accepted();
     }
 
-    static List<Event> atDeadline(DecisionContext asked, RollbackVoteId due) {
-        var story = new Unfolding(asked);
-        asked.state().get(Table.ROLLBACK_VOTES, due.value()).filter(b -> b.result() == RollbackVote.Result.OPEN)
+    static List<Event> atDeadline(DecisionContext context, RollbackVoteId due) {
+        var story = new PendingEvents(context);
+        context.state().get(Table.ROLLBACK_VOTES, due.value()).filter(b -> b.result() == RollbackVote.Result.OPEN)
                 .ifPresent(rollbackVote -> settle(story, rollbackVote,
-                        VoteCounting.atDeadline(FeatureLevel.agreed(asked.state()), rules(asked.state(), rollbackVote),
+                        VoteCounting.atDeadline(FeatureLevel.agreed(context.state()),
+                                rules(context.state(), rollbackVote),
                                 rollbackVote,
-                                votes(asked.state(), rollbackVote.id())),
-                        silentlyAgainst(asked, rollbackVote)));
+                                votes(context.state(), rollbackVote.id())),
+                        silentlyAgainst(context, rollbackVote)));
         return story.events();
     }
 
     /** The regions that said nothing, where silence counts as a vote for rollback. */
-    private static List<Region> silentlyAgainst(DecisionContext asked, RollbackVote rollbackVote) {
-        return asked.follows(FeatureLevel.RULES) ? countedAgainst(asked.state(), rollbackVote) : List.of();
+    private static List<Region> silentlyAgainst(DecisionContext context, RollbackVote rollbackVote) {
+        return context.follows(FeatureLevel.RULES) ? countedAgainst(context.state(), rollbackVote) : List.of();
     }
 
     private static List<Region> countedAgainst(RegistryState state, RollbackVote rollbackVote) {
@@ -286,7 +289,7 @@ final class RollbackVoteDecisions {
      *
      * @param silent regions that count for the rollback without a vote
      */
-    private static void settle(Unfolding story, RollbackVote rollbackVote, VoteCounting.Count count,
+    private static void settle(PendingEvents story, RollbackVote rollbackVote, VoteCounting.Count count,
             List<Region> silent) {
         if (count.result() == RollbackVote.Result.OPEN) {
             return;
@@ -301,7 +304,8 @@ final class RollbackVoteDecisions {
         }
     }
 
-    private static void toPerson(Unfolding story, RollbackVote rollbackVote, Optional<Rollout> rollout, String why) {
+    private static void toPerson(PendingEvents story, RollbackVote rollbackVote, Optional<Rollout> rollout,
+            String why) {
         String person = rollbackVote.calledBy().or(() -> rollout.map(r -> String.join(", ", r.requesters())))
                 .filter(name -> FeatureLevel.agreed(story.state()) >= FeatureLevel.REGIONS)
                 .map(name -> name + " or another operator").orElse("an operator");
@@ -336,7 +340,7 @@ final class RollbackVoteDecisions {
                 .filter(concerned(state, settled, due ? countedAgainst(state, settled) : List.of())).toList();
     }
 
-    private static void rollBack(Unfolding story, Rollout rollout, RollbackVote rollbackVote, List<Region> silent,
+    private static void rollBack(PendingEvents story, Rollout rollout, RollbackVote rollbackVote, List<Region> silent,
             String why) {
         Predicate<Region> concerned = concerned(story.state(), rollbackVote, silent);
         if (FeatureLevel.agreed(story.state()) >= FeatureLevel.LATE_HARM

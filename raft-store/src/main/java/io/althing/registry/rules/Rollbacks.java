@@ -25,24 +25,24 @@ import java.util.function.Predicate;
 final class Rollbacks {
     private Rollbacks() {}
 
-    static Outcome abort(DecisionContext asked, Command.AbortRollout command) {
-        return RolloutSteps.withRollout(asked, command.rollout(), rollout -> {
-            Optional<Outcome> stale = asked.stale("rollout", rollout.id(), rollout.revision());
+    static Outcome abort(DecisionContext context, Command.AbortRollout command) {
+        return RolloutSteps.withRollout(context, command.rollout(), rollout -> {
+            Optional<Outcome> stale = context.stale("rollout", rollout.id(), rollout.revision());
             if (stale.isPresent()) {
                 return stale.get();
             }
-            String whole = abortedBy(asked, command.reason());
-            String why = abortedBy(asked, Reasons.repeated(asked, command.reason()));
+            String whole = abortedBy(context, command.reason());
+            String why = abortedBy(context, Reasons.repeated(context, command.reason()));
             return switch (rollout.state()) {
-                case AWAITING_APPROVAL, RUNNING, PAUSED, MONITORING -> aborted(asked, rollout, why, whole);
+                case AWAITING_APPROVAL, RUNNING, PAUSED, MONITORING -> aborted(context, rollout, why, whole);
                 case ROLLING_BACK -> {
-                    var story = new Unfolding(asked);
-                    hurry(asked, story, rollout, why);
+                    var story = new PendingEvents(context);
+                    hurry(context, story, rollout, why);
                     Succession.withdraw(story, rollout, rollout.scope(), why);
                     story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.ABORTED, whole + " before "
-                            + RolloutEnd.names(RolloutEnd.unconfirmed(asked.state(), rollout))
+                            + RolloutEnd.names(RolloutEnd.unconfirmed(context.state(), rollout))
                             + " confirmed the rollback; " + rollout.why()
-                            + (asked.follows(FeatureLevel.KEEP_SERVING) ? earlier(asked, rollout, List.of()) : "")
+                            + (context.follows(FeatureLevel.KEEP_SERVING) ? earlier(context, rollout, List.of()) : "")
                             + waiting(story.state(), rollout)));
                     yield story.accepted();
                 }
@@ -50,27 +50,28 @@ final class Rollbacks {
                         ABORTED ->
                     DecisionContext.notNow("ended",
                             "rollout " + rollout.id() + " has ended: it is " + rollout.state()
-                                    + (asked.follows(FeatureLevel.RULES) && !served(asked.state(), rollout)
-                                            ? ", and no region is to serve its version" + unconfirmed(asked, rollout)
+                                    + (context.follows(FeatureLevel.RULES) && !served(context.state(), rollout)
+                                            ? ", and no region is to serve its version" + unconfirmed(context, rollout)
                                             : ". To take its version back: "
                                                     + command(rollout.model(), rollout.version())
-                                                    + unconfirmedElsewhere(asked, rollout))
-                                    + Succession.awaiting(asked.state(), rollout.model(), rollout.version())
-                                            .filter(next -> asked.follows(FeatureLevel.SERVED_BEFORE))
-                                            .map(next -> brings(asked.state(), next)).orElse(""));
+                                                    + unconfirmedElsewhere(context, rollout))
+                                    + Succession.awaiting(context.state(), rollout.model(), rollout.version())
+                                            .filter(next -> context.follows(FeatureLevel.SERVED_BEFORE))
+                                            .map(next -> brings(context.state(), next)).orElse(""));
             };
         });
     }
 
-    private static String unconfirmed(DecisionContext asked, Rollout rollout) {
-        return asked.follows(FeatureLevel.NAMED_WAY_BACK)
-                ? unconfirmed(asked.state(), asked.state().all(Table.TARGETS, rollout.model() + "/"), rollout.version())
+    private static String unconfirmed(DecisionContext context, Rollout rollout) {
+        return context.follows(FeatureLevel.NAMED_WAY_BACK)
+                ? unconfirmed(context.state(), context.state().all(Table.TARGETS, rollout.model() + "/"),
+                        rollout.version())
                 : "";
     }
 
-    private static String unconfirmedElsewhere(DecisionContext asked, Rollout rollout) {
-        return asked.follows(FeatureLevel.STILL_SERVED)
-                ? unconfirmed(asked.state(), asked.state().all(Table.TARGETS, rollout.model() + "/").stream()
+    private static String unconfirmedElsewhere(DecisionContext context, Rollout rollout) {
+        return context.follows(FeatureLevel.STILL_SERVED)
+                ? unconfirmed(context.state(), context.state().all(Table.TARGETS, rollout.model() + "/").stream()
                         .filter(t -> !t.names(rollout.version())).toList(), rollout.version())
                 : "";
     }
@@ -99,8 +100,8 @@ final class Rollbacks {
                 : ". An agent may still serve " + version + " in " + RolloutEnd.late(unable);
     }
 
-    private static String abortedBy(DecisionContext asked, String reason) {
-        return "aborted by " + asked.actor().id() + (reason.isBlank() ? "" : ": " + reason);
+    private static String abortedBy(DecisionContext context, String reason) {
+        return "aborted by " + context.actor().id() + (reason.isBlank() ? "" : ": " + reason);
     }
 
     static String command(ModelName model, VersionId version) {
@@ -126,12 +127,12 @@ final class Rollbacks {
         return state.all(Table.TARGETS, rollout.model() + "/").stream().anyMatch(t -> t.names(rollout.version()));
     }
 
-    private static Outcome aborted(DecisionContext asked, Rollout rollout, String why, String whole) {
-        var story = new Unfolding(asked);
-        closeRollbackVote(asked.state(), rollout, why).ifPresent(story::add);
-        hurry(asked, story, rollout, why);
-        List<Region> stuck = asked.follows(FeatureLevel.RULES) ? stuck(asked.state(), rollout) : List.of();
-        for (RegionRollout part : parts(asked.state(), rollout)) {
+    private static Outcome aborted(DecisionContext context, Rollout rollout, String why, String whole) {
+        var story = new PendingEvents(context);
+        closeRollbackVote(context.state(), rollout, why).ifPresent(story::add);
+        hurry(context, story, rollout, why);
+        List<Region> stuck = context.follows(FeatureLevel.RULES) ? stuck(context.state(), rollout) : List.of();
+        for (RegionRollout part : parts(context.state(), rollout)) {
             boolean before = part.previous().equals(Optional.of(rollout.version()));
             if (before || !part.serves() || stuck.contains(part.region())) {
                 story.addAll(part.phase() == RegionRollout.Phase.ROLLED_BACK
@@ -140,14 +141,14 @@ final class Rollbacks {
                                 new Event.RegionRolledBack(rollout.id(), part.region(), false, false, part.lastCheck(),
                                         why)));
             } else {
-                story.addAll(WayBack.leave(asked.state(), part, rollout.model(), rollout.version(), WayBack.Harm.NONE,
+                story.addAll(WayBack.leave(context.state(), part, rollout.model(), rollout.version(), WayBack.Harm.NONE,
                         why));
             }
         }
         Succession.withdraw(story, rollout, rollout.scope(), why);
         story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.ABORTED,
                 (stuck.isEmpty() ? whole : whole + "; " + keeping(rollout, stuck))
-                        + earlier(asked.in(story.state()), rollout, stuck) + waiting(story.state(), rollout)));
+                        + earlier(context.in(story.state()), rollout, stuck) + waiting(story.state(), rollout)));
         return story.accepted();
     }
 
@@ -198,14 +199,14 @@ final class Rollbacks {
                 && state.get(Table.TARGETS, Table.key(model, part.region())).filter(t -> !t.confirmed()).isPresent();
     }
 
-    private static void hurry(DecisionContext asked, Unfolding story, Rollout rollout, String why) {
-        if (asked.follows(FeatureLevel.RULES)) {
+    private static void hurry(DecisionContext context, PendingEvents story, Rollout rollout, String why) {
+        if (context.follows(FeatureLevel.RULES)) {
             hurry(story, rollout, rollout.scope(), why);
         }
     }
 
     /** Where the version leaves one of the regions in steps, it leaves at once. */
-    static void hurry(Unfolding story, Rollout rollout, List<Region> regions, String why) {
+    static void hurry(PendingEvents story, Rollout rollout, List<Region> regions, String why) {
         parts(story.state(), rollout).stream()
                 .filter(p -> regions.contains(p.region()) && leaving(story.state(), rollout.model(), p))
                 .forEach(p -> story.add(new Event.RegionRolledBack(rollout.id(), p.region(),
@@ -217,13 +218,13 @@ final class Rollbacks {
     }
 
     /** Every region of the rollout that serves its version goes back; the others stay where they are. */
-    static void everywhere(Unfolding story, Rollout rollout, WayBack.Harm harm, String why) {
+    static void everywhere(PendingEvents story, Rollout rollout, WayBack.Harm harm, String why) {
         closeRollbackVote(story.state(), rollout, why).ifPresent(story::add);
         in(story, rollout, region -> true, harm, why);
     }
 
     /** The same for harm that one region reports of an earlier rollout. Regions that did not get the version by this one keep it. */
-    static void withoutVote(Unfolding story, Rollout rollout, String why) {
+    static void withoutVote(PendingEvents story, Rollout rollout, String why) {
         Predicate<Region> earlier = region -> FeatureLevel.agreed(story.state()) >= FeatureLevel.SERVED_BEFORE
                 && hasFromEarlier(story.state(), rollout, region);
         closeRollbackVote(story.state(), rollout, why).ifPresent(story::add);
@@ -233,7 +234,7 @@ final class Rollbacks {
     }
 
     /** The regions leave the rollout and keep their targets. */
-    static void takeOut(Unfolding story, Rollout rollout, Predicate<Region> which, String why) {
+    static void takeOut(PendingEvents story, Rollout rollout, Predicate<Region> which, String why) {
         parts(story.state(), rollout).stream()
                 .filter(p -> p.phase() != RegionRollout.Phase.ROLLED_BACK && which.test(p.region()))
                 .forEach(p -> story
@@ -241,7 +242,7 @@ final class Rollbacks {
     }
 
     /** Some regions of the rollout go back. It goes on in the others; without any it ends. */
-    static void in(Unfolding story, Rollout rollout, Predicate<Region> which, WayBack.Harm harm, String why) {
+    static void in(PendingEvents story, Rollout rollout, Predicate<Region> which, WayBack.Harm harm, String why) {
         for (RegionRollout part : parts(story.state(), rollout)) {
             boolean takesPart = part.phase() != RegionRollout.Phase.ROLLED_BACK;
             if (which.test(part.region())
@@ -255,7 +256,7 @@ final class Rollbacks {
     }
 
     /** Whether a region that left the rollout serves its version all the same, by another rollback, and has somewhere else to go. */
-    private static boolean returned(Unfolding story, Rollout rollout, RegionRollout part) {
+    private static boolean returned(PendingEvents story, Rollout rollout, RegionRollout part) {
         return FeatureLevel.agreed(story.state()) >= FeatureLevel.RULES
                 && story.state().get(Table.TARGETS, Table.key(rollout.model(), part.region()))
                         .filter(t -> t.names(rollout.version()))
@@ -263,7 +264,7 @@ final class Rollbacks {
     }
 
     /** Regions that have the version from an earlier rollout go back, too, if they can. */
-    static void elsewhere(Unfolding story, Rollout rollout, Predicate<Region> which, String why) {
+    static void elsewhere(PendingEvents story, Rollout rollout, Predicate<Region> which, String why) {
         if (FeatureLevel.agreed(story.state()) >= FeatureLevel.RULES) {
             story.state().all(Table.TARGETS, rollout.model() + "/").stream()
                     .filter(t -> t.names(rollout.version()) && which.test(t.region()))

@@ -28,25 +28,25 @@ public final class RolloutEnd {
     private RolloutEnd() {}
 
     /** The outcome, and after what it accepted the moves of the rollouts concerned. */
-    static Outcome after(DecisionContext asked, Outcome outcome) {
+    static Outcome after(DecisionContext context, Outcome outcome) {
         return switch (outcome) {
-            case Outcome.Accepted accepted -> after(asked, accepted.events());
+            case Outcome.Accepted accepted -> after(context, accepted.events());
             case Outcome.Rejected rejected -> rejected;
         };
     }
 
-    private static Outcome after(DecisionContext asked, List<Event> events) {
+    private static Outcome after(DecisionContext context, List<Event> events) {
         Set<RolloutId> concerned = new LinkedHashSet<>();
-        events.forEach(event -> concerned(asked.state(), event).ifPresent(concerned::add));
+        events.forEach(event -> concerned(context.state(), event).ifPresent(concerned::add));
         if (events.stream().anyMatch(Event.RegionRemoved.class::isInstance)) {
             // a rollback may have waited for nothing but its confirmation
-            asked.state().all(Table.LATEST_ROLLOUTS, "").forEach(latest -> concerned.add(latest.rollout()));
+            context.state().all(Table.LATEST_ROLLOUTS, "").forEach(latest -> concerned.add(latest.rollout()));
         }
-        concerned.addAll(Departure.waitedForAbsent(asked.state(), events));
+        concerned.addAll(Departure.waitedForAbsent(context.state(), events));
         if (concerned.isEmpty()) {
             return DecisionContext.accept(events);
         }
-        var story = new Unfolding(asked);
+        var story = new PendingEvents(context);
         story.addAll(events);
         for (RolloutId id : concerned) {
             List<Event> next = next(story.state(), id);
@@ -54,8 +54,8 @@ public final class RolloutEnd {
                 story.addAll(next);
                 next = next(story.state(), id);
             }
-            if (asked.follows(FeatureLevel.LATE_HARM)) {
-                asked.state().get(Table.ROLLOUTS, id.value()).filter(r -> r.state().analysed())
+            if (context.follows(FeatureLevel.LATE_HARM)) {
+                context.state().get(Table.ROLLOUTS, id.value()).filter(r -> r.state().analysed())
                         .flatMap(r -> story.state().get(Table.ROLLOUTS, id.value()))
                         .ifPresent(r -> unanswered(story, r));
             }
@@ -68,7 +68,7 @@ public final class RolloutEnd {
      * A failed analysis stands if the last region leaves its rollout before a vote or a person has decided about the version. A rollback in some regions
      * decides nothing for others that serve it.
      */
-    private static void unanswered(Unfolding story, Rollout rollout) {
+    private static void unanswered(PendingEvents story, Rollout rollout) {
         boolean left = !rollout.state().analysed() && rollout.state() != Rollout.State.ABORTED
                 && Rollbacks.parts(story.state(), rollout).stream().noneMatch(RegionRollout::serves);
         boolean decided = story.events().stream().anyMatch(
@@ -189,21 +189,21 @@ public final class RolloutEnd {
     }
 
     /** A rollout does not wait for ever for a region that says nothing. */
-    static List<Event> atDeadline(DecisionContext asked, RolloutId id) {
-        Optional<Rollout> found = asked.state().get(Table.ROLLOUTS, id.value());
-        List<Region> silent = found.map(r -> silent(asked.state(), r)).orElseGet(List::of);
+    static List<Event> atDeadline(DecisionContext context, RolloutId id) {
+        Optional<Rollout> found = context.state().get(Table.ROLLOUTS, id.value());
+        List<Region> silent = found.map(r -> silent(context.state(), r)).orElseGet(List::of);
         if (found.isEmpty() || silent.isEmpty()) {
             // the regions that it waited for may be absent by now
-            return asked.follows(FeatureLevel.AS_SEEN) ? next(asked.state(), id) : List.of();
+            return context.follows(FeatureLevel.AS_SEEN) ? next(context.state(), id) : List.of();
         }
         Rollout rollout = found.get();
-        String who = today(asked.state()) && Regions.all(asked.state()).containsAll(silent)
+        String who = today(context.state()) && Regions.all(context.state()).containsAll(silent)
                 ? late(silent.stream()
-                        .flatMap(r -> asked.state().get(Table.TARGETS, Table.key(rollout.model(), r)).stream())
+                        .flatMap(r -> context.state().get(Table.TARGETS, Table.key(rollout.model(), r)).stream())
                         .toList())
                 : names(silent);
         return switch (rollout.state()) {
-            case RUNNING, MONITORING -> without(asked, rollout, silent);
+            case RUNNING, MONITORING -> without(context, rollout, silent);
             case ROLLED_BACK -> moved(rollout, Rollout.State.ESCALATED,
                     who + " did not say in time whether its users recovered; a person must check; " + rollout.why());
             default -> moved(rollout, Rollout.State.ESCALATED, "the rollback is not confirmed in time by " + who
@@ -215,15 +215,15 @@ public final class RolloutEnd {
      * Ends a rollout that only silent regions hold up: they go back to what they served, unless all their users have the version or there is no way back.
      * If that leaves no region with the version, the rollout is rolled back like any other.
      */
-    private static List<Event> without(DecisionContext asked, Rollout rollout, List<Region> silent) {
-        List<RegionRollout> gone = back(Rollbacks.parts(asked.state(), rollout)).stream()
-                .filter(p -> asked.follows(FeatureLevel.SERVED_BEFORE) && silent.contains(p.region())).toList();
+    private static List<Event> without(DecisionContext context, Rollout rollout, List<Region> silent) {
+        List<RegionRollout> gone = back(Rollbacks.parts(context.state(), rollout)).stream()
+                .filter(p -> context.follows(FeatureLevel.SERVED_BEFORE) && silent.contains(p.region())).toList();
         List<Region> again = silent.stream().filter(region -> gone.stream().noneMatch(p -> p.region().equals(region)))
-                .filter(region -> !WayBack.keeps(asked.state(), rollout.model(), region, rollout.version()))
-                .filter(region -> !asked.follows(FeatureLevel.GATES)
-                        || !Rollbacks.hasFromEarlier(asked.state(), rollout, region))
-                .filter(region -> asked.state().get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), region))
-                        .filter(p -> !p.compares() && Departure.switched(asked.state(), rollout, p)).isEmpty())
+                .filter(region -> !WayBack.keeps(context.state(), rollout.model(), region, rollout.version()))
+                .filter(region -> !context.follows(FeatureLevel.GATES)
+                        || !Rollbacks.hasFromEarlier(context.state(), rollout, region))
+                .filter(region -> context.state().get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), region))
+                        .filter(p -> !p.compares() && Departure.switched(context.state(), rollout, p)).isEmpty())
                 .toList();
         String why = "not confirmed in time by " + names(silent)
                 + gone.stream().map(p -> "; " + p.region() + " left it (" + DecisionContext.brief(p.why(), 100) + ")")
@@ -233,13 +233,13 @@ public final class RolloutEnd {
                         : "; to try again: althing rollout start " + rollout.model() + " " + rollout.version()
                                 + " --regions "
                                 + names(again).replace(" ", ""));
-        var story = new Unfolding(asked);
-        List<RegionRollout> promoted = Rollbacks.parts(asked.state(), rollout).stream()
+        var story = new PendingEvents(context);
+        List<RegionRollout> promoted = Rollbacks.parts(context.state(), rollout).stream()
                 .filter(RegionRollout::full).toList();
         promoted.stream().filter(p -> again.contains(p.region()) && !p.unjudged(rollout.version()))
                 .forEach(p -> story.addAll(
-                        WayBack.leave(asked.state(), p, rollout.model(), rollout.version(),
-                                WayBack.Harm.NONE, Reasons.repeated(asked.state(), why, FeatureLevel.REACH))));
+                        WayBack.leave(context.state(), p, rollout.model(), rollout.version(),
+                                WayBack.Harm.NONE, Reasons.repeated(context.state(), why, FeatureLevel.REACH))));
         boolean served = promoted.stream().anyMatch(p -> !silent.contains(p.region()));
         List<RegionRollout> left = Rollbacks.parts(story.state(), rollout);
         if (back(left).size() < left.size() && !monitored(left)) {

@@ -28,17 +28,17 @@ import java.util.Set;
 final class RolloutRequests {
     private RolloutRequests() {}
 
-    static Outcome request(DecisionContext asked, Command.RequestRollout command) {
+    static Outcome request(DecisionContext context, Command.RequestRollout command) {
         String key = Table.key(command.model(), command.version());
-        Optional<ModelVersion> found = asked.state().get(Table.VERSIONS, key);
+        Optional<ModelVersion> found = context.state().get(Table.VERSIONS, key);
         if (found.isEmpty()) {
             return DecisionContext.noSuch("version", key);
         }
-        List<Region> present = asked.presentRegions().stream().filter(r -> Regions.takesPart(asked.state(), r))
+        List<Region> present = context.presentRegions().stream().filter(r -> Regions.takesPart(context.state(), r))
                 .toList();
-        Optional<String> held = asked.regions().stream()
+        Optional<String> held = context.regions().stream()
                 .filter(r -> r.paused() && (present.isEmpty() || command.regions().contains(r.region())))
-                .findFirst().flatMap(r -> Regions.advice(asked.state(), r));
+                .findFirst().flatMap(r -> Regions.advice(context.state(), r));
         if (held.isPresent()) {
             return DecisionContext.notNow("on-hold", held.get());
         }
@@ -49,18 +49,18 @@ final class RolloutRequests {
         List<Region> scope = command.regions().isEmpty()
                 ? present
                 : command.regions().stream().sorted().distinct().toList();
-        Optional<Rollout> former = Rollbacks.running(asked.state(), command.model())
+        Optional<Rollout> former = Rollbacks.running(context.state(), command.model())
                 .filter(r -> r.state() == Rollout.State.MONITORING);
-        if (former.filter(r -> RollbackVoteDecisions.isOpen(asked.state(), r)).isPresent()) {
+        if (former.filter(r -> RollbackVoteDecisions.isOpen(context.state(), r)).isPresent()) {
             return Succession.voting(former.get());
         }
-        var next = new Unfolding(asked);
-        Succession.begin(next, asked, command.model(), command.rollout());
-        return requested(asked, asked.in(next.state()), command, found.get(), scope);
+        var next = new PendingEvents(context);
+        Succession.begin(next, context, command.model(), command.rollout());
+        return requested(context, context.in(next.state()), command, found.get(), scope);
     }
 
     /** @param next as it will be once the rollout starts */
-    private static Outcome requested(DecisionContext asked, DecisionContext next, Command.RequestRollout command,
+    private static Outcome requested(DecisionContext context, DecisionContext next, Command.RequestRollout command,
             ModelVersion version, List<Region> scope) {
         List<ServingTarget> served = scope.stream()
                 .flatMap(r -> next.state().get(Table.TARGETS, Table.key(command.model(), r)).stream())
@@ -69,20 +69,21 @@ final class RolloutRequests {
         return refusal(next, command, version, kind)
                 .or(() -> alreadyServed(command, scope, served))
                 .or(() -> incompatible(next, version, served))
-                .or(() -> tooFarApart(asked, next, command, scope))
-                .orElseGet(() -> accepted(asked, command, new Plan(version, scope, kind)));
+                .or(() -> tooFarApart(context, next, command, scope))
+                .orElseGet(() -> accepted(context, command, new Plan(version, scope, kind)));
     }
 
     /** What no region of the rollout can change while it runs: regions outside that must serve the version first, or serve too many others. */
-    private static Optional<Outcome> tooFarApart(DecisionContext asked, DecisionContext next,
+    private static Optional<Outcome> tooFarApart(DecisionContext context, DecisionContext next,
             Command.RequestRollout command, List<Region> scope) {
         List<VersionId> others = outside(next, command, scope).stream().flatMap(t -> t.stable().stream())
                 .filter(v -> !v.equals(command.version())).distinct().sorted().toList();
         for (Region region : scope) {
             RegionPolicy.Gates gates = ModelPolicies
-                    .of(asked.state(), asked.policyState().active(), region, command.model()).gates();
-            Optional<Outcome> missing = stillMonitored(asked, command, region, gates)
-                    .or(() -> missing(asked.follows(FeatureLevel.RULES) ? asked : next, command, scope, region, gates));
+                    .of(context.state(), context.policyState().active(), region, command.model()).gates();
+            Optional<Outcome> missing = stillMonitored(context, command, region, gates)
+                    .or(() -> missing(context.follows(FeatureLevel.RULES) ? context : next, command, scope, region,
+                            gates));
             if (missing.isPresent()) {
                 return missing;
             }
@@ -92,21 +93,22 @@ final class RolloutRequests {
                         + " at once; regions outside this rollout serve " + others + ". Include more regions"));
             }
         }
-        return outside(asked, command, scope).stream().map(ServingTarget::region)
-                .flatMap(region -> stillMonitored(asked, command, region, ModelPolicies
-                        .of(asked.state(), asked.policyState().active(), region, command.model()).gates()).stream())
+        return outside(context, command, scope).stream().map(ServingTarget::region)
+                .flatMap(region -> stillMonitored(context, command, region, ModelPolicies
+                        .of(context.state(), context.policyState().active(), region, command.model()).gates()).stream())
                 .findFirst();
     }
 
     /** The new rollout would end the very monitoring whose result the region wants before it gets the version. */
-    private static Optional<Outcome> stillMonitored(DecisionContext asked, Command.RequestRollout command,
+    private static Optional<Outcome> stillMonitored(DecisionContext context, Command.RequestRollout command,
             Region region,
             RegionPolicy.Gates gates) {
-        boolean has = asked.state().get(Table.TARGETS, Table.key(command.model(), region))
+        boolean has = context.state().get(Table.TARGETS, Table.key(command.model(), region))
                 .filter(t -> t.names(command.version())).isPresent();
-        return Rollbacks.running(asked.state(), command.model())
-                .filter(r -> asked.follows(FeatureLevel.SERVED_FIRST) && !has && r.version().equals(command.version()))
-                .stream().flatMap(r -> Rollbacks.parts(asked.state(), r).stream())
+        return Rollbacks.running(context.state(), command.model())
+                .filter(r -> context.follows(FeatureLevel.SERVED_FIRST) && !has
+                        && r.version().equals(command.version()))
+                .stream().flatMap(r -> Rollbacks.parts(context.state(), r).stream())
                 .filter(p -> p.phase() == RegionRollout.Phase.MONITORING
                         && gates.requiresMonitored().contains(p.region()))
                 .findFirst()
@@ -116,18 +118,19 @@ final class RolloutRequests {
                         + p.rollout()));
     }
 
-    private static Optional<Outcome> missing(DecisionContext asked, Command.RequestRollout command, List<Region> scope,
+    private static Optional<Outcome> missing(DecisionContext context, Command.RequestRollout command,
+            List<Region> scope,
             Region region, RegionPolicy.Gates gates) {
         for (Region first : gates.requires().stream()
-                .filter(r -> !scope.contains(r) && Regions.present(asked.state(), r)).toList()) {
-            boolean monitored = asked.follows(FeatureLevel.RULES) && gates.requiresMonitored().contains(first);
-            if (outside(asked, command, scope).stream().filter(t -> t.region().equals(first))
+                .filter(r -> !scope.contains(r) && Regions.present(context.state(), r)).toList()) {
+            boolean monitored = context.follows(FeatureLevel.RULES) && gates.requiresMonitored().contains(first);
+            if (outside(context, command, scope).stream().filter(t -> t.region().equals(first))
                     .filter(t -> !monitored || t.stable().equals(Optional.of(command.version())))
                     .noneMatch(t -> t.serving(command.version()))) {
                 return Optional.of(DecisionContext.invalid("regions", command.regions(), region
                         + "'s policy requires that " + first + (monitored ? " has monitored " : " serves ")
                         + command.version() + " first; "
-                        + (Regions.takesPart(asked.state(), first)
+                        + (Regions.takesPart(context.state(), first)
                                 ? "add " + first + " to the regions"
                                 : "it is on hold: althing region release " + first)));
             }
@@ -135,25 +138,25 @@ final class RolloutRequests {
         return Optional.empty();
     }
 
-    private static List<ServingTarget> outside(DecisionContext asked, Command.RequestRollout command,
+    private static List<ServingTarget> outside(DecisionContext context, Command.RequestRollout command,
             List<Region> scope) {
-        return asked.state().all(Table.TARGETS, command.model() + "/").stream()
+        return context.state().all(Table.TARGETS, command.model() + "/").stream()
                 .filter(t -> !scope.contains(t.region()) && t.stable().isPresent()
-                        && Regions.present(asked.state(), t.region()))
+                        && Regions.present(context.state(), t.region()))
                 .toList();
     }
 
-    private static Optional<Outcome> refusal(DecisionContext asked, Command.RequestRollout command,
+    private static Optional<Outcome> refusal(DecisionContext context, Command.RequestRollout command,
             ModelVersion version,
             Rollout.Kind kind) {
-        Optional<RolloutId> active = asked.state().get(Table.ACTIVE_ROLLOUTS, command.model().value())
+        Optional<RolloutId> active = context.state().get(Table.ACTIVE_ROLLOUTS, command.model().value())
                 .map(ActiveRollout::rollout)
-                .or(() -> Rollbacks.running(asked.state(), command.model()).filter(r -> r.state().active())
+                .or(() -> Rollbacks.running(context.state(), command.model()).filter(r -> r.state().active())
                         .map(Rollout::id));
         if (active.isPresent()) {
             return Optional.of(Succession.inFlight(command.model(), active.get()));
         }
-        if (asked.state().get(Table.ROLLOUTS, command.rollout().value()).isPresent()) {
+        if (context.state().get(Table.ROLLOUTS, command.rollout().value()).isPresent()) {
             return Optional.of(DecisionContext.refuse(new Rejection.AlreadyExists("rollout", command.rollout().value(),
                     "a rollout has this id already")));
         }
@@ -170,30 +173,30 @@ final class RolloutRequests {
                     .of(DecisionContext.notNow("quarantined", "version '" + version.version() + "' is quarantined ("
                             + version.quarantine().get() + "); give a reason to roll it out again"));
         }
-        PolicyState policies = asked.policyState();
+        PolicyState policies = context.policyState();
         if (policies.active() == 0 && kind == Rollout.Kind.CANARY) {
             return Optional.of(DecisionContext.notNow("no-policy",
-                    "the regions have not agreed on their first policies yet" + waiting(asked)));
+                    "the regions have not agreed on their first policies yet" + waiting(context)));
         }
-        return tooMany(asked);
+        return tooMany(context);
     }
 
     /** Why no further rollout may run now; those that wait for approval change nothing yet. */
-    static Optional<Outcome> tooMany(DecisionContext asked) {
-        long running = asked.state().range(Table.ACTIVE_ROLLOUTS, "", Optional.empty(), 1000).stream()
-                .filter(row -> !asked.follows(FeatureLevel.RULES)
-                        || asked.state().get(Table.ROLLOUTS, row.value().rollout().value())
+    static Optional<Outcome> tooMany(DecisionContext context) {
+        long running = context.state().range(Table.ACTIVE_ROLLOUTS, "", Optional.empty(), 1000).stream()
+                .filter(row -> !context.follows(FeatureLevel.RULES)
+                        || context.state().get(Table.ROLLOUTS, row.value().rollout().value())
                                 .filter(r -> r.state() == Rollout.State.AWAITING_APPROVAL).isEmpty())
                 .count();
-        int most = Policies.global(asked.state(), asked.policyState().active()).maxConcurrentRollouts();
+        int most = Policies.global(context.state(), context.policyState().active()).maxConcurrentRollouts();
         return running < most
                 ? Optional.empty()
                 : Optional.of(DecisionContext.notNow("too-many-rollouts",
                         running + " rollouts are in flight and global.yaml allows " + most));
     }
 
-    private static String waiting(DecisionContext asked) {
-        List<String> missing = new CandidateFiles(asked.state(), asked.presentRegions()).missing();
+    private static String waiting(DecisionContext context) {
+        List<String> missing = new CandidateFiles(context.state(), context.presentRegions()).missing();
         return missing.isEmpty() ? "; they are voting" : ": " + String.join("; ", missing);
     }
 
@@ -207,12 +210,12 @@ final class RolloutRequests {
                 : Optional.empty();
     }
 
-    private static Optional<Outcome> incompatible(DecisionContext asked, ModelVersion version,
+    private static Optional<Outcome> incompatible(DecisionContext context, ModelVersion version,
             List<ServingTarget> served) {
         for (ServingTarget target : served) {
             String key = Table.key(target.model(), target.stable().orElseThrow());
-            Optional<ModelVersion> stable = asked.state().get(Table.VERSIONS, key);
-            if (stable.filter(s -> !alike(asked, s.ioSchema(), version.ioSchema())).isPresent()) {
+            Optional<ModelVersion> stable = context.state().get(Table.VERSIONS, key);
+            if (stable.filter(s -> !alike(context, s.ioSchema(), version.ioSchema())).isPresent()) {
                 return Optional.of(DecisionContext.invalid("ioSchema", version.version(), "differs from that of '"
                         + stable.get().version() + "', which " + target.region()
                         + " serves: their inputs and outputs must be the same for traffic to be split"));
@@ -222,8 +225,8 @@ final class RolloutRequests {
     }
 
     /** Requests and answers name their tensors, so the order does not matter. */
-    private static boolean alike(DecisionContext asked, IoSchema one, IoSchema other) {
-        return one.equals(other) || (asked.follows(FeatureLevel.RULES)
+    private static boolean alike(DecisionContext context, IoSchema one, IoSchema other) {
+        return one.equals(other) || (context.follows(FeatureLevel.RULES)
                 && Set.copyOf(one.inputs()).equals(Set.copyOf(other.inputs()))
                 && Set.copyOf(one.outputs()).equals(Set.copyOf(other.outputs())));
     }
@@ -231,32 +234,32 @@ final class RolloutRequests {
     /** What is to be rolled out, where and how. */
     private record Plan(ModelVersion version, List<Region> scope, Rollout.Kind kind) {}
 
-    private static Outcome accepted(DecisionContext asked, Command.RequestRollout command, Plan plan) {
-        long policySet = asked.policyState().active();
+    private static Outcome accepted(DecisionContext context, Command.RequestRollout command, Plan plan) {
+        long policySet = context.policyState().active();
         List<RegionPolicy.Gates> gates = plan.scope().stream()
-                .map(region -> ModelPolicies.of(asked.state(), policySet, region, command.model()).gates()).toList();
+                .map(region -> ModelPolicies.of(context.state(), policySet, region, command.model()).gates()).toList();
         Rollout.State first = Approvals.needed(gates) > 0 ? Rollout.State.AWAITING_APPROVAL : Rollout.State.RUNNING;
-        var story = new Unfolding(asked);
-        if (first == Rollout.State.RUNNING || !asked.follows(FeatureLevel.RULES)) {
-            Succession.begin(story, asked, command.model(), command.rollout());
+        var story = new PendingEvents(context);
+        if (first == Rollout.State.RUNNING || !context.follows(FeatureLevel.RULES)) {
+            Succession.begin(story, context, command.model(), command.rollout());
         }
         story.add(new Event.RolloutRequested(command.rollout(), command.model(), command.version(),
                 plan.version().artifacts().stream().map(Artifact::digest).toList(), plan.kind(), policySet,
                 plan.scope(),
-                first, command.rollout().value(), asked.actor().id(), asked.actor().people(),
-                Approvals.deadline(asked, gates), command.reason(), command.commit()));
-        asked.regions().stream().filter(r -> r.absent() && asked.follows(FeatureLevel.SERVED_BEFORE))
+                first, command.rollout().value(), context.actor().id(), context.actor().people(),
+                Approvals.deadline(context, gates), command.reason(), command.commit()));
+        context.regions().stream().filter(r -> r.absent() && context.follows(FeatureLevel.SERVED_BEFORE))
                 .map(RegionRecord::region)
                 .filter(r -> gates.stream().anyMatch(g -> g.requires().contains(r) || g.maxVersionSkew().isPresent()))
                 .forEach(r -> story.add(new Event.RegionExcused(command.rollout(), r, true)));
         return story.state().get(Table.ROLLOUTS, command.rollout().value())
-                .flatMap(rollout -> StartGates.mutual(started(asked.in(story.state()), rollout), rollout))
+                .flatMap(rollout -> StartGates.mutual(started(context.in(story.state()), rollout), rollout))
                 .map(why -> DecisionContext.invalid("regions", command.regions(), why)).orElseGet(story::accepted);
     }
 
     /** The state once the rollout runs: its approval ends a monitoring, and so changes what regions serve. */
     private static RegistryState started(DecisionContext requested, Rollout rollout) {
-        var story = new Unfolding(requested);
+        var story = new PendingEvents(requested);
         if (rollout.state() == Rollout.State.AWAITING_APPROVAL) {
             Approvals.start(story, requested, rollout);
         }

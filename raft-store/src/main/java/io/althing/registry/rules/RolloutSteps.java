@@ -1,5 +1,7 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.BasisPoints;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Clock;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
@@ -11,7 +13,6 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
-import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.Windows;
 import java.time.Instant;
@@ -34,14 +35,14 @@ final class RolloutSteps {
                         part -> new Place(rollout, part, ModelPolicies.of(state, rollout, part))));
     }
 
-    static Outcome advance(DecisionContext asked, Command.AdvanceRegion command) {
-        Optional<Place> found = place(asked.state(), command.rollout(), command.region());
+    static Outcome advance(DecisionContext context, Command.AdvanceRegion command) {
+        Optional<Place> found = place(context.state(), command.rollout(), command.region());
         if (found.isEmpty()) {
             return DecisionContext.noSuch("rollout", Table.key(command.rollout(), command.region()));
         }
         Place place = found.get();
-        Optional<StepGates.Wait> wait = StepGates.next(asked.state(), place,
-                new Clock(asked.at().time(), asked.agreed()));
+        Optional<StepGates.Wait> wait = StepGates.next(context.state(), place,
+                new Clock(context.at().time(), context.agreed()));
         if (wait.isPresent()) {
             return DecisionContext.notNow(wait.get().rule(), wait.get().detail());
         }
@@ -50,10 +51,10 @@ final class RolloutSteps {
             return DecisionContext.invalid("step", command.step(),
                     "the next step of " + command.region() + " is " + next);
         }
-        return DecisionContext.accept(forward(asked, place, next));
+        return DecisionContext.accept(forward(context, place, next));
     }
 
-    private static List<Event> forward(DecisionContext asked, Place place, int step) {
+    private static List<Event> forward(DecisionContext context, Place place, int step) {
         Rollout rollout = place.rollout();
         Region region = place.part().region();
         RegionPolicy.Step next = place.policy().steps().get(step);
@@ -63,16 +64,16 @@ final class RolloutSteps {
         RegionRollout.Phase phase = after.isPresent()
                 ? RegionRollout.Phase.MONITORING
                 : weight == PolicyRules.FULL ? RegionRollout.Phase.PROMOTED : RegionRollout.Phase.CANARY;
-        var advanced = new Event.RegionAdvanced(rollout.id(), region, step, weight, asked.agreed(), phase);
+        var advanced = new Event.RegionAdvanced(rollout.id(), region, step, weight, context.agreed(), phase);
         if (phase == RegionRollout.Phase.PROMOTED) {
             return List.of(advanced, stable(rollout, region));
         }
         boolean mirrored = next instanceof RegionPolicy.Step.Mirror;
-        var share = new ServingTarget.CanaryShare(rollout.id(), rollout.version(), weight, rollout.saltIn(region),
+        var share = new CanaryShare(rollout.id(), rollout.version(), weight, rollout.saltIn(region),
                 mirrored);
         return List.of(advanced, new Event.TargetChanged(rollout.model(), region, place.part().previous(),
                 Optional.of(share),
-                "step " + step + ": " + PolicyRules.percent(weight) + (mirrored ? " mirrored" : "")));
+                "step " + step + ": " + BasisPoints.percent(weight) + (mirrored ? " mirrored" : "")));
     }
 
     /** The version is now the region's stable one. */
@@ -82,8 +83,8 @@ final class RolloutSteps {
     }
 
     /** The region's monitoring is over: the holdback gets the version, too. Its last step remains the one before. */
-    static List<Event> monitored(DecisionContext asked, Rollout rollout, RegionRollout part) {
-        return monitored(rollout, part, asked.follows(FeatureLevel.RULES) ? part.stepSince() : asked.agreed());
+    static List<Event> monitored(DecisionContext context, Rollout rollout, RegionRollout part) {
+        return monitored(rollout, part, context.follows(FeatureLevel.RULES) ? part.stepSince() : context.agreed());
     }
 
     static List<Event> monitored(Rollout rollout, RegionRollout part, long since) {
@@ -91,8 +92,8 @@ final class RolloutSteps {
                 since, RegionRollout.Phase.PROMOTED), stable(rollout, part.region()));
     }
 
-    static Outcome passed(DecisionContext asked, Command.ReportStepPassed command) {
-        Optional<Place> found = place(asked.state(), command.rollout(), command.region());
+    static Outcome passed(DecisionContext context, Command.ReportStepPassed command) {
+        Optional<Place> found = place(context.state(), command.rollout(), command.region());
         if (found.isEmpty()) {
             return DecisionContext.noSuch("rollout", Table.key(command.rollout(), command.region()));
         }
@@ -114,10 +115,10 @@ final class RolloutSteps {
             return DecisionContext.notNow("reported-before",
                     "region " + command.region() + " has reported before that step " + part.step() + " passed");
         }
-        if (!asked.signedBy(command.region(), command)) {
+        if (!context.signedBy(command.region(), command)) {
             return DecisionContext.badSignature(command.region(), "report");
         }
-        Optional<StepGates.Wait> halted = StepGates.halted(asked.state(), found.get().rollout())
+        Optional<StepGates.Wait> halted = StepGates.halted(context.state(), found.get().rollout())
                 .filter(wait -> monitored);
         if (halted.isPresent()) {
             return DecisionContext.notNow(halted.get().rule(), halted.get().detail());
@@ -126,18 +127,19 @@ final class RolloutSteps {
             var events = new ArrayList<Event>();
             events.add(new Event.StepPassed(command.rollout(), command.region(), command.step(), command.evidence(),
                     command.promotable(), command.basis(), command.signature()));
-            events.addAll(monitored ? monitored(asked, found.get().rollout(), part) : List.of());
+            events.addAll(monitored ? monitored(context, found.get().rollout(), part) : List.of());
             return DecisionContext.accept(events);
         });
     }
 
-    static Outcome pause(DecisionContext asked, Command.PauseRollout command) {
-        return withRollout(asked, command.rollout(), rollout -> {
+    static Outcome pause(DecisionContext context, Command.PauseRollout command) {
+        return withRollout(context, command.rollout(), rollout -> {
             if (rollout.state() != Rollout.State.RUNNING) {
                 return DecisionContext.notNow("not-running", "rollout " + rollout.id() + " is " + rollout.state());
             }
-            return asked.stale("rollout", rollout.id(), rollout.revision()).orElseGet(() -> DecisionContext
-                    .accept(new Event.RolloutMoved(rollout.id(), Rollout.State.PAUSED, why(asked, command.reason()))));
+            return context.stale("rollout", rollout.id(), rollout.revision()).orElseGet(() -> DecisionContext
+                    .accept(new Event.RolloutMoved(rollout.id(), Rollout.State.PAUSED,
+                            why(context, command.reason()))));
         });
     }
 
@@ -148,51 +150,51 @@ final class RolloutSteps {
                 .map(r -> why + "; paused before: " + Reasons.ends(state, r.why())).orElse(why));
     }
 
-    static Outcome resume(DecisionContext asked, Command.ResumeRollout command) {
-        return withRollout(asked, command.rollout(), rollout -> {
+    static Outcome resume(DecisionContext context, Command.ResumeRollout command) {
+        return withRollout(context, command.rollout(), rollout -> {
             if (rollout.state() != Rollout.State.PAUSED) {
                 return DecisionContext.notNow("not-paused", "rollout " + rollout.id() + " is " + rollout.state());
             }
-            return asked.staleOrBlind("rollout", rollout.id(), rollout.revision())
+            return context.staleOrBlind("rollout", rollout.id(), rollout.revision())
                     .orElseGet(() -> DecisionContext.accept(new Event.RolloutMoved(rollout.id(), Rollout.State.RUNNING,
-                            why(asked, command.reason()))));
+                            why(context, command.reason()))));
         });
     }
 
-    static Outcome promote(DecisionContext asked, Command.PromoteRollout command) {
-        return withRollout(asked, command.rollout(), rollout -> {
-            Optional<Outcome> stale = asked.staleOrBlind("rollout", rollout.id(), rollout.revision());
+    static Outcome promote(DecisionContext context, Command.PromoteRollout command) {
+        return withRollout(context, command.rollout(), rollout -> {
+            Optional<Outcome> stale = context.staleOrBlind("rollout", rollout.id(), rollout.revision());
             if (stale.isPresent()) {
                 return stale.get();
             }
-            if (rollout.state() == Rollout.State.AWAITING_APPROVAL && asked.follows(FeatureLevel.RULES)) {
+            if (rollout.state() == Rollout.State.AWAITING_APPROVAL && context.follows(FeatureLevel.RULES)) {
                 return DecisionContext.notNow("not-approved", "rollout " + rollout.id()
                         + " has no steps to take before it is approved: althing rollout approve " + rollout.id());
             }
-            if (rollout.state().ended() && asked.follows(FeatureLevel.SERVED_FIRST)) {
+            if (rollout.state().ended() && context.follows(FeatureLevel.SERVED_FIRST)) {
                 return DecisionContext.notNow("nothing-to-pass",
                         "rollout " + rollout.id() + " has ended: it is " + rollout.state());
             }
             var lifted = new ArrayList<Event>();
             var early = new ArrayList<Event>();
             boolean closed = false;
-            for (RegionRollout part : Rollbacks.parts(asked.state(), rollout)) {
-                RegionPolicy policy = ModelPolicies.of(asked.state(), rollout, part);
+            for (RegionRollout part : Rollbacks.parts(context.state(), rollout)) {
+                RegionPolicy policy = ModelPolicies.of(context.state(), rollout, part);
                 if (part.phase() == RegionRollout.Phase.CANARY && part.lifted() < part.step()
                         && Policies.waitsForPerson(policy, part.step())) {
-                    boolean due = !asked.follows(FeatureLevel.SERVED_FIRST)
-                            || StepGates.pauseLeft(policy, part, asked.agreed()) <= 0;
+                    boolean due = !context.follows(FeatureLevel.SERVED_FIRST)
+                            || StepGates.pauseLeft(policy, part, context.agreed()) <= 0;
                     (due ? lifted : early).add(new Event.PauseLifted(rollout.id(), part.region(), part.step(),
-                            why(asked, command.reason())));
+                            why(context, command.reason())));
                 }
                 Optional<Windows.Closed> window = StepGates
-                        .closed(asked.state(), new Place(rollout, part, policy), asked.at().time())
+                        .closed(context.state(), new Place(rollout, part, policy), context.at().time())
                         .filter(shut -> part.open());
                 if (window.isPresent()) {
                     closed = true;
-                    lifted.add(new Event.WindowPassed(rollout.id(), part.region(), why(asked, command.reason()),
-                            window.filter(shut -> asked.follows(FeatureLevel.RULES))
-                                    .map(shut -> passEnds(asked, policy, shut))
+                    lifted.add(new Event.WindowPassed(rollout.id(), part.region(), why(context, command.reason()),
+                            window.filter(shut -> context.follows(FeatureLevel.RULES))
+                                    .map(shut -> passEnds(context, policy, shut))
                                     .filter(until -> !until.equals(Instant.MAX))));
                 }
             }
@@ -203,7 +205,7 @@ final class RolloutSteps {
             }
             if (closed && command.reason().isBlank()) {
                 List<Event> pauses = lifted.stream().filter(Event.PauseLifted.class::isInstance).toList();
-                return pauses.isEmpty() || !asked.follows(FeatureLevel.RULES)
+                return pauses.isEmpty() || !context.follows(FeatureLevel.RULES)
                         ? DecisionContext.invalid("reason", "",
                                 "say why the rollout goes on outside the windows that its regions' policies allow")
                         : DecisionContext.accept(pauses);
@@ -216,22 +218,22 @@ final class RolloutSteps {
     }
 
     /** A person's word is for the windows that are closed when it is given. */
-    private static Instant passEnds(DecisionContext asked, RegionPolicy policy, Windows.Closed shut) {
-        Instant denied = asked.follows(FeatureLevel.SERVED_BEFORE)
-                ? Windows.deniesNext(policy.gates().windows(), asked.at().time())
+    private static Instant passEnds(DecisionContext context, RegionPolicy policy, Windows.Closed shut) {
+        Instant denied = context.follows(FeatureLevel.SERVED_BEFORE)
+                ? Windows.deniesNext(policy.gates().windows(), context.at().time())
                 : Instant.MAX;
-        Instant allowed = asked.follows(FeatureLevel.AS_SEEN)
-                ? Windows.allowsUntil(policy.gates().windows(), asked.at().time())
+        Instant allowed = context.follows(FeatureLevel.AS_SEEN)
+                ? Windows.allowsUntil(policy.gates().windows(), context.at().time())
                 : Instant.MAX;
         return Collections.min(List.of(shut.until(), denied, allowed));
     }
 
-    static Outcome withRollout(DecisionContext asked, RolloutId id, Function<Rollout, Outcome> then) {
-        return asked.state().get(Table.ROLLOUTS, id.value()).map(then)
+    static Outcome withRollout(DecisionContext context, RolloutId id, Function<Rollout, Outcome> then) {
+        return context.state().get(Table.ROLLOUTS, id.value()).map(then)
                 .orElseGet(() -> DecisionContext.noSuch("rollout", id));
     }
 
-    static String why(DecisionContext asked, String reason) {
-        return reason.isBlank() ? "by " + asked.actor().id() : reason + " (by " + asked.actor().id() + ")";
+    static String why(DecisionContext context, String reason) {
+        return reason.isBlank() ? "by " + context.actor().id() : reason + " (by " + context.actor().id() + ")";
     }
 }

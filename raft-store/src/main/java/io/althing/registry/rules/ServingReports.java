@@ -1,5 +1,6 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
@@ -17,21 +18,22 @@ import java.util.Optional;
 final class ServingReports {
     private ServingReports() {}
 
-    static Outcome actual(DecisionContext asked, Command.ReportActual command) {
+    static Outcome actual(DecisionContext context, Command.ReportActual command) {
         String key = Table.key(command.model(), command.region());
-        Optional<ServingTarget> found = asked.state().get(Table.TARGETS, key);
+        Optional<ServingTarget> found = context.state().get(Table.TARGETS, key);
         if (found.isEmpty()) {
             return DecisionContext.noSuch("target", key);
         }
-        if (!asked.signedBy(command.region(), command)) {
+        if (!context.signedBy(command.region(), command)) {
             return DecisionContext.badSignature(command.region(), "report");
         }
         ServingTarget target = found.get();
         ServingTarget.Actual report = command.actual();
         Optional<Outcome> unfit = outdated(target, report.index())
-                .or(() -> target.untrue(report).map(f -> DecisionContext.invalid("actual." + f, report, "region "
-                        + command.region() + " is to serve " + target.words()
-                        + "; report that, or less of the canary")))
+                .or(() -> target.contradictedField(report)
+                        .map(f -> DecisionContext.invalid("actual." + f, report, "region "
+                                + command.region() + " is to serve " + target.words()
+                                + "; report that, or less of the canary")))
                 .or(() -> target.actual().filter(e -> e.index() == report.index() && !report.lessThan(e)
                         && target.fault().isEmpty())
                         .map(e -> DecisionContext.notNow("reported",
@@ -40,19 +42,19 @@ final class ServingReports {
             return unfit.get();
         }
         Optional<RolloutSteps.Place> left = target.canary().filter(share -> report.canary().isEmpty())
-                .flatMap(share -> RolloutSteps.place(asked.state(), share.rollout(), command.region()));
+                .flatMap(share -> RolloutSteps.place(context.state(), share.rollout(), command.region()));
         if (left.isEmpty() && !command.concern().isEmpty()) {
             return DecisionContext.invalid("concern", command.concern(),
                     "region " + command.region() + " took no canary back; leave it empty");
         }
-        var story = new Unfolding(asked);
+        var story = new PendingEvents(context);
         story.add(new Event.ActualReported(command.model(), command.region(), report, command.signature()));
         left.ifPresent(place -> left(story, place, command));
         return story.accepted();
     }
 
     /** A region that took its canary back leaves the rollout. What concerns a person stops the others where they are. */
-    private static void left(Unfolding story, RolloutSteps.Place place, Command.ReportActual command) {
+    private static void left(PendingEvents story, RolloutSteps.Place place, Command.ReportActual command) {
         Rollout rollout = place.rollout();
         String why = command.region() + " rolled back by itself"
                 + (command.concern().isEmpty() ? ", without contact to a majority" : ": " + command.concern());
@@ -79,13 +81,13 @@ final class ServingReports {
                                 + " is at index " + target.index() + ", not " + index + "; read it again"));
     }
 
-    static Outcome unservable(DecisionContext asked, Command.ReportUnservable command) {
+    static Outcome unservable(DecisionContext context, Command.ReportUnservable command) {
         String key = Table.key(command.model(), command.region());
-        Optional<ServingTarget> found = asked.state().get(Table.TARGETS, key);
+        Optional<ServingTarget> found = context.state().get(Table.TARGETS, key);
         if (found.isEmpty()) {
             return DecisionContext.noSuch("target", key);
         }
-        if (!asked.signedBy(command.region(), command)) {
+        if (!context.signedBy(command.region(), command)) {
             return DecisionContext.badSignature(command.region(), "report");
         }
         ServingTarget target = found.get();
@@ -101,15 +103,15 @@ final class ServingReports {
         if (outdated.isPresent() || target.fault().equals(Optional.of(fault))) {
             return outdated.orElseGet(() -> DecisionContext.notNow("reported", "this was reported before"));
         }
-        var story = new Unfolding(asked);
+        var story = new PendingEvents(context);
         story.add(new Event.RegionCannotServe(command.model(), command.region(), command.version(), command.why(),
                 command.signature()));
-        Rollbacks.running(asked.state(), command.model())
-                .flatMap(r -> RolloutSteps.place(asked.state(), r.id(), command.region()))
+        Rollbacks.running(context.state(), command.model())
+                .flatMap(r -> RolloutSteps.place(context.state(), r.id(), command.region()))
                 .filter(place -> place.part().serves() && place.rollout().version().equals(command.version()))
-                .filter(place -> !outage(asked.state(), target, place.part(), command.version()))
+                .filter(place -> !outage(context.state(), target, place.part(), command.version()))
                 .ifPresentOrElse(place -> failed(story, place, command), () -> {
-                    if (asked.follows(FeatureLevel.RULES)) {
+                    if (context.follows(FeatureLevel.RULES)) {
                         furtherBack(story, target, command);
                     }
                 });
@@ -125,7 +127,7 @@ final class ServingReports {
     }
 
     /** A region that still serves the version it was to leave, because it cannot serve the one it was sent to, is sent to the next. */
-    private static void furtherBack(Unfolding story, ServingTarget target, Command.ReportUnservable command) {
+    private static void furtherBack(PendingEvents story, ServingTarget target, Command.ReportUnservable command) {
         boolean leaves = target.stable().equals(Optional.of(command.version()))
                 && !target.lingering().isEmpty();
         if (leaves) {
@@ -135,15 +137,15 @@ final class ServingReports {
         }
     }
 
-    private static void promoted(Unfolding story, Rollout rollout, ServingTarget target) {
+    private static void promoted(PendingEvents story, Rollout rollout, ServingTarget target) {
         RegionRollout part = RolloutSteps.place(story.state(), rollout.id(), target.region()).orElseThrow().part();
         story.addAll(RolloutSteps.monitored(rollout, part, part.stepSince()));
         EmergencyRollback.unmonitored(story, rollout, target.region());
     }
 
     /** Where the next is the region's own canary, nothing is left to compare it with: everybody gets it, and the region leaves its rollout. */
-    private static void sent(Unfolding story, ServingTarget target, VersionId next, String why) {
-        Optional<ServingTarget.CanaryShare> canary = target.canary().filter(c -> !c.version().equals(next));
+    private static void sent(PendingEvents story, ServingTarget target, VersionId next, String why) {
+        Optional<CanaryShare> canary = target.canary().filter(c -> !c.version().equals(next));
         target.canary().filter(c -> canary.isEmpty())
                 .flatMap(c -> story.state().get(Table.ROLLOUTS, c.rollout().value())).ifPresent(r -> EmergencyRollback
                         .displace(story, r, List.of(target.region()), why));
@@ -155,7 +157,7 @@ final class ServingReports {
     }
 
     /** Only this region leaves the rollout. Below {@link FeatureLevel#RULES} a version that no other region serves yet ends it. */
-    private static void failed(Unfolding story, RolloutSteps.Place place, Command.ReportUnservable command) {
+    private static void failed(PendingEvents story, RolloutSteps.Place place, Command.ReportUnservable command) {
         Rollout rollout = place.rollout();
         String why = cannot(command);
         List<ServingTarget> targets = rollout.scope().stream().filter(r -> !r.equals(command.region()))
@@ -168,12 +170,12 @@ final class ServingReports {
         }
     }
 
-    static Outcome recovery(DecisionContext asked, Command.ReportRecovery command) {
-        Optional<RolloutSteps.Place> found = RolloutSteps.place(asked.state(), command.rollout(), command.region());
+    static Outcome recovery(DecisionContext context, Command.ReportRecovery command) {
+        Optional<RolloutSteps.Place> found = RolloutSteps.place(context.state(), command.rollout(), command.region());
         if (found.isEmpty()) {
             return DecisionContext.noSuch("rollout", Table.key(command.rollout(), command.region()));
         }
-        if (!asked.signedBy(command.region(), command)) {
+        if (!context.signedBy(command.region(), command)) {
             return DecisionContext.badSignature(command.region(), "report");
         }
         return found.get().part().recovery() == RegionRollout.Recovery.WATCHING

@@ -2,6 +2,7 @@ package io.althing.registry.rules;
 
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Heartbeat;
+import io.althing.registry.PolicyRanges;
 import io.althing.registry.PolicyState;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;

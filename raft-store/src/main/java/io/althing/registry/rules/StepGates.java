@@ -1,9 +1,11 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.BasisPoints;
 import io.althing.registry.Clock;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.MetricRule;
+import io.althing.registry.PolicyRanges;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRecord;
@@ -223,7 +225,7 @@ public final class StepGates {
     private static String silent(RegistryState state, RolloutSteps.Place place) {
         Rollout rollout = place.rollout();
         return place.part().region() + " has not confirmed yet that it serves " + rollout.version() + " at "
-                + PolicyRules.percent(place.part().weightBasisPoints())
+                + BasisPoints.percent(place.part().weightBasisPoints())
                 + "; if its agent stays away, " + leave(state, place);
     }
 
@@ -283,7 +285,7 @@ public final class StepGates {
         boolean copies = FeatureLevel.agreed(state) >= FeatureLevel.NAMED_WAY_BACK
                 && live(state, place.rollout(), part) < part.weightBasisPoints();
         String at = part.region() + (copies ? " with copies of " : " at ")
-                + PolicyRules.percent(part.weightBasisPoints());
+                + BasisPoints.percent(part.weightBasisPoints());
         boolean person = Policies.waitsForPerson(place.policy(), part.step()) && part.lifted() < part.step();
         long left = pauseLeft(place.policy(), part, agreedMillis);
         if (person && (left <= 0 || FeatureLevel.agreed(state) < FeatureLevel.RULES)) {
@@ -323,8 +325,8 @@ public final class StepGates {
                                 && PolicyRules.wave(global, o.region()) == PolicyRules.wave(global, part.region()))
                         .findFirst()
                         .map(o -> new Wait("lockstep", part.region() + " at "
-                                + PolicyRules.percent(part.weightBasisPoints()) + " waits until " + o.region()
-                                + " has as much, which is at " + PolicyRules.percent(o.weightBasisPoints())));
+                                + BasisPoints.percent(part.weightBasisPoints()) + " waits until " + o.region()
+                                + " has as much, which is at " + BasisPoints.percent(o.weightBasisPoints())));
     }
 
     /** The share of callers who get the version's answers; copies of requests are none. */

@@ -27,29 +27,30 @@ final class StopServing {
                 + " --reason TEXT";
     }
 
-    static Outcome stop(DecisionContext asked, Command.StopServing command) {
-        if (asked.state().get(Table.MODELS, command.model().value()).isEmpty()) {
+    static Outcome stop(DecisionContext context, Command.StopServing command) {
+        if (context.state().get(Table.MODELS, command.model().value()).isEmpty()) {
             return DecisionContext.noSuch("model", command.model());
         }
         List<Region> serving = EmergencyRollback
-                .in(EmergencyRollback.served(asked.state(), command.model()), command.regions()).stream()
+                .in(EmergencyRollback.served(context.state(), command.model()), command.regions()).stream()
                 .map(ServingTarget::region).toList();
-        Optional<Rollout> running = Rollbacks.running(asked.state(), command.model());
-        Optional<Rollout> next = Succession.beside(asked.state(), command.model());
+        Optional<Rollout> running = Rollbacks.running(context.state(), command.model());
+        Optional<Rollout> next = Succession.beside(context.state(), command.model());
         Stream<Region> joining = Stream.of(running, next).flatMap(Optional::stream)
-                .filter(r -> asked.follows(FeatureLevel.RULES)).flatMap(r -> Rollbacks.parts(asked.state(), r).stream())
+                .filter(r -> context.follows(FeatureLevel.RULES))
+                .flatMap(r -> Rollbacks.parts(context.state(), r).stream())
                 .filter(RegionRollout::open)
                 .map(RegionRollout::region)
                 .filter(r -> command.regions().isEmpty() || command.regions().contains(r));
         List<Region> regions = Stream.concat(serving.stream(), joining).distinct().sorted().toList();
-        Optional<Outcome> unfit = EmergencyRollback.unfit(asked, command.regions(), command.reason());
+        Optional<Outcome> unfit = EmergencyRollback.unfit(context, command.regions(), command.reason());
         if (unfit.isPresent() || regions.isEmpty()) {
             return unfit.orElseGet(() -> DecisionContext.notNow("not-served", "no region "
                     + (command.regions().isEmpty() ? "" : "of " + RolloutEnd.names(command.regions()) + " ")
-                    + "is meant to serve " + command.model() + unconfirmed(asked, command)));
+                    + "is meant to serve " + command.model() + unconfirmed(context, command)));
         }
-        String why = "stopped: " + RolloutSteps.why(asked, Reasons.repeated(asked, command.reason()));
-        var story = new Unfolding(asked);
+        String why = "stopped: " + RolloutSteps.why(context, Reasons.repeated(context, command.reason()));
+        var story = new PendingEvents(context);
         story.add(new Event.ServingStopped(command.model(), regions, command.reason()));
         running.ifPresent(r -> EmergencyRollback.leave(story, r, command.regions(), List.of(), why));
         next.ifPresent(r -> Succession.leave(story, r, regions::contains, why));
@@ -58,12 +59,12 @@ final class StopServing {
         return story.accepted();
     }
 
-    private static String unconfirmed(DecisionContext asked, Command.StopServing command) {
-        List<ServingTarget> targets = EmergencyRollback.in(asked.state().all(Table.TARGETS, command.model() + "/"),
+    private static String unconfirmed(DecisionContext context, Command.StopServing command) {
+        List<ServingTarget> targets = EmergencyRollback.in(context.state().all(Table.TARGETS, command.model() + "/"),
                 command.regions());
         List<ServingTarget> late = targets.stream()
-                .filter(t -> asked.follows(FeatureLevel.SERVED_BEFORE) && !t.confirmed()).toList();
+                .filter(t -> context.follows(FeatureLevel.SERVED_BEFORE) && !t.confirmed()).toList();
         return (late.isEmpty() ? "" : ". Not confirmed yet by " + RolloutEnd.late(late))
-                + AgentLeases.silent(asked.state(), targets, command.model().value());
+                + AgentLeases.silent(context.state(), targets, command.model().value());
     }
 }

@@ -51,12 +51,12 @@ final class Succession {
     }
 
     /** Some regions leave a rollout that waits for approvals; without any others it ends. */
-    static void leave(Unfolding story, Rollout beside, Predicate<Region> which, String why) {
+    static void leave(PendingEvents story, Rollout beside, Predicate<Region> which, String why) {
         leave(story, beside, which, why, why);
     }
 
     /** The same where each region repeats only a part of the whole reason. */
-    static void leave(Unfolding story, Rollout beside, Predicate<Region> which, String why, String whole) {
+    static void leave(PendingEvents story, Rollout beside, Predicate<Region> which, String why, String whole) {
         Rollbacks.parts(story.state(), beside).stream()
                 .filter(p -> which.test(p.region()) && p.phase() != RegionRollout.Phase.ROLLED_BACK)
                 .forEach(p -> story.add(new Event.RegionRolledBack(beside.id(), p.region(), false, false,
@@ -68,7 +68,7 @@ final class Succession {
     }
 
     /** Regions that are taken out of a rollout also leave the next one of its version, or an approval would bring that back to them. */
-    static void withdraw(Unfolding story, Rollout rollout, List<Region> regions, String why) {
+    static void withdraw(PendingEvents story, Rollout rollout, List<Region> regions, String why) {
         again(story.state(), rollout).ifPresent(next -> leave(story, next, regions::contains, why));
     }
 
@@ -80,7 +80,7 @@ final class Succession {
     }
 
     /** A version that failed is brought to nobody by an approval that comes later. */
-    static void condemned(Unfolding story, ModelName model, VersionId version, String why) {
+    static void condemned(PendingEvents story, ModelName model, VersionId version, String why) {
         awaiting(story.state(), model, version).ifPresent(r -> leave(story, r, region -> true, why));
     }
 
@@ -115,20 +115,20 @@ final class Succession {
     }
 
     /** Why an approved rollout cannot start yet; empty if it can. */
-    static Optional<Outcome> refusal(DecisionContext asked, Rollout next) {
-        Optional<Rollout> former = former(asked.state(), next.model(), next.id());
-        boolean stopped = (isBeside(asked.state(), next) || asked.follows(FeatureLevel.REACH))
+    static Optional<Outcome> refusal(DecisionContext context, Rollout next) {
+        Optional<Rollout> former = former(context.state(), next.model(), next.id());
+        boolean stopped = (isBeside(context.state(), next) || context.follows(FeatureLevel.REACH))
                 && next.kind() == Rollout.Kind.CANARY && next.scope().stream()
-                        .allMatch(r -> asked.state().get(Table.TARGETS, Table.key(next.model(), r))
+                        .allMatch(r -> context.state().get(Table.TARGETS, Table.key(next.model(), r))
                                 .flatMap(target -> target.stable()).isEmpty());
         if (stopped) {
             return Optional.of(DecisionContext.notNow("not-served", "no region "
-                    + (asked.follows(FeatureLevel.REACH) ? "of rollout " + next.id() + " " : "") + "serves "
+                    + (context.follows(FeatureLevel.REACH) ? "of rollout " + next.id() + " " : "") + "serves "
                     + next.model()
                     + " any more, so nothing can be compared with " + next.version()
                     + ". Request it again: althing rollout abort " + next.id()));
         }
-        return former.filter(r -> RollbackVoteDecisions.isOpen(asked.state(), r)).map(Succession::voting)
+        return former.filter(r -> RollbackVoteDecisions.isOpen(context.state(), r)).map(Succession::voting)
                 .or(() -> former.filter(r -> r.state().active()).map(r -> inFlight(next.model(), r.id())));
     }
 
@@ -143,25 +143,25 @@ final class Succession {
     }
 
     /** Ends the monitoring of the rollout before, whose version is the stable one from then on, and the watch over its users. */
-    static void begin(Unfolding story, DecisionContext asked, ModelName model, RolloutId next) {
-        Rollbacks.running(asked.state(), model).filter(r -> r.state() == Rollout.State.MONITORING)
-                .ifPresent(former -> monitored(story, asked, former, next));
+    static void begin(PendingEvents story, DecisionContext context, ModelName model, RolloutId next) {
+        Rollbacks.running(context.state(), model).filter(r -> r.state() == Rollout.State.MONITORING)
+                .ifPresent(former -> monitored(story, context, former, next));
         story.addAll(unwatched(story.state(), model, next));
     }
 
-    private static void monitored(Unfolding story, DecisionContext asked, Rollout former, RolloutId next) {
-        Rollbacks.parts(asked.state(), former).stream().filter(p -> p.phase() == RegionRollout.Phase.MONITORING)
-                .forEach(part -> story.addAll(RolloutSteps.monitored(asked, former, part)));
+    private static void monitored(PendingEvents story, DecisionContext context, Rollout former, RolloutId next) {
+        Rollbacks.parts(context.state(), former).stream().filter(p -> p.phase() == RegionRollout.Phase.MONITORING)
+                .forEach(part -> story.addAll(RolloutSteps.monitored(context, former, part)));
         List<RegionRollout> left = Rollbacks.parts(story.state(), former).stream().filter(p -> !p.full()).toList();
         boolean everywhere = left.isEmpty();
-        String why = "rollout " + next + " ended its monitoring" + (everywhere || !asked.follows(FeatureLevel.AS_SEEN)
+        String why = "rollout " + next + " ended its monitoring" + (everywhere || !context.follows(FeatureLevel.AS_SEEN)
                 ? ""
                 : "; " + DecisionContext.brief(Reasons.partly(story.state(), former, left), LONGEST_WHY));
         story.add(new Event.RolloutMoved(former.id(),
                 everywhere ? Rollout.State.SUCCEEDED : Rollout.State.SUCCEEDED_PARTLY, why));
-        if (everywhere && asked.follows(FeatureLevel.RULES)) {
+        if (everywhere && context.follows(FeatureLevel.RULES)) {
             story.addAll(RolloutEnd.cleared(story.state(), former, why).toList());
-        } else if (asked.follows(FeatureLevel.ABSENCES)) {
+        } else if (context.follows(FeatureLevel.ABSENCES)) {
             story.addAll(Departure.cleared(story.state(), former, List.of()).toList());
         }
     }

@@ -6,9 +6,9 @@ import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Outcome;
-import io.althing.registry.RegistryState;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
+import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
@@ -28,8 +28,8 @@ final class TokenDecisions {
 
     private TokenDecisions() {}
 
-    static Outcome issue(DecisionContext asked, Command.IssueToken command) {
-        if (asked.state().get(Table.TOKENS, command.sha256().value()).isPresent()) {
+    static Outcome issue(DecisionContext context, Command.IssueToken command) {
+        if (context.state().get(Table.TOKENS, command.sha256().value()).isPresent()) {
             return DecisionContext.refuse(new Rejection.AlreadyExists("token", command.sha256().value(),
                     "this token is in use already; make another one"));
         }
@@ -45,12 +45,12 @@ final class TokenDecisions {
                     "a token gives the roles " + GIVEN + ", or none to read");
         }
         Optional<String> unclear = command.limits().stream().flatMap(limits -> limits.models().stream())
-                .filter(name -> asked.follows(FeatureLevel.RULES) && !PolicyFaults.named(name)).findFirst();
+                .filter(name -> context.follows(FeatureLevel.RULES) && !PolicyFaults.named(name)).findFirst();
         if (unclear.isPresent()) {
             return DecisionContext.invalid("limits.models", unclear.get(), PolicyFaults.NAMES);
         }
         Optional<Instant> expires = command.expiresMillis().map(Instant::ofEpochMilli);
-        if (expires.filter(end -> !end.isAfter(asked.at().time())).isPresent()) {
+        if (expires.filter(end -> !end.isAfter(context.at().time())).isPresent()) {
             return DecisionContext.invalid("expires", expires.get(), "that is in the past");
         }
         if (expires.filter(end -> end.isAfter(LAST)).isPresent()) {
@@ -58,11 +58,11 @@ final class TokenDecisions {
         }
         return DecisionContext.accept(new Event.TokenIssued(new AccessToken(command.sha256(), command.holder(),
                 command.kind(), command.roles().stream().sorted().distinct().toList(), command.limits(), expires,
-                asked.at().time(), asked.at().index())));
+                context.at().time(), context.at().index())));
     }
 
-    static Outcome revoke(DecisionContext asked, Command.RevokeToken command) {
-        return asked.state().get(Table.TOKENS, command.sha256().value())
+    static Outcome revoke(DecisionContext context, Command.RevokeToken command) {
+        return context.state().get(Table.TOKENS, command.sha256().value())
                 .map(token -> DecisionContext.accept(new Event.TokenRevoked(token.sha256(), token.holder())))
                 .orElseGet(() -> DecisionContext.noSuch("token", command.sha256()));
     }

@@ -1,5 +1,6 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Command;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.LastRollback;
@@ -28,34 +29,35 @@ final class UnnamedVersion {
 
     private UnnamedVersion() {}
 
-    static Optional<VersionId> meant(DecisionContext asked, Command.RollbackModel command) {
-        return unnamed(asked, command.model()).map(newest -> justLeft(asked, command, newest)
-                .or(() -> justNamed(asked, command.model())).orElse(newest));
+    static Optional<VersionId> meant(DecisionContext context, Command.RollbackModel command) {
+        return unnamed(context, command.model()).map(newest -> justLeft(context, command, newest)
+                .or(() -> justNamed(context, command.model())).orElse(newest));
     }
 
     /**
      * What a rollback without a version means: the newest one that users got. If a rollback has just led regions to that one, the one taken
      * back then is meant: two people who press the button at once do so for one version.
      */
-    private static Optional<VersionId> unnamed(DecisionContext asked, ModelName model) {
-        RegistryState state = asked.state();
+    private static Optional<VersionId> unnamed(DecisionContext context, ModelName model) {
+        RegistryState state = context.state();
         return Rollbacks.newest(state, model).map(Rollout::version).map(newest -> state
                 .all(Table.VERSIONS, model + "/").stream().filter(v -> v.quarantine().isPresent())
                 .filter(v -> EmergencyRollback.served(state, model).stream()
                         .anyMatch(
-                                t -> t.names(newest) && t.index() == v.revision() && !longAgo(asked, model, t.index())))
+                                t -> t.names(newest) && t.index() == v.revision()
+                                        && !longAgo(context, model, t.index())))
                 .map(ModelVersion::version).findFirst().orElse(newest));
     }
 
     /** The version that a rollback has just taken from the regions asked for, if that led them to the newest. */
-    private static Optional<VersionId> justLeft(DecisionContext asked, Command.RollbackModel command,
+    private static Optional<VersionId> justLeft(DecisionContext context, Command.RollbackModel command,
             VersionId newest) {
-        RegistryState state = asked.state();
+        RegistryState state = context.state();
         List<ServingTarget> targets = EmergencyRollback.in(EmergencyRollback.served(state, command.model()),
                 command.regions());
-        return targets.stream().filter(t -> asked.follows(FeatureLevel.LATE_HARM))
+        return targets.stream().filter(t -> context.follows(FeatureLevel.LATE_HARM))
                 .filter(t -> t.stable().equals(Optional.of(newest)) && setByRollback(state, t))
-                .filter(t -> !longAgo(asked, t.model(), t.index()))
+                .filter(t -> !longAgo(context, t.model(), t.index()))
                 .flatMap(t -> state.all(Table.SERVED, Table.key(t.model(), t.region()) + "/").stream()
                         .filter(s -> !s.version().equals(newest)).max(Comparator.comparingLong(Served::lastIndex))
                         .stream())
@@ -64,23 +66,23 @@ final class UnnamedVersion {
     }
 
     /** The latest rollout's version, if the model's last change was its rollback: a person may have named it before any user got it. */
-    private static Optional<VersionId> justNamed(DecisionContext asked, ModelName model) {
-        return Rollbacks.latest(asked.state(), model)
-                .filter(r -> asked.follows(FeatureLevel.LATE_HARM) && !EmergencyRollback.runs(r))
-                .flatMap(r -> asked.state().get(Table.VERSIONS, Table.key(model, r.version())))
-                .filter(v -> v.quarantine().isPresent() && asked.state().get(Table.MODELS, model.value())
+    private static Optional<VersionId> justNamed(DecisionContext context, ModelName model) {
+        return Rollbacks.latest(context.state(), model)
+                .filter(r -> context.follows(FeatureLevel.LATE_HARM) && !EmergencyRollback.runs(r))
+                .flatMap(r -> context.state().get(Table.VERSIONS, Table.key(model, r.version())))
+                .filter(v -> v.quarantine().isPresent() && context.state().get(Table.MODELS, model.value())
                         .filter(m -> m.revision() == v.revision()).isPresent())
-                .filter(v -> !longAgo(asked, model, v.revision())).map(ModelVersion::version);
+                .filter(v -> !longAgo(context, model, v.revision())).map(ModelVersion::version);
     }
 
     /** Whether the log entry is too old to be an answer to the same harm. Only people's rollbacks tell the time of an entry. */
-    private static boolean longAgo(DecisionContext asked, ModelName model, long index) {
-        return asked.state().all(Table.LAST_ROLLBACKS, model + "/").stream()
-                .anyMatch(last -> last.index() >= index && !recent(asked, last));
+    private static boolean longAgo(DecisionContext context, ModelName model, long index) {
+        return context.state().all(Table.LAST_ROLLBACKS, model + "/").stream()
+                .anyMatch(last -> last.index() >= index && !recent(context, last));
     }
 
-    private static boolean recent(DecisionContext asked, LastRollback last) {
-        return asked.at().time().isBefore(last.at().plus(SAME_HARM));
+    private static boolean recent(DecisionContext context, LastRollback last) {
+        return context.at().time().isBefore(last.at().plus(SAME_HARM));
     }
 
     /** Whether the model's last rollback set the target, or the step in which the region left the latest rollout did. */
@@ -94,14 +96,14 @@ final class UnnamedVersion {
     }
 
     /** Another version has just been taken back from a region asked for: the one meant now may be the good one that took its place. */
-    static Optional<Outcome> afterAnother(DecisionContext asked, Command.RollbackModel command, VersionId meant) {
-        return asked.state().all(Table.LAST_ROLLBACKS, command.model() + "/").stream()
+    static Optional<Outcome> afterAnother(DecisionContext context, Command.RollbackModel command, VersionId meant) {
+        return context.state().all(Table.LAST_ROLLBACKS, command.model() + "/").stream()
                 .filter(last -> command.version().isEmpty() && !last.version().equals(meant))
                 .filter(last -> command.regions().isEmpty() || command.regions().contains(last.region()))
-                .filter(last -> recent(asked, last))
+                .filter(last -> recent(context, last))
                 .max(Comparator.comparingLong(LastRollback::index))
                 .map(last -> DecisionContext.notNow("which-version", command.model() + " " + last.version()
-                        + " was rolled back " + Duration.between(last.at(), asked.at().time()).toSeconds()
+                        + " was rolled back " + Duration.between(last.at(), context.at().time()).toSeconds()
                         + " s ago. If " + meant + " does harm, too, name it: "
                         + typed(command.model(), meant.value(), command.regions(), command.to())));
     }
@@ -138,27 +140,27 @@ final class UnnamedVersion {
     }
 
     /** A version that failed in one region still serves in others, and users get a newer one as well. */
-    static Optional<Outcome> notNewest(DecisionContext asked, Command.RollbackModel command, VersionId failed) {
+    static Optional<Outcome> notNewest(DecisionContext context, Command.RollbackModel command, VersionId failed) {
         ModelName model = command.model();
-        return Rollbacks.newest(asked.state(), model).map(Rollout::version)
-                .filter(newest -> asked.follows(FeatureLevel.NAMED_WAY_BACK) && !newest.equals(failed))
+        return Rollbacks.newest(context.state(), model).map(Rollout::version)
+                .filter(newest -> context.follows(FeatureLevel.NAMED_WAY_BACK) && !newest.equals(failed))
                 .map(newest -> DecisionContext.notNow("which-version",
                         "users of " + model + " get " + newest + ", and " + failed
                                 + ", which is quarantined. Name the one that does harm: "
-                                + naming(asked.state(), command, newest.value()) + ", or "
-                                + naming(asked.state(), command, failed.value())));
+                                + naming(context.state(), command, newest.value()) + ", or "
+                                + naming(context.state(), command, failed.value())));
     }
 
     /** Users of the regions asked for get other versions only: either one of these does harm, or the newest is to stay away. */
-    static Optional<Outcome> onlyElsewhere(DecisionContext asked, Command.RollbackModel command, VersionId newest) {
+    static Optional<Outcome> onlyElsewhere(DecisionContext context, Command.RollbackModel command, VersionId newest) {
         ModelName model = command.model();
-        List<ServingTarget> serving = EmergencyRollback.in(EmergencyRollback.served(asked.state(), model),
+        List<ServingTarget> serving = EmergencyRollback.in(EmergencyRollback.served(context.state(), model),
                 command.regions());
         List<VersionId> theirs = serving.stream()
                 .flatMap(t -> Stream.concat(t.stable().stream(),
-                        t.canary().filter(c -> c.live() > 0).map(ServingTarget.CanaryShare::version).stream()))
+                        t.canary().filter(c -> c.live() > 0).map(CanaryShare::version).stream()))
                 .distinct().toList();
-        if (!asked.follows(FeatureLevel.REGIONAL_ROLLBACK) || command.regions().isEmpty() || theirs.isEmpty()
+        if (!context.follows(FeatureLevel.REGIONAL_ROLLBACK) || command.regions().isEmpty() || theirs.isEmpty()
                 || theirs.contains(newest)) {
             return Optional.empty();
         }
@@ -166,6 +168,6 @@ final class UnnamedVersion {
         return Optional.of(DecisionContext.notNow("which-version", "users of " + model + " in " + where + " get "
                 + theirs.stream().map(VersionId::value).collect(Collectors.joining(", ")) + "; " + newest
                 + " has not reached them. Name the one that does harm: " + typed(model, "VERSION",
-                        command.regions(), command.to().filter(to -> asked.follows(FeatureLevel.GATES)))));
+                        command.regions(), command.to().filter(to -> context.follows(FeatureLevel.GATES)))));
     }
 }

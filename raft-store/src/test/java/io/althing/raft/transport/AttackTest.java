@@ -68,7 +68,7 @@ class AttackTest {
     @Test
     void a_frame_over_the_limit_ends_its_connection() throws IOException {
         refused(Refusals.Kind.NOT_OUR_PROTOCOL,
-                withPreface(ByteBuffer.allocate(4).putInt(Frame.MAX_LENGTH + 1).array()));
+                withPreface(ByteBuffer.allocate(4).putInt(RaftFrame.MAX_LENGTH + 1).array()));
         refused(Refusals.Kind.NOT_OUR_PROTOCOL, withPreface(ByteBuffer.allocate(4).putInt(-1).array()));
         refused(Refusals.Kind.NOT_OUR_PROTOCOL, withPreface(ByteBuffer.allocate(4).putInt(0).array()));
         loggedOnce("a frame of ");
@@ -77,7 +77,7 @@ class AttackTest {
     @Test
     void a_message_outside_the_table_or_not_served_is_answered_with_a_refusal_and_not_decoded() throws IOException {
         for (int number : new int[]{0, 4, 35, 9999}) {
-            byte[] frame = new Frame(Frame.Kind.REQUEST, number, 1, new byte[0], new byte[]{1, 2, 3}).encode()
+            byte[] frame = new RaftFrame(RaftFrame.Kind.REQUEST, number, 1, new byte[0], new byte[]{1, 2, 3}).encode()
                     .getBytes();
             expectAnswer(() -> pair.server().refusals().count(Refusals.Kind.UNKNOWN_MESSAGE), frame);
         }
@@ -86,7 +86,7 @@ class AttackTest {
 
     @Test
     void a_damaged_message_is_answered_with_a_refusal() throws IOException {
-        byte[] frame = new Frame(Frame.Kind.REQUEST, 2, 1, new byte[0], new byte[]{(byte) 0xff, 1, 2}).encode()
+        byte[] frame = new RaftFrame(RaftFrame.Kind.REQUEST, 2, 1, new byte[0], new byte[]{(byte) 0xff, 1, 2}).encode()
                 .getBytes();
         expectAnswer(() -> pair.server().refusals().count(Refusals.Kind.DAMAGED_MESSAGE), frame);
         expectAnswer(() -> pair.server().refusals().count(Refusals.Kind.DAMAGED_MESSAGE), frame);
@@ -95,7 +95,7 @@ class AttackTest {
 
     @Test
     void a_truncated_frame_waits_and_holds_nobody_up() throws IOException {
-        byte[] whole = new Frame(Frame.Kind.REQUEST, 2, 1, new byte[0], WirePair.ping(1).toByteArray()).encode()
+        byte[] whole = new RaftFrame(RaftFrame.Kind.REQUEST, 2, 1, new byte[0], WirePair.ping(1).toByteArray()).encode()
                 .getBytes();
         try (Socket socket = connect()) {
             socket.getOutputStream().write(withPreface(Arrays.copyOf(whole, whole.length - 1)));
@@ -127,7 +127,7 @@ class AttackTest {
     /** Junk in well-formed frames, some of a kind that is served. */
     private static byte[] framed(byte[] junk, Random random) {
         int number = random.nextBoolean() ? 2 : random.nextInt(1 << 16);
-        return new Frame(Frame.Kind.REQUEST, number, random.nextLong(), new byte[0], junk).encode().getBytes();
+        return new RaftFrame(RaftFrame.Kind.REQUEST, number, random.nextLong(), new byte[0], junk).encode().getBytes();
     }
 
     private void refused(Refusals.Kind kind, byte[] bytes) throws IOException {
@@ -180,6 +180,6 @@ class AttackTest {
     }
 
     private static byte[] withPreface(byte[] rest) {
-        return ByteBuffer.allocate(Frame.PREFACE.length + rest.length).put(Frame.PREFACE).put(rest).array();
+        return ByteBuffer.allocate(RaftFrame.PREFACE.length + rest.length).put(RaftFrame.PREFACE).put(rest).array();
     }
 }

@@ -143,8 +143,9 @@ class ConnectionLifeTest {
     }
 
     private static byte[] ping() {
-        byte[] frame = new Frame(Frame.Kind.REQUEST, 2, 1, new byte[0], WirePair.ping(1).toByteArray()).encode()
+        byte[] frame = new RaftFrame(RaftFrame.Kind.REQUEST, 2, 1, new byte[0], WirePair.ping(1).toByteArray()).encode()
                 .getBytes();
-        return java.nio.ByteBuffer.allocate(Frame.PREFACE.length + frame.length).put(Frame.PREFACE).put(frame).array();
+        return java.nio.ByteBuffer.allocate(RaftFrame.PREFACE.length + frame.length).put(RaftFrame.PREFACE).put(frame)
+                .array();
     }
 }

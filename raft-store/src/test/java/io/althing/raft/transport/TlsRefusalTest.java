@@ -150,10 +150,10 @@ class TlsRefusalTest {
         AtomicInteger appended = new AtomicInteger();
         server.registerProcessor(WirePair.appends((context, request) -> appended.incrementAndGet()));
         MessageTable.Type type = new MessageTable().number(3).orElseThrow();
-        Frame own = Frame.request(type, 1, append("client.there@127.0.0.1:9"));
-        Frame others = Frame.request(type, 1, append("server.here@127.0.0.1:9"));
-        Frame behind = new Frame(Frame.Kind.REQUEST, 3, 1, own.header(), others.body());
-        for (Frame frame : List.of(others, behind)) {
+        RaftFrame own = RaftFrame.request(type, 1, append("client.there@127.0.0.1:9"));
+        RaftFrame others = RaftFrame.request(type, 1, append("server.here@127.0.0.1:9"));
+        RaftFrame behind = new RaftFrame(RaftFrame.Kind.REQUEST, 3, 1, own.header(), others.body());
+        for (RaftFrame frame : List.of(others, behind)) {
             try (RawTlsPeer peer = new RawTlsPeer(port, Optional.of(files("impersonating")))) {
                 assertThat(peer.exchange(withPreface(frame.encode().getBytes()), 5)[4]).as("a refusal")
                         .isEqualTo((byte) 2);
@@ -257,7 +257,7 @@ class TlsRefusalTest {
 
     /** An honest frame with a bit flipped, then enough to end any that is waited for. */
     private static byte[] mutated(Random random) {
-        byte[] frame = new Frame(Frame.Kind.REQUEST, 2, 1, new byte[0], WirePair.ping(1).toByteArray()).encode()
+        byte[] frame = new RaftFrame(RaftFrame.Kind.REQUEST, 2, 1, new byte[0], WirePair.ping(1).toByteArray()).encode()
                 .getBytes();
         int at = 4 + random.nextInt(frame.length - 4);
         frame[at] ^= (byte) (1 << random.nextInt(8));
@@ -283,7 +283,7 @@ class TlsRefusalTest {
         byte[] hessian = {'H', 2, 0, 'C', 4, 'e', 'v', 'a', 'l', (byte) 0x91};
         for (byte[] body : List.of(object.toByteArray(), hessian)) {
             for (int number = 1; number < 40; number++) {
-                byte[] frame = new Frame(Frame.Kind.REQUEST, number, 1, new byte[0], body).encode().getBytes();
+                byte[] frame = new RaftFrame(RaftFrame.Kind.REQUEST, number, 1, new byte[0], body).encode().getBytes();
                 try (RawTlsPeer peer = new RawTlsPeer(port, Optional.of(files("serializing")))) {
                     byte[] head = peer.exchange(withPreface(frame), 5);
                     assertThat(head[4]).as("a refusal of message %d", number).isEqualTo((byte) 2);
@@ -318,11 +318,12 @@ class TlsRefusalTest {
 
     private static byte[] ping() {
         return withPreface(
-                new Frame(Frame.Kind.REQUEST, 2, 1, new byte[0], WirePair.ping(1).toByteArray()).encode().getBytes());
+                new RaftFrame(RaftFrame.Kind.REQUEST, 2, 1, new byte[0], WirePair.ping(1).toByteArray()).encode()
+                        .getBytes());
     }
 
     private static byte[] withPreface(byte[] rest) {
-        return ByteBuffer.allocate(Frame.PREFACE.length + rest.length).put(Frame.PREFACE).put(rest).array();
+        return ByteBuffer.allocate(RaftFrame.PREFACE.length + rest.length).put(RaftFrame.PREFACE).put(rest).array();
     }
 
     private TlsFiles files(String name) {

@@ -72,10 +72,11 @@ class TransportContractTest {
         List<Runnable> queued = Collections.synchronizedList(new ArrayList<>());
         byte[] header = AppendEntriesRequestHeader.newBuilder().setGroupId("group").setPeerId("receiver")
                 .setServerId("sender").build().toByteArray();
-        byte[] frame = new Frame(Frame.Kind.REQUEST, 3, 1, header, new byte[]{(byte) 0xff, 1, 2}).encode().getBytes();
+        byte[] frame = new RaftFrame(RaftFrame.Kind.REQUEST, 3, 1, header, new byte[]{(byte) 0xff, 1, 2}).encode()
+                .getBytes();
         try (WirePair pair = new WirePair().serve(appends(queued::add, headers, handled)).started();
                 Socket socket = new Socket(InetAddress.getLoopbackAddress(), pair.port())) {
-            socket.getOutputStream().write(Frame.PREFACE);
+            socket.getOutputStream().write(RaftFrame.PREFACE);
             socket.getOutputStream().write(frame);
             await("the choice", () -> queued.size() == 1);
             assertThat(headers).containsExactly("group/receiver/sender");
@@ -224,12 +225,13 @@ class TransportContractTest {
     void a_message_over_the_limit_is_not_sent_and_one_just_under_it_is() {
         try (WirePair pair = new WirePair().serve(appends(Runnable::run, new ArrayList<>(), new ArrayList<>()))
                 .started()) {
-            AppendEntriesRequest large = append(1).toBuilder().setData(ByteString.copyFrom(new byte[Frame.MAX_LENGTH]))
+            AppendEntriesRequest large = append(1).toBuilder()
+                    .setData(ByteString.copyFrom(new byte[RaftFrame.MAX_LENGTH]))
                     .build();
             assertThatThrownBy(() -> pair.client().invokeAsync(pair.peer(), large, null, (r, f) -> {}, 1000))
                     .isInstanceOf(RemotingException.class).hasMessageContaining("over the limit");
             AppendEntriesRequest fits = append(1).toBuilder()
-                    .setData(ByteString.copyFrom(new byte[Frame.MAX_LENGTH - 200])).build();
+                    .setData(ByteString.copyFrom(new byte[RaftFrame.MAX_LENGTH - 200])).build();
             assertThat(RaftFutures.get(pair.call(fits, WirePair.PATIENCE))).isInstanceOf(AppendEntriesResponse.class);
         }
     }
@@ -267,10 +269,10 @@ class TransportContractTest {
         };
         byte[] body = GetFileRequest.newBuilder().setReaderId(1).setFilename("f").setCount(1).setOffset(0).build()
                 .toByteArray();
-        byte[] frame = new Frame(Frame.Kind.REQUEST, 11, 1, new byte[0], body).encode().getBytes();
+        byte[] frame = new RaftFrame(RaftFrame.Kind.REQUEST, 11, 1, new byte[0], body).encode().getBytes();
         try (WirePair pair = new WirePair().serve(files).started();
                 Socket socket = new Socket(InetAddress.getLoopbackAddress(), pair.port())) {
-            socket.getOutputStream().write(Frame.PREFACE);
+            socket.getOutputStream().write(RaftFrame.PREFACE);
             for (int i = 0; i < 64; i++) {
                 socket.getOutputStream().write(frame);
             }

@@ -12,7 +12,6 @@ import java.util.Set;
  * @param journal the journal's id
  */
 public record Outbox(List<Letter> all, List<Letter> waiting, String journal) {
-    /** Copies the lists. */
     public Outbox {
         all = List.copyOf(all);
         waiting = List.copyOf(waiting);

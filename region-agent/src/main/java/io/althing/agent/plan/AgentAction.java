@@ -1,6 +1,5 @@
 package io.althing.agent.plan;
 
-import java.util.List;
 import io.althing.agent.journal.JournalAct;
 import io.althing.registry.Command;
 import io.althing.registry.ModelName;
@@ -8,7 +7,8 @@ import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
 import io.althing.registry.VersionId;
-import io.althing.serving.RouteTarget;
+import io.althing.serving.route.RouteTarget;
+import java.util.List;
 
 /** One thing for the agent to do. */
 public sealed interface AgentAction {
@@ -97,7 +97,6 @@ public sealed interface AgentAction {
 
     /** Give callers with certain headers the version they want. */
     record PlaceTesters(ModelName model, List<RegionPolicy.Tester> testers) implements AgentAction {
-        /** Copies the list. */
         public PlaceTesters {
             testers = List.copyOf(testers);
         }

@@ -25,7 +25,6 @@ import java.util.stream.Stream;
  * @param faults what nothing could be planned for, and why; the others have their actions all the same
  */
 public record AgentPlan(List<AgentAction> actions, Map<String, RuntimeException> faults) {
-    /** Copies the collections. */
     public AgentPlan {
         actions = List.copyOf(actions);
         faults = Map.copyOf(faults);

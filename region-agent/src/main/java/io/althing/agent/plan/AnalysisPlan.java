@@ -1,12 +1,12 @@
 package io.althing.agent.plan;
 
-import io.althing.registry.RegionPolicy;
-import io.althing.registry.Finding;
-import io.althing.agent.Signer;
 import io.althing.policy.AnalysisSettings;
 import io.althing.registry.Command;
+import io.althing.registry.Finding;
 import io.althing.registry.RegionEvidence;
+import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
+import io.althing.registry.Signature;
 import io.althing.registry.evidence.LogWealth;
 import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.RegionView;
@@ -63,10 +63,10 @@ final class AnalysisPlan {
 
     /** A pass cannot be taken back, so none is reported while the rollout is held up. */
     private static List<AgentAction> passed(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
-        boolean promotable = state.finding() == AnalysisState.Finding.PROMOTE;
+        boolean promotable = state.finding() == AnalysisState.AnalysisResult.PROMOTE;
         boolean news = part.part().passed() < part.part().step() || (promotable && !part.part().promotable());
         boolean let = letGo(part) && !promotable;
-        boolean sound = state.finding().sound() || (let && state.finding() == AnalysisState.Finding.DOUBTFUL);
+        boolean sound = state.finding().sound() || (let && state.finding() == AnalysisState.AnalysisResult.DOUBTFUL);
         boolean seen = let || convinces(part, state);
         RegionEvidence evidence = now.team().after(part.part().lastCheck(), state.evidence());
         boolean later = evidence.check() > part.part().lastCheck();
@@ -80,7 +80,7 @@ final class AnalysisPlan {
     /** Whether the step had enough users, and no metric looks worse than allowed. */
     private static boolean convinces(RegionView.Part part, AnalysisState state) {
         return Math.min(state.stepCanary(), state.stepStable()) >= part.policy().analysis().minSampleSize()
-                && state.early() != AnalysisState.Finding.DOUBTFUL;
+                && state.early() != AnalysisState.AnalysisResult.DOUBTFUL;
     }
 
     /** Whether the analysis holds the region's leader up, as it would an agent that acts alone. */
@@ -89,7 +89,7 @@ final class AnalysisPlan {
                 && (letGo(part) || (promotes(part.policy()) && stuck(part, state)));
         return switch (state.finding()) {
             case ROLLBACK, INVALID, PARTIAL -> true;
-            case DOUBTFUL, INCONCLUSIVE -> state.early() == AnalysisState.Finding.DOUBTFUL && !waived;
+            case DOUBTFUL, INCONCLUSIVE -> state.early() == AnalysisState.AnalysisResult.DOUBTFUL && !waived;
             case NONE, PROMOTE, CONTINUE, NO_DATA -> false;
         };
     }
@@ -115,7 +115,7 @@ final class AnalysisPlan {
             return Optional.of(FindingPlan.tell(now, part, Finding.NO_DATA, state.words()));
         }
         RegionPolicy.OnNoData onNoData = part.policy().analysis().onNoData();
-        boolean lacks = state.finding() == AnalysisState.Finding.PARTIAL;
+        boolean lacks = state.finding() == AnalysisState.AnalysisResult.PARTIAL;
         // a standby may be without users while its region has many
         boolean silent = Math.min(state.stepCanary(), state.stepStable()) == 0 && now.team().leads();
         boolean noData = silent && onNoData != RegionPolicy.OnNoData.WAIT && !letGo(part)
@@ -130,7 +130,7 @@ final class AnalysisPlan {
         // under `promote` the finding passes the step for all agents
         boolean mayDoubt = !promotes(part.policy()) || now.team().noneHoldsUp(part.rollout().id());
         boolean speaks = now.team().mayPass(part.rollout().id())
-                || (state.early() == AnalysisState.Finding.DOUBTFUL && mayDoubt)
+                || (state.early() == AnalysisState.AnalysisResult.DOUBTFUL && mayDoubt)
                 || (lacks && (now.team().leads() || RollCallPlan.holdsUp(part, state)));
         boolean waits = (!noData && ((silent && !lacks) || state.idle()))
                 || (promotes(part.policy()) && FindingPlan.untold(part, state));
@@ -178,7 +178,7 @@ final class AnalysisPlan {
 
     /** The version has all traffic and was compared with the one before for as long as the policy wants. */
     private static List<AgentAction> monitored(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
-        boolean over = monitoringMayEnd(now, part) && state.finding() != AnalysisState.Finding.ROLLBACK
+        boolean over = monitoringMayEnd(now, part) && state.finding() != AnalysisState.AnalysisResult.ROLLBACK
                 && !FindingPlan.untold(part, state)
                 && (!comparing(part) || watched(now, state) >= monitoringMillis(part));
         long check = Math.max(state.evidence().check(), part.part().lastCheck() + 1);
@@ -240,7 +240,8 @@ final class AnalysisPlan {
         var nothing = new RegionEvidence(part.part().lastCheck() + 1, LogWealth.ONE, LogWealth.ONE, List.of());
         return part.part().phase() == RegionRollout.Phase.MONITORING
                 ? monitored(now, part, new AnalysisState(part.rollout().model(), part.rollout().id(),
-                        part.part().step(), part.part().weightBasisPoints(), 0, nothing, AnalysisState.Finding.NONE,
+                        part.part().step(), part.part().weightBasisPoints(), 0, nothing,
+                        AnalysisState.AnalysisResult.NONE,
                         "", 0, 0))
                 : report(now, part, part.part().step(), nothing, false, "");
     }
@@ -254,6 +255,6 @@ final class AnalysisPlan {
                 Ids.request("passed", part.rollout().id(), now.view().region(), step, evidence.check(),
                         part.revision()),
                 "passed/" + part.rollout().id(), new Command.ReportStepPassed(part.rollout().id(), now.view().region(),
-                        step, evidence, promotable, figures, Signer.UNSIGNED));
+                        step, evidence, promotable, figures, Signature.UNSIGNED));
     }
 }

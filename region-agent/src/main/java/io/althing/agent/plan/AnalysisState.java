@@ -30,16 +30,16 @@ import java.util.Map;
  * @param bypassed whether this step has had checks, and no user of the agent in them, whatever a metrics server has counted
  */
 public record AnalysisState(ModelName model, RolloutId rollout, int step, int weightBasisPoints, long since,
-        RegionEvidence evidence, Finding finding, String words, long stepCanary, long stepStable,
+        RegionEvidence evidence, AnalysisResult finding, String words, long stepCanary, long stepStable,
         boolean minor, String figures, int chosen, Map<io.althing.registry.Finding, String> signals, boolean signalsDue,
-        Finding early, Duration lasted, Duration stepLasted, Duration watchedEarlier, Duration unseen,
+        AnalysisResult early, Duration lasted, Duration stepLasted, Duration watchedEarlier, Duration unseen,
         Visitors visitors, boolean bypassed) {
     /** Characters; an audit entry repeats a region's reason several times. */
     private static final int LONGEST_BASIS = 1_000;
 
     /** One that says nothing beyond its checks. */
     public AnalysisState(ModelName model, RolloutId rollout, int step, int weightBasisPoints, long since,
-            RegionEvidence evidence, Finding finding, String words, long stepCanary, long stepStable) {
+            RegionEvidence evidence, AnalysisResult finding, String words, long stepCanary, long stepStable) {
         this(model, rollout, step, weightBasisPoints, since, evidence, finding, words, stepCanary, stepStable, false,
                 "", weightBasisPoints, Map.of(), false, finding, Duration.ZERO, Duration.ZERO, Duration.ZERO,
                 Duration.ZERO, Visitors.UNKNOWN, false);
@@ -80,7 +80,7 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
     }
 
     /** What the last verdict was. */
-    public enum Finding {
+    public enum AnalysisResult {
         NONE, ROLLBACK, PROMOTE, CONTINUE, INCONCLUSIVE, INVALID, NO_DATA,
         /** No harm in what could be had, which was not all: nothing goes forward by it. */
         PARTIAL,

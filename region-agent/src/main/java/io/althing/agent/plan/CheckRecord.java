@@ -35,7 +35,6 @@ public record CheckRecord(int schema, RolloutId rollout, Region region, List<Che
     /** The schema this build writes. */
     public static final int SCHEMA = 1;
 
-    /** Copies the list. */
     public CheckRecord {
         checks = List.copyOf(checks);
     }

@@ -1,11 +1,11 @@
 package io.althing.agent.plan;
 
-import io.althing.agent.Signer;
 import io.althing.registry.Command;
 import io.althing.registry.Finding;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
+import io.althing.registry.Signature;
 import io.althing.registry.Texts;
 import io.althing.registry.rules.RegionView;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ final class FindingPlan {
 
     /** Whoever asks for the stable version is also kept from a canary that leaves in steps. */
     private static List<AgentAction> testers(AgentPlan.Situation now, RegionView.Part part) {
-        boolean leaving = Descent.of(now, part.rollout().model()).isPresent();
+        boolean leaving = GradualRollback.of(now, part.rollout().model()).isPresent();
         List<RegionPolicy.Tester> wanted = part.part().serves() && part.rollout().state().analysed()
                 ? part.policy().testers()
                 : part.policy().testers().stream().filter(tester -> leaving && !tester.canary()).toList();
@@ -97,6 +97,6 @@ final class FindingPlan {
                 Ids.request("finding", part.rollout().id(), now.view().region(), finding.name(), part.revision(),
                         Ids.digest(words)),
                 "finding/" + part.rollout().id(), new Command.ReportFinding(part.rollout().id(), now.view().region(),
-                        finding, words, Signer.UNSIGNED));
+                        finding, words, Signature.UNSIGNED));
     }
 }

@@ -1,22 +1,22 @@
 package io.althing.agent.plan;
 
-import io.althing.registry.Texts;
-import io.althing.serving.FenceStore;
-import java.util.List;
-import io.althing.registry.RegionPolicy;
-import io.althing.registry.Command;
 import io.althing.agent.journal.JournalAct;
 import io.althing.agent.journal.Outbox;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.Blob;
+import io.althing.registry.Command;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
+import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
+import io.althing.registry.Texts;
 import io.althing.registry.VersionId;
-import io.althing.serving.ActualWeights;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.FenceStore;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -51,7 +51,6 @@ public record LocalState(Region region, Optional<PolicyFile.Result.ForRegion> po
                 Map.of(), Map.of(), new RollCall(Optional.empty(), "", Duration.ZERO));
     }
 
-    /** Copies the collections. */
     public LocalState {
         placed = Map.copyOf(placed);
         hosted = Set.copyOf(hosted);

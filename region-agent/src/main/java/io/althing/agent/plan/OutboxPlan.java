@@ -1,6 +1,5 @@
 package io.althing.agent.plan;
 
-import io.althing.agent.Signer;
 import io.althing.agent.journal.JournalAct;
 import io.althing.agent.journal.Outbox;
 import io.althing.registry.RollbackVote;
@@ -8,6 +7,7 @@ import io.althing.registry.Command;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
+import io.althing.registry.Signature;
 import io.althing.registry.rules.RegionView;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -66,7 +66,7 @@ final class OutboxPlan {
         JournalAct.WentBack act = letter.act();
         return now.tell(Ids.request("uncompared", act.rollout(), target.region(), target.index()),
                 "outbox/" + act.rollout(), new Command.ReportUnservable(act.model(), target.region(), target.index(),
-                        act.version(), now.local().concern(act.rollout()), Signer.UNSIGNED),
+                        act.version(), now.local().concern(act.rollout()), Signature.UNSIGNED),
                 letter.sequence());
     }
 

@@ -1,6 +1,5 @@
 package io.althing.agent.plan;
 
-import io.althing.agent.Signer;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.Command;
 import io.althing.registry.PolicySet;
@@ -8,6 +7,7 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionPolicyFile;
 import io.althing.registry.Sha256;
+import io.althing.registry.Signature;
 import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.PolicyRules;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ final class PolicyPlan {
                 Ids.request("policy", now.view().region(), digest.value().substring(0, DIGEST_CHARS),
                         file.value().substring(0, DIGEST_CHARS), replaced,
                         own.commit().map(commit -> commit.value().substring(0, DIGEST_CHARS)).orElse("")),
-                "policy", new Command.ProposeRegionPolicy(own.policy(), own.file(), revision, Signer.UNSIGNED,
+                "policy", new Command.ProposeRegionPolicy(own.policy(), own.file(), revision, Signature.UNSIGNED,
                         own.commit()));
     }
 
@@ -62,6 +62,6 @@ final class PolicyPlan {
                 .toList();
         return now.tell(Ids.request("candidate", candidate.number(), candidate.attempt(), self), "candidate",
                 new Command.VoteOnCandidate(candidate.number(), candidate.attempt(), self, objections.isEmpty(),
-                        objections, Signer.UNSIGNED));
+                        objections, Signature.UNSIGNED));
     }
 }

@@ -1,25 +1,25 @@
 package io.althing.agent.plan;
 
-import io.althing.registry.MetricNames;
-import java.util.stream.Collectors;
-import java.util.Map;
-import java.time.Instant;
-import io.althing.telemetry.ArmWindows;
-import io.althing.policy.AnalysisSettings;
-import io.althing.canary.MetricKind;
-import io.althing.canary.Level;
-import io.althing.canary.CanaryAnalysis;
 import io.althing.canary.ArmCounts;
+import io.althing.canary.CanaryAnalysis;
+import io.althing.canary.Level;
 import io.althing.canary.MetricCounts;
+import io.althing.canary.MetricKind;
+import io.althing.policy.AnalysisSettings;
 import io.althing.registry.Boundary;
+import io.althing.registry.MetricNames;
 import io.althing.registry.MetricRule;
 import io.althing.registry.RegionPolicy;
 import io.althing.telemetry.ArmWindow;
+import io.althing.telemetry.ArmWindows;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * What a region's users got since it went back, beside what stable gave them while the canary ran.
@@ -35,7 +35,6 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
     private static final long ENOUGH = 50;
     private static final BigDecimal HALF = new BigDecimal("0.5");
 
-    /** Copies the list. */
     public Recovery {
         baseline = List.copyOf(baseline);
     }
@@ -46,7 +45,7 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
     }
 
     /** Whether the users are well again, and by what that was decided. */
-    public record Finding(boolean recovered, String basis) {}
+    public record RecoveryResult(boolean recovered, String basis) {}
 
     public Recovery plus(ArmWindow more) {
         return new Recovery(since, baseline, unused, seen.plus(more));
@@ -71,14 +70,14 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
      *
      * @return nothing while too few requests came to tell
      */
-    public Optional<Finding> finding(RegionPolicy policy) {
+    public Optional<RecoveryResult> finding(RegionPolicy policy) {
         if (!AnalysisSettings.judges(policy)) {
-            return Optional.of(new Finding(true, "the policy has no metrics to judge by"));
+            return Optional.of(new RecoveryResult(true, "the policy has no metrics to judge by"));
         }
         Figure room = rate("turned away", seen.visits().unanswered(), Math.max(1, seen.visits().arrivals()),
                 ArmCounts.NONE, DEFAULT_TOLERANCE);
         if (!room.well()) {
-            return Optional.of(new Finding(false, seen.visits().unanswered() + " of " + seen.visits().arrivals()
+            return Optional.of(new RecoveryResult(false, seen.visits().unanswered() + " of " + seen.visits().arrivals()
                     + " users were turned away or gave up, since the version is overloaded"));
         }
         if (seen.requests() == 0) {
@@ -107,7 +106,9 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
         String rest = unjudged.isEmpty()
                 ? ""
                 : "; too few values within the window to judge " + String.join(", ", unjudged);
-        return words.isEmpty() ? Optional.empty() : Optional.of(new Finding(well, String.join("; ", words) + rest));
+        return words.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new RecoveryResult(well, String.join("; ", words) + rest));
     }
 
     private record Figure(boolean well, String words) {}

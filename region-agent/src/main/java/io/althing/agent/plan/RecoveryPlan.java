@@ -1,12 +1,12 @@
 package io.althing.agent.plan;
 
-import java.util.Optional;
-import io.althing.registry.VersionId;
-import io.althing.agent.Signer;
 import io.althing.registry.Command;
 import io.althing.registry.RegionRollout;
+import io.althing.registry.Signature;
+import io.althing.registry.VersionId;
 import io.althing.registry.rules.RegionView;
 import java.util.List;
+import java.util.Optional;
 
 /** Watching, after going back, whether the users are well again, and saying so. */
 final class RecoveryPlan {
@@ -44,16 +44,18 @@ final class RecoveryPlan {
             return List.of();
         }
         if (recovery.idle() && now.team().leads() && !othersFirst) {
-            return tell(now, part, new Recovery.Finding(true, "no request was counted during the rollout or since"));
+            return tell(now, part,
+                    new Recovery.RecoveryResult(true, "no request was counted during the rollout or since"));
         }
         return recovery.finding(part.policy()).map(finding -> tell(now, part, finding)).orElseGet(List::of);
     }
 
-    private static List<AgentAction> tell(AgentPlan.Situation now, RegionView.Part part, Recovery.Finding finding) {
+    private static List<AgentAction> tell(AgentPlan.Situation now, RegionView.Part part,
+            Recovery.RecoveryResult finding) {
         return now.tell(
                 Ids.request("recovery", part.rollout().id(), now.view().region(), part.part().revision(),
                         Ids.digest(finding.recovered() + " " + finding.basis())),
                 "recovery/" + part.rollout().id(), new Command.ReportRecovery(part.rollout().id(), now.view().region(),
-                        finding.recovered(), finding.basis(), Signer.UNSIGNED));
+                        finding.recovered(), finding.basis(), Signature.UNSIGNED));
     }
 }

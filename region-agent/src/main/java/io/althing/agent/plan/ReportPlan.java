@@ -1,8 +1,8 @@
 package io.althing.agent.plan;
 
 import io.althing.registry.Rollout;
+import io.althing.registry.Signature;
 import java.time.Duration;
-import io.althing.agent.Signer;
 import io.althing.agent.journal.JournalAct;
 import io.althing.agent.journal.Outbox;
 import io.althing.registry.Command;
@@ -58,6 +58,6 @@ final class ReportPlan {
         var rollback = new LocalRollback(place, letter.act().rollout(),
                 letter.act().cause() == JournalAct.Cause.FAILED_ANALYSIS, why);
         return now.tell(Ids.request("local-rollback", place.journal(), place.sequence()), "journal",
-                new Command.ReportLocalRollback(now.view().region(), rollback, Signer.UNSIGNED));
+                new Command.ReportLocalRollback(now.view().region(), rollback, Signature.UNSIGNED));
     }
 }

@@ -1,6 +1,5 @@
 package io.althing.agent.plan;
 
-import io.althing.agent.Signer;
 import io.althing.registry.AgentReport;
 import io.althing.registry.Command;
 import io.althing.registry.RegionAgents;
@@ -8,6 +7,7 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
+import io.althing.registry.Signature;
 import io.althing.registry.rules.RegionView;
 import java.time.Duration;
 import java.util.List;
@@ -62,7 +62,7 @@ public final class RollCallPlan {
             return List.of();
         }
         var command = new Command.ReportAgent(now.view().region(), report, agents.call() + (calls ? 1 : 0), silent,
-                Signer.UNSIGNED);
+                Signature.UNSIGNED);
         return now.tell(Ids.request("roll-call", now.view().index(), Ids.digest(command.toString())), "roll-call",
                 command);
     }
@@ -121,7 +121,7 @@ public final class RollCallPlan {
     /** After the steps, doubts keep the leader from voting for the version, but not from ending a monitoring. */
     private static boolean doubts(AgentPlan.Situation now, RegionView.Part part) {
         Optional<AnalysisState> checked = Optional.ofNullable(now.local().analyses().get(part.rollout().id()))
-                .filter(state -> state.finding() != AnalysisState.Finding.NONE);
+                .filter(state -> state.finding() != AnalysisState.AnalysisResult.NONE);
         boolean inStep = part.part().phase() == RegionRollout.Phase.CANARY;
         return checked
                 .map(state -> holdsUp(part, state) || (!inStep && RollbackVotePlan.objects(now, part.rollout(), state)))

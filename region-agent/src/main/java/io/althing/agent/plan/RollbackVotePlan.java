@@ -1,19 +1,19 @@
 package io.althing.agent.plan;
 
-import io.althing.agent.Signer;
 import io.althing.agent.journal.Outbox;
-import io.althing.registry.RollbackVote;
-import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Command;
 import io.althing.registry.GlobalPolicy;
+import io.althing.registry.PolicyRanges;
 import io.althing.registry.RegionEvidence;
+import io.althing.registry.RollbackVote;
+import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import io.althing.registry.Signature;
 import io.althing.registry.Vote;
-import io.althing.registry.rules.VoteCounting;
-import io.althing.registry.rules.RegionView;
-import io.althing.registry.rules.PolicyRanges;
 import io.althing.registry.rules.PolicyRules;
+import io.althing.registry.rules.RegionView;
+import io.althing.registry.rules.VoteCounting;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,8 @@ final class RollbackVotePlan {
     /** The region's vote, unsigned. */
     static Command.CastVote unsigned(AgentPlan.Situation now, RollbackVote rollbackVote, Vote.Choice choice,
             RegionEvidence evidence, String basis) {
-        return new Command.CastVote(rollbackVote.id(), now.view().region(), choice, evidence, basis, Signer.UNSIGNED);
+        return new Command.CastVote(rollbackVote.id(), now.view().region(), choice, evidence, basis,
+                Signature.UNSIGNED);
     }
 
     static List<AgentAction> actions(AgentPlan.Situation now) {
@@ -49,7 +50,7 @@ final class RollbackVotePlan {
         }
         own.or(() -> former.isPresent() || leftToLeader(now, rollbackVote)
                 ? Optional.empty()
-                : OpenersCounts.vote(now, view, rules))
+                : VoteByOpenersEvidence.vote(now, view, rules))
                 .flatMap(vote -> forRegion(now, rollbackVote, vote, former)).filter(vote -> replaces(vote, former))
                 .ifPresent(vote -> actions.addAll(cast(now, vote)));
         return actions;
@@ -155,7 +156,7 @@ final class RollbackVotePlan {
             return unsigned(now, rollbackVote, Vote.Choice.ROLLBACK, state.evidence(),
                     checks + "evidence of harm reached " + PolicyRules.odds(alpha));
         }
-        return state.finding() == AnalysisState.Finding.PROMOTE && now.team().noneHoldsUp(rollbackVote.rollout())
+        return state.finding() == AnalysisState.AnalysisResult.PROMOTE && now.team().noneHoldsUp(rollbackVote.rollout())
                 ? unsigned(now, rollbackVote, Vote.Choice.KEEP, state.evidence(), checks + state.words())
                 : unsigned(now, rollbackVote, Vote.Choice.ABSTAIN, state.evidence(),
                         checks + "neither harm nor safety is shown yet");

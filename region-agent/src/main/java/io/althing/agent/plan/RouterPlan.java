@@ -1,9 +1,9 @@
 package io.althing.agent.plan;
 
+import io.althing.registry.CanaryShare;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.rules.RegionView;
-import io.althing.serving.CanaryShare;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.althing.agent.plan;
 
 import io.althing.agent.journal.JournalAct;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.rules.RegionView;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.RouteTarget;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.RouteTarget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,7 +36,7 @@ public final class SafetyPlan {
         LocalState local = now.local();
         return local.placed().values().stream().map(LocalState.Placed::actual)
                 .filter(actual -> actual.canary().filter(share -> local.wentBack(share.rollout())).isPresent())
-                .filter(actual -> Descent.of(now, actual.model()).isEmpty())
+                .filter(actual -> GradualRollback.of(now, actual.model()).isEmpty())
                 .sorted(Comparator.comparing(actual -> actual.model().value()))
                 .map(actual -> new AgentAction.ApplyTarget(new RouteTarget(actual.model(),
                         Math.max(0, actual.index()), actual.stable(), Optional.empty())));
@@ -54,7 +54,7 @@ public final class SafetyPlan {
                 share -> cause(state).map(cause -> new AgentAction.LocalRollback(state.model(), state.rollout(),
                         share.version(), cause,
                         cause == JournalAct.Cause.FAILED_ANALYSIS ? state.basis() : state.words(),
-                        state.minor() ? Descent.below(policy, actual) : 0)));
+                        state.minor() ? GradualRollback.below(policy, actual) : 0)));
     }
 
     /** A canary that cannot be compared is as little watched as one without a majority. */

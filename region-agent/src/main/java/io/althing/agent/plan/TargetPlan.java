@@ -1,18 +1,18 @@
 package io.althing.agent.plan;
 
-import io.althing.agent.Signer;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Command;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
+import io.althing.registry.Signature;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.RegionView;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.FenceStore;
-import io.althing.serving.RouteTarget;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.FenceStore;
+import io.althing.serving.route.RouteTarget;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -72,26 +72,25 @@ public final class TargetPlan {
     private static RouteTarget wanted(AgentPlan.Situation now, ServingTarget target) {
         Optional<CanaryShare> canary = target.canary().filter(
                 share -> !now.local().wentBack(share.rollout()) && now.team().rolledBack(share.rollout()).isEmpty())
-                .map(share -> new CanaryShare(share.rollout(), share.version(), chosen(now, share), share.salt(),
-                        share.mirrored()))
-                .or(() -> target.stable().flatMap(stable -> Descent.of(now, target.model())));
+                .map(share -> share.at(chosen(now, share)))
+                .or(() -> target.stable().flatMap(stable -> GradualRollback.of(now, target.model())));
         return new RouteTarget(target.model(), target.index(), target.stable(), canary);
     }
 
     /** Where the policy lets the agent choose, a share between the floor and the target. */
-    private static int chosen(AgentPlan.Situation now, ServingTarget.CanaryShare share) {
+    private static int chosen(AgentPlan.Situation now, CanaryShare share) {
         return now.view().rollouts().stream().filter(part -> part.rollout().id().equals(share.rollout()))
                 .flatMap(part -> explored(part).stream()
                         .map(step -> Math.max(step.least(), Math.min(most(now, part, share), better(now, share)))))
                 .findFirst().orElse(share.weightBasisPoints());
     }
 
-    private static int better(AgentPlan.Situation now, ServingTarget.CanaryShare share) {
+    private static int better(AgentPlan.Situation now, CanaryShare share) {
         return Optional.ofNullable(now.local().analyses().get(share.rollout())).map(AnalysisState::chosen).orElse(HALF);
     }
 
     /** A rollout that is held gets no more than it has, nor does one whose analysis would let no step pass or has had no check since a restart. */
-    private static int most(AgentPlan.Situation now, RegionView.Part part, ServingTarget.CanaryShare share) {
+    private static int most(AgentPlan.Situation now, RegionView.Part part, CanaryShare share) {
         boolean hindered = Optional.ofNullable(now.local().analyses().get(share.rollout()))
                 .filter(state -> !state.finding().sound() || state.stepCanary() + state.stepStable() == 0).isPresent();
         return now.held(part.rollout()) || hindered
@@ -313,7 +312,7 @@ public final class TargetPlan {
                         report.at().toEpochMilli()),
                 "actual/" + target.model(),
                 new Command.ReportActual(target.model(), now.view().region(), report,
-                        concern.get(), Signer.UNSIGNED));
+                        concern.get(), Signature.UNSIGNED));
     }
 
     /** Versions that are not served, that the target does not name and that no rollback would return to; only by a view that is certainly of now. */
@@ -328,7 +327,7 @@ public final class TargetPlan {
         Set<VersionId> kept = Stream
                 .concat(next,
                         Stream.of(target.stable(), wanted.canary().map(CanaryShare::version),
-                                target.canary().map(ServingTarget.CanaryShare::version),
+                                target.canary().map(CanaryShare::version),
                                 Optional.ofNullable(now.view().back().get(target.model()))).flatMap(Optional::stream))
                 .collect(Collectors.toSet());
         return now.local().hosted().stream()
@@ -372,7 +371,7 @@ public final class TargetPlan {
                                 Ids.request(faultKind(now, target, v), now.view().region(), target.model(),
                                         target.index(), v, Ids.digest(why)),
                                 "unservable/" + target.model(), new Command.ReportUnservable(target.model(),
-                                        now.view().region(), target.index(), v, why, Signer.UNSIGNED))
+                                        now.view().region(), target.index(), v, why, Signature.UNSIGNED))
                                 .stream()))
                 .limit(1).toList();
     }

@@ -3,11 +3,11 @@ package io.althing.agent.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.FakeLink;
-import io.althing.agent.Signer;
 import io.althing.agent.StubNode;
 import io.althing.agent.World;
 import io.althing.registry.Command;
 import io.althing.registry.RolloutId;
+import io.althing.registry.Signature;
 import io.althing.web.EventSource;
 import io.althing.web.Peers;
 import io.althing.web.SharedSecret;
@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -74,7 +73,7 @@ public class HttpRegistryLinkTest extends RegistryLinkContract {
             assertThat(nobody
                     .tell("x", new Command.ReportRecovery(
                             new RolloutId("01JAAAAAAAAAAAAAAAAAAAAAZZ"), World.EU, true, "",
-                            Signer.UNSIGNED))
+                            Signature.UNSIGNED))
                     .get(10, TimeUnit.SECONDS)).isInstanceOf(RegistryAnswer.NotNow.class);
         }
     }

@@ -3,13 +3,13 @@ package io.althing.agent.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.FakeLink;
-import io.althing.agent.Signer;
 import io.althing.agent.World;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.Blob;
 import io.althing.registry.Command;
 import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
+import io.althing.registry.Signature;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.RegionView;
 import java.nio.charset.StandardCharsets;
@@ -66,7 +66,7 @@ public abstract class RegistryLinkContract {
         var file = (PolicyFile.Result.ForRegion) PolicyFile
                 .read(Path.of("src", "test", "resources", "policies", "eu-west.yaml"));
         return world.signer(World.EU).signed("world",
-                new Command.ProposeRegionPolicy(file.policy(), file.file(), replaces, Signer.UNSIGNED));
+                new Command.ProposeRegionPolicy(file.policy(), file.file(), replaces, Signature.UNSIGNED));
     }
 
     @Test
@@ -96,7 +96,7 @@ public abstract class RegistryLinkContract {
         var forged = new Command.ProposeRegionPolicy(((Command.ProposeRegionPolicy) ownPolicy(0)).policy(),
                 ((Command.ProposeRegionPolicy) ownPolicy(0)).file(), 0, world.signer(World.US).sign("something else"));
         var unknown = new Command.ReportRecovery(new RolloutId("01JAAAAAAAAAAAAAAAAAAAAAZZ"),
-                World.EU, true, "well", Signer.UNSIGNED);
+                World.EU, true, "well", Signature.UNSIGNED);
 
         assertThat(link.tell("forged", forged).get(10, TimeUnit.SECONDS)).isInstanceOfSatisfying(
                 RegistryAnswer.Rejected.class,
@@ -151,7 +151,7 @@ public abstract class RegistryLinkContract {
         var report = new Command.ReportActual(World.DIGITS, World.EU,
                 new ServingTarget.Actual(
                         target.index(), target.stable(), Optional.empty(), 0, Instant.parse("2026-03-01T12:00:00Z")),
-                "", Signer.UNSIGNED);
+                "", Signature.UNSIGNED);
 
         assertThat(
                 link.tell("actual/again", world.signer(World.EU).signed("world", report)).get(10, TimeUnit.SECONDS))

@@ -2,12 +2,11 @@ package io.althing.agent.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.agent.Signer;
 import io.althing.agent.journal.JournalAct;
 import io.althing.agent.journal.Outbox;
 import io.althing.policy.PolicyFile;
-import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Blob;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Command;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.JournalRef;
@@ -17,16 +16,17 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionEvidence;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
+import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
+import io.althing.registry.Signature;
 import io.althing.registry.VersionId;
 import io.althing.registry.evidence.LogWealth;
 import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.RegionView;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.RouteTarget;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.RouteTarget;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -100,7 +100,7 @@ class AgentPlanTest {
     }
 
     private RegionView view() {
-        var canary = new ServingTarget.CanaryShare(ROLLOUT, V2, targetWeight, "salt");
+        var canary = new CanaryShare(ROLLOUT, V2, targetWeight, "salt");
         var target = new ServingTarget(DIGITS, AP, Optional.of(targetStable),
                 targetWeight == 0 ? Optional.empty() : Optional.of(canary), targetIndex, Optional.empty(),
                 Optional.empty());
@@ -138,7 +138,7 @@ class AgentPlanTest {
         assertThat(situation.faults()).containsOnlyKeys("model faces");
     }
 
-    private void judges(AnalysisState.Finding finding, long secondsInStep, long canary) {
+    private void judges(AnalysisState.AnalysisResult finding, long secondsInStep, long canary) {
         var metric = new RegionEvidence.Metric("accuracy", MetricRule.Kind.RATE, "x",
                 java.math.BigDecimal.ONE, java.util.Collections.nCopies(7, LogWealth.ONE),
                 new RegionEvidence.ArmCounts(canary, 0), new RegionEvidence.ArmCounts(9 * canary, 0));
@@ -149,10 +149,10 @@ class AgentPlanTest {
 
     /** The analysis took longer than the policy's {@code maxDuration}, by this many times. */
     private void isUndecidedAfter(double times) {
-        judges(AnalysisState.Finding.INCONCLUSIVE, 1, 100);
+        judges(AnalysisState.AnalysisResult.INCONCLUSIVE, 1, 100);
         state.computeIfPresent(ROLLOUT, (id, s) -> new AnalysisState(s.model(), id, s.step(), s.weightBasisPoints(),
                 s.since(), s.evidence(), s.finding(), s.words(), s.stepCanary(), s.stepStable(), s.minor(),
-                "accuracy -4 points", s.chosen(), s.signals(), false, AnalysisState.Finding.CONTINUE,
+                "accuracy -4 points", s.chosen(), s.signals(), false, AnalysisState.AnalysisResult.CONTINUE,
                 Duration.ofMillis((long) (times * POLICY.analysis().maxDurationMillis())), Duration.ofSeconds(1),
                 Duration.ZERO, Duration.ZERO, AnalysisState.Visitors.UNKNOWN, false));
     }
@@ -216,7 +216,7 @@ class AgentPlanTest {
         assertThat(plan()).filteredOn(AgentAction.Tell.class::isInstance).singleElement()
                 .isInstanceOfSatisfying(AgentAction.Tell.class, tell -> assertThat(tell.command())
                         .isEqualTo(new Command.ReportUnservable(DIGITS, AP, 20, V2, "the file is no ONNX model",
-                                Signer.UNSIGNED)));
+                                Signature.UNSIGNED)));
     }
 
     @Test
@@ -251,7 +251,7 @@ class AgentPlanTest {
     private static Command.OpenRollbackVote failedAnalysis() {
         return new Command.OpenRollbackVote(new RollbackVoteId(ROLLOUT.value()), ROLLOUT, AP, RegionEvidence.none(),
                 "harm",
-                Blob.of(new byte[0]), new JournalRef("journal", 1), Signer.UNSIGNED);
+                Blob.of(new byte[0]), new JournalRef("journal", 1), Signature.UNSIGNED);
     }
 
     @Test
@@ -262,7 +262,7 @@ class AgentPlanTest {
         assertThat(plan()).as("and weight 0 is reported, not the target's 10 %").singleElement()
                 .isInstanceOfSatisfying(AgentAction.Tell.class, tell -> assertThat(tell.command())
                         .isEqualTo(new Command.ReportActual(DIGITS, AP, new ServingTarget.Actual(20,
-                                Optional.of(V1), Optional.empty(), 0, Instant.EPOCH), "", Signer.UNSIGNED)));
+                                Optional.of(V1), Optional.empty(), 0, Instant.EPOCH), "", Signature.UNSIGNED)));
         settled = Set.of("actual/ap-south/digits/20/0");
         assertThat(plan()).isEmpty();
     }
@@ -280,7 +280,7 @@ class AgentPlanTest {
     @Test
     void what_is_in_force_is_reported_once() {
         actual = actual(20, 1_000);
-        judges(AnalysisState.Finding.CONTINUE, 0, 0);
+        judges(AnalysisState.AnalysisResult.CONTINUE, 0, 0);
         assertThat(plan()).singleElement().isInstanceOfSatisfying(AgentAction.Tell.class, tell -> {
             assertThat(tell.requestId()).isEqualTo("actual/ap-south/digits/20/0");
             assertThat(tell.command()).isInstanceOf(Command.ReportActual.class);
@@ -303,23 +303,23 @@ class AgentPlanTest {
 
     @Test
     void a_step_is_passed_when_its_pause_is_over_and_both_arms_were_seen_enough() {
-        judges(AnalysisState.Finding.CONTINUE, 1, 100);
+        judges(AnalysisState.AnalysisResult.CONTINUE, 1, 100);
         assertThat(planServing()).as("the pause is two seconds").isEmpty();
-        judges(AnalysisState.Finding.CONTINUE, 2, 99);
+        judges(AnalysisState.AnalysisResult.CONTINUE, 2, 99);
         assertThat(planServing()).as("a hundred are needed").isEmpty();
-        judges(AnalysisState.Finding.CONTINUE, 2, 100);
+        judges(AnalysisState.AnalysisResult.CONTINUE, 2, 100);
         assertThat(planServing()).singleElement().isInstanceOfSatisfying(AgentAction.Tell.class, tell -> {
             assertThat(tell.requestId()).isEqualTo("passed/" + ROLLOUT + "/ap-south/0/4/16");
             assertThat(((Command.ReportStepPassed) tell.command()).promotable()).isFalse();
         });
-        judges(AnalysisState.Finding.PROMOTE, 2, 100);
+        judges(AnalysisState.AnalysisResult.PROMOTE, 2, 100);
         assertThat(planServing()).singleElement().isInstanceOfSatisfying(AgentAction.Tell.class,
                 tell -> assertThat(((Command.ReportStepPassed) tell.command()).promotable()).isTrue());
     }
 
     @Test
     void a_failed_analysis_sends_the_region_back_before_anything_else() {
-        judges(AnalysisState.Finding.ROLLBACK, 1, 100);
+        judges(AnalysisState.AnalysisResult.ROLLBACK, 1, 100);
         targetIndex = 30;
         assertThat(planServing().get(0)).isEqualTo(
                 new AgentAction.LocalRollback(DIGITS, ROLLOUT, V2, JournalAct.Cause.FAILED_ANALYSIS, "because", 0));
@@ -327,7 +327,7 @@ class AgentPlanTest {
 
     @Test
     void a_canary_that_cannot_be_compared_is_taken_back_and_a_person_is_told_why() {
-        judges(AnalysisState.Finding.INVALID, 0, 100);
+        judges(AnalysisState.AnalysisResult.INVALID, 0, 100);
         assertThat(planServing().get(0)).isEqualTo(
                 new AgentAction.LocalRollback(DIGITS, ROLLOUT, V2, JournalAct.Cause.BROKEN_COMPARISON, "because", 0));
         var letter = new Outbox.Letter(1, new JournalAct.WentBack(DIGITS, ROLLOUT, V2,
@@ -343,7 +343,7 @@ class AgentPlanTest {
     void a_failed_analysis_needs_no_registry() {
         linearizable = false;
         heard = Duration.ofSeconds(4);
-        judges(AnalysisState.Finding.ROLLBACK, 1, 100);
+        judges(AnalysisState.AnalysisResult.ROLLBACK, 1, 100);
         assertThat(planServing()).containsExactly(
                 new AgentAction.LocalRollback(DIGITS, ROLLOUT, V2, JournalAct.Cause.FAILED_ANALYSIS, "because", 0));
     }
@@ -352,7 +352,7 @@ class AgentPlanTest {
     void a_canary_nobody_watches_is_taken_back_when_the_policys_time_is_over() {
         linearizable = false;
         heard = Duration.ofMillis(4_999);
-        judges(AnalysisState.Finding.CONTINUE, 0, 0);
+        judges(AnalysisState.AnalysisResult.CONTINUE, 0, 0);
         assertThat(planServing()).isEmpty();
         heard = Duration.ofSeconds(5);
         assertThat(planServing()).singleElement().isInstanceOfSatisfying(AgentAction.LocalRollback.class,

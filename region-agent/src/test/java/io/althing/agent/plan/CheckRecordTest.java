@@ -2,7 +2,6 @@ package io.althing.agent.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.agent.Signer;
 import io.althing.canary.Arm;
 import io.althing.canary.CanaryAnalysis;
 import io.althing.canary.CanarySettings;
@@ -22,6 +21,7 @@ import io.althing.registry.RegionEvidence;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.RolloutId;
+import io.althing.registry.Signature;
 import io.althing.registry.evidence.LogWealth;
 import io.althing.registry.rules.VoteCounting;
 import java.nio.charset.StandardCharsets;
@@ -75,7 +75,7 @@ class CheckRecordTest {
         return new Command.OpenRollbackVote(new RollbackVoteId(ROLLOUT.value()), ROLLOUT, EU,
                 new RegionEvidence(checks.size(), evidence, LogWealth.ONE, List.of()), "error_rate is worse",
                 CheckRecord.of(ROLLOUT, EU, checks, POLICY).blob(json), new JournalRef("j", 1),
-                Signer.UNSIGNED);
+                Signature.UNSIGNED);
     }
 
     private LogWealth proven(Command.OpenRollbackVote asked) {

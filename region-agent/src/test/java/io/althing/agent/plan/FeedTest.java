@@ -20,11 +20,11 @@ import io.althing.registry.ModelName;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.Answered;
-import io.althing.serving.ArmKey;
-import io.althing.serving.FeedbackSink;
-import io.althing.serving.Measures;
-import io.althing.serving.TrafficSplit;
+import io.althing.serving.gateway.FeedbackSink;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.oip.RequestMetrics;
+import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.TrafficSplit;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.FeedbackJoin;
@@ -100,9 +100,10 @@ class FeedTest {
                     Map<String, Double> values = Map.of("error", arm == Arm.CANARY ? 8.0 : 0.5);
                     String id = "r" + i;
                     telemetry.arm(new ArmKey(MODEL, VERSION, Optional.of(ROLLOUT), Optional.of(arm))).answered(
-                            new Answered(id, "user " + i, TrafficSplit.Cause.BUCKET, false, 1, Optional.of(VERSION),
+                            new RequestOutcome(id, "user " + i, TrafficSplit.Cause.BUCKET, false, 1,
+                                    Optional.of(VERSION),
                                     Optional.of("13.4"), Optional.empty(),
-                                    new Measures(later ? Map.of() : values, Optional.empty())));
+                                    new RequestMetrics(later ? Map.of() : values, Optional.empty())));
                     if (later) {
                         telemetry.label(new FeedbackSink.Feedback(MODEL, new FeedbackSink.Key.ByRequest(id),
                                 Optional.empty(), values));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.journal.Outbox;
 import io.althing.policy.PolicyFile;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Command;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
@@ -16,8 +17,7 @@ import io.althing.registry.ServingTarget;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.RegionView;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.CanaryShare;
+import io.althing.serving.route.ActualWeights;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +92,7 @@ class MonitoringPlanTest {
         var actual = new ActualWeights(DIGITS, servedIndex, Optional.of(V1),
                 Optional.of(new CanaryShare(ROLLOUT, V2, 10_000, "salt")), Optional.empty());
         var analysis = new AnalysisState(DIGITS, ROLLOUT, 0, 10_000, since, RegionEvidence.none(),
-                AnalysisState.Finding.CONTINUE, "", 500, 0);
+                AnalysisState.AnalysisResult.CONTINUE, "", 500, 0);
         var local = new LocalState(AP, Optional.empty(), new LocalState.Contact(NOW.nanos(), true, 0),
                 Map.of(DIGITS, new LocalState.Placed(actual, new AgentTime(since, placed))),
                 Set.of(new LocalState.Hosted(DIGITS, V1), new LocalState.Hosted(DIGITS, V2)), Map.of(),
@@ -105,7 +105,7 @@ class MonitoringPlanTest {
 
     private RegionView view(Instant confirmed) {
         var target = new ServingTarget(DIGITS, AP, Optional.of(V1),
-                Optional.of(new ServingTarget.CanaryShare(ROLLOUT, V2, 10_000, "salt")), INDEX,
+                Optional.of(new CanaryShare(ROLLOUT, V2, 10_000, "salt")), INDEX,
                 Optional.of(new ServingTarget.Actual(INDEX, Optional.of(V1), Optional.of(V2), 10_000, confirmed)),
                 Optional.empty());
         var rollout = new Rollout(ROLLOUT, DIGITS, V2, Rollout.Kind.CANARY, 1, List.of(AP), "salt",

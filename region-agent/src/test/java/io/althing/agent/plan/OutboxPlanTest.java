@@ -2,7 +2,6 @@ package io.althing.agent.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.agent.Signer;
 import io.althing.agent.journal.JournalAct;
 import io.althing.agent.journal.Outbox;
 import io.althing.registry.Blob;
@@ -16,6 +15,7 @@ import io.althing.registry.RollbackVote;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import io.althing.registry.Signature;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.RegionView;
@@ -46,7 +46,7 @@ class OutboxPlanTest {
     private static Outbox.Letter letter(RolloutId rollout, long sequence) {
         var verdict = new Command.OpenRollbackVote(new RollbackVoteId(rollout.value()), rollout, AP,
                 RegionEvidence.none(), "harm", Blob.of(new byte[0]), JournalRef.of("journal", rollout, sequence),
-                Signer.UNSIGNED);
+                Signature.UNSIGNED);
         return new Outbox.Letter(sequence, new JournalAct.WentBack(model(rollout), rollout, V2,
                 JournalAct.Cause.FAILED_ANALYSIS, "harm", Optional.of(verdict)));
     }

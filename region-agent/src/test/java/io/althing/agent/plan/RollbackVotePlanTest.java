@@ -2,7 +2,6 @@ package io.althing.agent.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.agent.Signer;
 import io.althing.agent.journal.Outbox;
 import io.althing.registry.Command;
 import io.althing.registry.GlobalPolicy;
@@ -13,6 +12,7 @@ import io.althing.registry.RegionEvidence;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.RolloutId;
+import io.althing.registry.Signature;
 import io.althing.registry.VersionId;
 import io.althing.registry.Vote;
 import io.althing.registry.evidence.LogWealth;
@@ -47,7 +47,7 @@ class RollbackVotePlanTest {
                 new RegionEvidence.ArmCounts(100, 0));
         var analysis = new AnalysisState(DIGITS, ROLLOUT, 0, 1_000, 0,
                 new RegionEvidence(3, LogWealth.of(Math.log(5)), LogWealth.ONE, List.of(metric)),
-                AnalysisState.Finding.CONTINUE, "so far", 100, 100);
+                AnalysisState.AnalysisResult.CONTINUE, "so far", 100, 100);
         return new LocalState(US, Optional.empty(), new LocalState.Contact(0, true, 0), Map.of(), Set.of(), Map.of(),
                 Map.of(ROLLOUT, analysis), Outbox.empty(), Map.of(), Map.of(),
                 new LocalState.Asked(Set.of(), Set.of()));
@@ -88,7 +88,7 @@ class RollbackVotePlanTest {
         var former = new Vote(VOTE, US, Vote.Choice.ABSTAIN,
                 new RegionEvidence(1, LogWealth.of(Math.log(before)), LogWealth.ONE,
                         local().analyses().values().iterator().next().evidence().metrics()),
-                "", Signer.UNSIGNED,
+                "", Signature.UNSIGNED,
                 Instant.EPOCH);
         assertThat(votes("0.1", "0.1", former)).hasSize(again);
     }

@@ -17,11 +17,11 @@ import java.util.concurrent.CompletableFuture;
 final class ObservedLink implements RegistryLink {
     private final Region region;
     private final RegistryLink line;
-    private final SimAgent.Surroundings around;
+    private final SimAgent.Dependencies around;
     private final SimRun life;
     private long freshAt;
 
-    ObservedLink(Region region, RegistryLink line, SimAgent.Surroundings around, SimRun life) {
+    ObservedLink(Region region, RegistryLink line, SimAgent.Dependencies around, SimRun life) {
         this.region = region;
         this.line = line;
         this.around = around;

@@ -19,7 +19,7 @@ import io.althing.codec.RecordJson;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
-import io.althing.serving.ActualWeights;
+import io.althing.serving.route.ActualWeights;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class SimAgent {
     private static final long START_NANOS = 50_000_000L;
 
     private final Region region;
-    private final Surroundings around;
+    private final Dependencies around;
     private final Habits habits;
     private final SimNode node;
     private final Dice dice;
@@ -46,7 +46,7 @@ public final class SimAgent {
     private int seenEntries;
 
     /** What every agent of a simulation shares. */
-    public record Surroundings(Agenda agenda, Promises promises, RecordJson json, Signer signer, Dice dice) {}
+    public record Dependencies(Agenda agenda, Promises promises, RecordJson json, Signer signer, Dice dice) {}
 
     /** What is its own. */
     public record Habits(Duration refresh, Duration pulse, SimGateway.Start gateway, PolicyFile.Result policy) {}
@@ -56,7 +56,7 @@ public final class SimAgent {
             long since) {}
 
     /** An agent that is down; see {@link #restart}. */
-    public SimAgent(Region region, Surroundings around, Habits habits, SimNode node) {
+    public SimAgent(Region region, Dependencies around, Habits habits, SimNode node) {
         this.region = region;
         this.around = around;
         this.habits = habits;
@@ -156,7 +156,7 @@ public final class SimAgent {
         around.promises().serving().passed(region);
         if (!routerAway) {
             now.agent().status().ifPresent(s -> s.analyses().stream()
-                    .filter(a -> a.state().finding() == AnalysisState.Finding.ROLLBACK)
+                    .filter(a -> a.state().finding() == AnalysisState.AnalysisResult.ROLLBACK)
                     .forEach(a -> around.promises().serving().failed(region, a.state().rollout(), actual())));
         }
         if (!routerAway) {

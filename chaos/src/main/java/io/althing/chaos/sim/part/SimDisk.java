@@ -6,7 +6,7 @@ import io.althing.agent.journal.JournalWriter;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
-import io.althing.serving.FenceStore;
+import io.althing.serving.route.FenceStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;

@@ -7,8 +7,8 @@ import io.althing.chaos.sim.time.Agenda;
 import io.althing.chaos.sim.time.Dice;
 import io.althing.registry.Region;
 import io.althing.registry.VersionId;
-import io.althing.serving.FenceStore;
-import io.althing.serving.TrafficRouter;
+import io.althing.serving.route.FenceStore;
+import io.althing.serving.route.TrafficRouter;
 import java.util.Map;
 
 /** A region's gateway as its agent knows it. It begins and ends with the agent's process. */

@@ -1,16 +1,16 @@
 package io.althing.chaos.sim.part;
 
-import java.util.Optional;
 import io.althing.chaos.sim.promise.ServingCheck;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
-import io.althing.serving.FenceStore;
-import io.althing.serving.Fenced;
-import io.althing.serving.ActualWeights;
-import io.althing.serving.RouteTarget;
-import io.althing.serving.RouterCapabilities;
-import io.althing.serving.RouterUnavailableException;
-import io.althing.serving.TrafficRouter;
+import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.FenceStore;
+import io.althing.serving.route.Fenced;
+import io.althing.serving.route.RouteTarget;
+import io.althing.serving.route.RouterCapabilities;
+import io.althing.serving.route.RouterUnavailableException;
+import io.althing.serving.route.TrafficRouter;
+import java.util.Optional;
 
 /** A gateway's routes behind the real fence, without its HTTP. It dies with its agent's process. */
 final class SimRouter implements TrafficRouter {

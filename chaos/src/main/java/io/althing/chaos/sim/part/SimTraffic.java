@@ -6,7 +6,7 @@ import io.althing.chaos.sim.time.Dice;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
-import io.althing.serving.ActualWeights;
+import io.althing.serving.route.ActualWeights;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.LabelCounts;

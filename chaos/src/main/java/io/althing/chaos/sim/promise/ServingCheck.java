@@ -1,5 +1,6 @@
 package io.althing.chaos.sim.promise;
 
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Event;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
@@ -7,8 +8,7 @@ import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
-import io.althing.serving.CanaryShare;
-import io.althing.serving.ActualWeights;
+import io.althing.serving.route.ActualWeights;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

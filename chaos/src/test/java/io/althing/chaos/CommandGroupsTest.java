@@ -1,0 +1,35 @@
+package io.althing.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.cli.CommandGroup;
+import java.util.List;
+import java.util.ServiceLoader;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class CommandGroupsTest {
+
+    @Test
+    void every_command_and_its_group_say_what_they_do_and_answer_help() {
+        List<CommandLine> groups = ServiceLoader.load(CommandGroup.class).stream()
+                .map(group -> new CommandLine(group.get())).toList();
+
+        assertThat(groups).extracting(CommandLine::getCommandName).containsExactly("bench", "canary", "drill", "chaos");
+        for (CommandLine line : groups) {
+            explained(line);
+            assertThat(line.getSubcommands()).isNotEmpty();
+            line.getSubcommands().values().forEach(CommandGroupsTest::explained);
+        }
+    }
+
+    private static void explained(CommandLine command) {
+        CommandSpec spec = command.getCommandSpec();
+        assertThat(spec.usageMessage().description()).as(spec.name()).isNotEmpty();
+        assertThat(spec.mixinStandardHelpOptions()).as(spec.name()).isTrue();
+    }
+}

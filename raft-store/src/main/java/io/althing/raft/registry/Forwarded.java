@@ -1,0 +1,46 @@
+package io.althing.raft.registry;
+
+import io.althing.codec.ProposalCodec;
+import io.althing.raft.formation.Member;
+import io.althing.registry.Actor;
+import io.althing.registry.Actor.Role;
+import io.althing.registry.Bounds;
+import io.althing.registry.Proposal;
+import io.althing.registry.Rejection;
+import java.util.Optional;
+
+/** What another member sends on, judged before it enters the log: a node speaks for people, for itself and for its own region's agents. */
+public final class Forwarded {
+    private Forwarded() {}
+
+    /** Why the leader must not take the bytes from that member; empty if it may. */
+    public static Optional<String> objection(ProposalCodec codec, byte[] payload, Member sender) {
+        Proposal proposal;
+        try {
+            proposal = codec.decode(payload).proposal();
+        } catch (RuntimeException e) {
+            return Optional.of("this node cannot read what " + sender.node() + " sent: " + e.getMessage());
+        }
+        if (!proposal.node().equals(sender.node())) {
+            return Optional.of("node " + sender.node() + " sent a request that names node " + proposal.node());
+        }
+        if (!speaksFor(sender, proposal.actor())) {
+            return Optional.of("node " + sender.node() + " of region " + sender.region() + " cannot speak for '"
+                    + proposal.actor().id() + "': it speaks for people, services, itself and its own region's agents");
+        }
+        return Bounds.refusal(proposal).map(Rejection::detail);
+    }
+
+    private static boolean speaksFor(Member sender, Actor actor) {
+        if (actor.region().isPresent()) {
+            return actor.region().get().equals(sender.region());
+        }
+        boolean machine = switch (actor.kind()) {
+            case AGENT, NODE, CONTROLLER -> true;
+            case PERSON, SERVICE, ANONYMOUS -> actor.has(Role.AGENT) || actor.has(Role.NODE)
+                    || actor.has(Role.CONTROLLER);
+        };
+        return !machine || actor.id().equals("node-" + sender.node())
+                || actor.id().equals("controller@" + sender.node());
+    }
+}

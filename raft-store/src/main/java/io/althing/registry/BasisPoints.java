@@ -1,0 +1,13 @@
+package io.althing.registry;
+
+import java.math.BigDecimal;
+
+/** Shares of traffic in hundredths of a percent. */
+public final class BasisPoints {
+    private BasisPoints() {}
+
+    /** Basis points as people write them. */
+    public static String percent(int basisPoints) {
+        return BigDecimal.valueOf(basisPoints, 2).stripTrailingZeros().toPlainString() + " %";
+    }
+}

@@ -1,0 +1,25 @@
+package io.althing.serving.gateway;
+
+import io.vertx.core.http.HttpHeaders;
+
+/** The gateway's own headers. */
+public final class Headers {
+    /** Asked: whom the request is for; the same unit keeps its side of a canary. See {@link GatewaySettings.Namers}. At most 256 characters. */
+    public static final CharSequence UNIT = HttpHeaders.createOptimized("x-althing-unit");
+    /** Asked: a proxy's proof that it may name the unit. */
+    public static final CharSequence PROXY = HttpHeaders.createOptimized("x-althing-proxy");
+    /** Asked and answered: the request's id, by which labels find it as by the {@code id} in its body. A caller's own is kept if it is at most 64 letters, digits, dots, dashes, underscores. */
+    public static final CharSequence REQUEST_ID = HttpHeaders.createOptimized("althing-request-id");
+    /** Answered: the region that served it. */
+    public static final CharSequence REGION = HttpHeaders.createOptimized("althing-region");
+    /** Answered: the version that answered. */
+    public static final CharSequence VERSION = HttpHeaders.createOptimized("althing-version");
+    /** Answered: the rollout on trial, if any. */
+    public static final CharSequence ROLLOUT = HttpHeaders.createOptimized("althing-rollout");
+    /** Answered: the side the request was placed on, {@code stable} or {@code canary}. */
+    public static final CharSequence ARM = HttpHeaders.createOptimized("althing-arm");
+    /** Answered when stable answered for a candidate: why, see {@link Fallback}. */
+    public static final CharSequence FALLBACK = HttpHeaders.createOptimized("althing-fallback");
+
+    private Headers() {}
+}

@@ -1,0 +1,405 @@
+package io.althing.serving.gateway;
+
+import io.althing.registry.ModelName;
+import io.althing.registry.VersionId;
+import io.althing.serving.oip.AnswerRoom;
+import io.althing.serving.oip.BodyRoom;
+import io.althing.serving.oip.InferRequest;
+import io.althing.serving.oip.InferenceException;
+import io.althing.serving.oip.InferenceException.Fault;
+import io.althing.serving.oip.ModelSchema;
+import io.althing.serving.oip.OipMessage;
+import io.althing.serving.oip.OipReader;
+import io.althing.serving.oip.OipRequest;
+import io.althing.serving.oip.OipSketch;
+import io.althing.serving.oip.OipWriter;
+import io.althing.serving.oip.OutputCheck;
+import io.althing.serving.oip.Prediction;
+import io.althing.serving.oip.RequestMetrics;
+import io.althing.serving.oip.Tensor;
+import io.althing.serving.oip.TensorRoom;
+import io.althing.serving.onnx.ModelLine;
+import io.althing.serving.onnx.NonBlockingModel;
+import io.althing.serving.runtime.LoadedModel;
+import io.althing.serving.runtime.RestartedModel;
+import io.althing.serving.runtime.UpstreamRelay;
+import io.althing.serving.upstream.UpstreamModel;
+import io.netty.channel.EventLoop;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A loaded version with threads of its own, so that one that hangs cannot hold up another. Requests beyond the queue's length are
+ * refused at once.
+ */
+public final class HostedVersion {
+    private static final Logger LOG = LoggerFactory.getLogger(HostedVersion.class);
+    private static final int CLOSED = Integer.MIN_VALUE / 2;
+    private static final int LATE = 504;
+    /** Timers count whole milliseconds. A version that gave up before its caller would be blamed for the time in the queue. */
+    private static final Duration MARGIN = Duration.ofMillis(10);
+
+    /** Longer requests would hold up an event loop while they are read. */
+    private static final int SHORT = 1 << 14;
+
+    /** Whether a request was taken. */
+    enum Admission {
+        /** Taken; its outcome will be delivered. */
+        TAKEN,
+        /** Too many are waiting. */
+        FULL,
+        /** No thread is left, and earlier requests do not end or only run out of time. */
+        STUCK,
+        /** Its process ended after it had run well, and starts again. */
+        RESTARTING,
+        /** The version is being removed. */
+        CLOSED
+    }
+
+    /** Whoever asks; called in any thread. */
+    public interface Caller {
+        /** @return whether somebody still waits for the answer, now that the request's turn has come */
+        default boolean begins() {
+            return true;
+        }
+
+        /** Told how many nanoseconds the request waited for others, before there is an outcome. */
+        default void waited(long nanos) {}
+
+        /** Told the id in the request's body, if it has one, before there is an outcome. */
+        default void named(String id) {}
+
+        /** Called once at most: not if the time is over before there is an outcome. */
+        void outcome(Outcome outcome);
+
+        /** Runs something when the outcome has been dealt with, if there was one. */
+        default void afterwards(Runnable act) {
+            act.run();
+        }
+
+        /** The version does not have the request any more; called once for each that it took. */
+        default void finished() {}
+    }
+
+    /** What became of a request. */
+    public sealed interface Outcome {
+        /** An answer, the prediction in it if there is one, and what the model was shown. */
+        record Answer(OipMessage message, Optional<String> prediction, Optional<RequestMetrics.Sight> sight)
+                implements
+                    Outcome {}
+
+        /** The body is not an inference request. */
+        record Malformed(String message) implements Outcome {}
+
+        /** The model says the request does not fit it. */
+        record Rejected(String message) implements Outcome {}
+
+        /** What runs the model cannot be reached for the moment, which says nothing of the version. */
+        record Away(String message) implements Outcome {}
+
+        /** Too many requests are under way, or their answers fill the memory, which says nothing of the version either. */
+        record Busy(String message) implements Outcome {}
+
+        /**
+         * The model failed.
+         *
+         * @param status what the caller gets if nobody else answers: 500, or 502 where another server runs the model
+         */
+        record Failed(int status, String message) implements Outcome {}
+    }
+
+    private final ModelName model;
+    private final VersionId version;
+    private final LoadedModel loaded;
+    private final OutputCheck check;
+    private final ExecutorService threads;
+    private final LongSupplier nanoClock;
+    private final BodyRoom room;
+    private final AtomicInteger inFlight = new AtomicInteger();
+    private final CountDownLatch freed = new CountDownLatch(1);
+    private final Runs runs;
+
+    /** What is asked, for whom, and the room that its answer takes. */
+    private record Question(OipMessage message, Duration patience, Caller caller, AnswerRoom room) {
+        UpstreamRelay.Answer to(UpstreamRelay relay) throws InferenceException {
+            return relay.relay(message, patience, room);
+        }
+    }
+
+    public HostedVersion(ModelName model, VersionId version, LoadedModel loaded, GatewaySettings.Limits limits) {
+        this(model, version, loaded, limits, GatewayParts.Chance.system(), BodyRoom.ofThisProcess());
+    }
+
+    HostedVersion(ModelName model, VersionId version, LoadedModel loaded, GatewaySettings.Limits limits,
+            GatewayParts.Chance chance, BodyRoom room) {
+        this.model = model;
+        this.version = version;
+        this.loaded = loaded;
+        this.check = new OutputCheck(loaded.schema(), loaded.blame());
+        int most = loaded instanceof UpstreamRelay ? limits.upstreamRequests() : limits.threadsPerVersion();
+        this.runs = new Runs(most);
+        this.threads = chance.workers().of(model + "-" + version, most, limits.queuePerVersion());
+        this.nanoClock = chance.nanoClock();
+        this.room = room;
+    }
+
+    VersionId version() {
+        return version;
+    }
+
+    /** A question that blocks, and answers why the version is not there now; empty if the agent runs it and knows that it is. */
+    Optional<Supplier<Optional<String>>> probe() {
+        if (loaded instanceof RestartedModel<?> own) {
+            return own.missing().map(why -> own::missing);
+        }
+        return loaded instanceof UpstreamModel other ? Optional.of(other::missing) : Optional.empty();
+    }
+
+    ModelSchema schema() {
+        return loaded.schema();
+    }
+
+    /**
+     * Asks, if the version allows it on the caller's event loop, else in a thread of this version.
+     *
+     * @param loop that of the calling thread
+     * @param patience how long somebody waits for the outcome
+     */
+    public Admission ask(EventLoop loop, OipMessage message, Duration patience, Caller caller) {
+        long now = nanoClock.getAsLong();
+        if (loaded.restarting()) {
+            return Admission.RESTARTING;
+        }
+        if (runs.stuck(now)) {
+            return Admission.STUCK;
+        }
+        if (inFlight.incrementAndGet() <= 0) {
+            ended();
+            return Admission.CLOSED;
+        }
+        Optional<ModelLine> line = loaded instanceof NonBlockingModel prompt && message.bytes().length <= SHORT
+                ? prompt.line(loop)
+                : Optional.empty();
+        if (line.isPresent() && caller.begins()) {
+            var own = new AnswerRoom(room);
+            ask(line.get(), new Question(message, patience, caller, own), outcome -> {
+                try {
+                    if (nanoClock.getAsLong() - now < patience.toNanos()) {
+                        caller.outcome(outcome);
+                    }
+                } finally {
+                    release(own, caller);
+                    caller.finished();
+                    ended();
+                }
+            });
+            return Admission.TAKEN;
+        }
+        try {
+            threads.execute(() -> {
+                try {
+                    answer(message, now, patience, caller);
+                } finally {
+                    caller.finished();
+                    ended();
+                }
+            });
+            return Admission.TAKEN;
+        } catch (RejectedExecutionException e) {
+            ended();
+            return threads.isShutdown() ? Admission.CLOSED : Admission.FULL;
+        }
+    }
+
+    private static void release(AnswerRoom own, Caller caller) {
+        if (own.empty()) {
+            own.close();
+        } else {
+            caller.afterwards(own::close);
+        }
+    }
+
+    boolean restarting() {
+        return loaded.restarting();
+    }
+
+    /** Whether a request that runs takes longer than that: then the model is slow, and not only asked too often. */
+    boolean slowerThan(Duration usual) {
+        return runs.slowerThan(usual, nanoClock.getAsLong());
+    }
+
+    /** The last one that ends after the version was stopped frees the model. */
+    private void ended() {
+        if (inFlight.decrementAndGet() == CLOSED) {
+            free();
+        }
+    }
+
+    private void free() {
+        loaded.close();
+        freed.countDown();
+    }
+
+    private void ask(ModelLine line, Question asked, Consumer<Outcome> deliver) {
+        try {
+            OipRequest request = read(asked, TensorRoom.unlimited());
+            line.ask(request.question(), asked.patience(), answer -> {
+                asked.caller().waited(answer.waited());
+                deliver.accept(answered(() -> checked(request, answer.outputs(), asked.room())));
+            });
+        } catch (InferenceException e) {
+            deliver.accept(new Outcome.Malformed(e.getMessage()));
+        } catch (RuntimeException | Error e) {
+            deliver.accept(unexpected(e));
+        }
+    }
+
+    private void answer(OipMessage message, long asked, Duration patience, Caller caller) {
+        long now = nanoClock.getAsLong();
+        long end = asked + patience.toNanos();
+        caller.waited(now - asked);
+        Duration left = Duration.ofNanos(end - now);
+        if (left.isPositive() && caller.begins()) {
+            var own = new AnswerRoom(room);
+            // another server goes on with a request that is given up, so the next one would wait inside it
+            boolean whole = loaded instanceof UpstreamRelay;
+            var question = new Question(message, (whole ? patience : left).plus(MARGIN), caller, own);
+            runs.begin(now, patience);
+            try {
+                Outcome outcome = answered(() -> answer(question));
+                if (!(outcome instanceof Outcome.Malformed)) {
+                    runs.hung(whole && outcome instanceof Outcome.Failed failed && failed.status() == LATE);
+                }
+                if (nanoClock.getAsLong() - end < 0) {
+                    caller.outcome(outcome);
+                }
+            } finally {
+                runs.end();
+                release(own, caller);
+            }
+        }
+    }
+
+    private Outcome answer(Question asked) {
+        // a model's process gets a copy of the values, an upstream the body itself
+        try (var tensors = new TensorRoom(room, loaded instanceof UpstreamRelay ? 1 : 2)) {
+            OipRequest request = read(asked, tensors);
+            return answered(() -> loaded instanceof UpstreamRelay relay
+                    ? relayed(asked.to(relay), request.question())
+                    : checked(request, loaded.infer(request.question(), asked.patience()), asked.room()));
+        } catch (InferenceException e) {
+            if (loaded instanceof UpstreamRelay relay) {
+                Optional<OipSketch> sketch = OipSketch.of(asked.message(), asked.caller()::named);
+                if (sketch.isPresent()) {
+                    return answered(() -> relayed(asked.to(relay), sketch.get()));
+                }
+            }
+            return e.fault() == Fault.BUSY ? new Outcome.Busy(e.getMessage()) : new Outcome.Malformed(e.getMessage());
+        }
+    }
+
+    private static OipRequest read(Question asked, TensorRoom tensors) throws InferenceException {
+        OipRequest request = OipReader.request(asked.message(), tensors);
+        request.question().id().ifPresent(asked.caller()::named);
+        return request;
+    }
+
+    /** A way to an answer. */
+    private interface Way {
+        Outcome go() throws InferenceException;
+    }
+
+    private Outcome answered(Way way) {
+        try {
+            return way.go();
+        } catch (InferenceException e) {
+            return switch (e.fault()) {
+                case REQUEST -> new Outcome.Rejected(e.getMessage());
+                case MODEL -> new Outcome.Failed(500, e.getMessage());
+                case LATE -> new Outcome.Failed(LATE, e.getMessage());
+                case UPSTREAM -> new Outcome.Failed(502, e.getMessage());
+                case AWAY -> new Outcome.Away(e.getMessage());
+                case BUSY -> new Outcome.Busy(e.getMessage());
+            };
+        } catch (RuntimeException | Error e) {
+            return unexpected(e);
+        }
+    }
+
+    private Outcome unexpected(Throwable e) {
+        LOG.error("version {} of model {} failed unexpectedly; see the cause", version, model, e);
+        return new Outcome.Failed(500, "the model failed");
+    }
+
+    private Outcome checked(OipRequest request, List<Tensor> outputs, AnswerRoom own) throws InferenceException {
+        InferRequest question = request.question();
+        check.require(question, outputs);
+        try {
+            return new Outcome.Answer(OipWriter.response(model, version, request, outputs, own),
+                    Prediction.of(question.inputs(), outputs, loaded.schema()),
+                    RequestMetrics.sight(question.inputs(), outputs, loaded.schema()));
+        } catch (IOException e) {
+            throw new InferenceException(e instanceof AnswerRoom.Full ? Fault.BUSY : Fault.MODEL,
+                    String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private Outcome relayed(UpstreamRelay.Answer answer, InferRequest question) throws InferenceException {
+        check.require(question, answer.outputs());
+        return new Outcome.Answer(answer.message(), Prediction.of(question.inputs(), answer.outputs(), loaded.schema()),
+                RequestMetrics.sight(question.inputs(), answer.outputs(), loaded.schema()));
+    }
+
+    /** For a request of which this gateway understands the outline only. */
+    private Outcome relayed(UpstreamRelay.Answer answer, OipSketch question) throws InferenceException {
+        question.require(check, answer.outputs());
+        return new Outcome.Answer(answer.message(), question.prediction(answer.outputs(), loaded.schema()),
+                Optional.empty());
+    }
+
+    /** Answers recorded requests on the calling thread, one after the other. */
+    Rehearsal rehearse(Path recording, Duration patience) throws IOException {
+        return Rehearsal.of(loaded, recording, patience);
+    }
+
+    /** Takes no more requests. The model is freed when the last one has ended, however long that takes. */
+    void stop() {
+        if (inFlight.getAndUpdate(now -> now < 0 ? now : now + CLOSED) == 0) {
+            free();
+        }
+        threads.shutdown();
+    }
+
+    /**
+     * Takes no more requests and waits for those it has.
+     *
+     * @return whether all of them ended in time and the model is freed
+     */
+    public boolean close(Duration patience) {
+        stop();
+        try {
+            if (freed.await(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+                return true;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        LOG.warn("version {} of model {} still runs a request {} ms after it was unloaded; its memory is "
+                + "freed when the request ends", version,
+                model, patience.toMillis());
+        return false;
+    }
+}

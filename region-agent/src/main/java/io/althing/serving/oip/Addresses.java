@@ -1,0 +1,31 @@
+package io.althing.serving.oip;
+
+import java.net.URI;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Prepares the addresses at which other servers are asked. */
+public final class Addresses {
+    private static final Logger LOG = LoggerFactory.getLogger(Addresses.class);
+    private static final Pattern USER = Pattern.compile("^([^/]*//)[^/?#]*@");
+    /** Clients send these as they are, and {@link URI} refuses them, or takes each byte of UTF-8 for a letter. */
+    private static final Pattern UNWISE = Pattern.compile("[\"<>\\\\^`{|}\\x80-\\xff]|%(?!\\p{XDigit}{2})");
+
+    private Addresses() {}
+
+    /** Without user name and password: HTTP does not send them, and messages would show them. */
+    public static URI withoutPassword(URI address, String field) {
+        String plain = USER.matcher(address.toString()).replaceFirst("$1");
+        if (!plain.equals(address.toString())) {
+            LOG.warn("the user name and password in field {} are not sent; remove them, and let a proxy add them",
+                    field);
+        }
+        return URI.create(plain);
+    }
+
+    /** A query with the same meaning that {@link URI} takes. */
+    public static String escaped(String query) {
+        return UNWISE.matcher(query).replaceAll(found -> "%%%02X".formatted((int) found.group().charAt(0)));
+    }
+}

@@ -1,0 +1,176 @@
+package io.althing.serving.onnx;
+
+import io.althing.serving.oip.InferRequest;
+import io.althing.serving.oip.InferenceException;
+import io.althing.serving.oip.Tensor;
+import io.althing.serving.runtime.TimeLimits;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoop;
+import io.netty.channel.socket.nio.NioDomainSocketChannel;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import java.io.IOException;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An event loop's own connection to a model's process. Questions follow each other without waiting for answers, as long as those before them
+ * are answered soon. Used by its event loop alone.
+ */
+public final class ModelLine extends ByteToMessageDecoder {
+    /** How long a question may have to wait for those before it, going by how long others took. */
+    static final Duration LONGEST_WAIT = Duration.ofMillis(5);
+
+    private static final Logger LOG = LoggerFactory.getLogger(ModelLine.class);
+    private static final int MOST = 8;
+    /** Bytes of a frame's two numbers. */
+    private static final int HEAD = 2 * Integer.BYTES;
+    /** Longer answers would hold up the event loop while they are read. */
+    private static final int LONG_ANSWER = 1 << 16;
+
+    private final ModelProcess process;
+    private final EventLoop loop;
+    private final Channel channel;
+    private final Queue<Asked> asked = new ArrayDeque<>();
+    private long usualNanos;
+    private long busySince;
+    /** Nanoseconds of the process that no answer accounts for yet. */
+    private long unaccounted;
+    private boolean flushes;
+    private boolean longAnswers;
+
+    /** What came of a question. */
+    public interface Answer {
+        /** @throws InferenceException if there is no answer */
+        List<Tensor> outputs() throws InferenceException;
+
+        /** How many nanoseconds the question waited for others on the same line. */
+        default long waited() {
+            return 0;
+        }
+    }
+
+    private record Asked(long at, TimeLimits.Limit limit, Consumer<Answer> deliver) {}
+
+    private record Answered(ModelMessage frame, long waited) implements Answer {
+        @Override
+        public List<Tensor> outputs() throws InferenceException {
+            return ModelProcess.outputs(frame);
+        }
+    }
+
+    ModelLine(ModelProcess process, EventLoop loop, SocketChannel socket) {
+        this.process = process;
+        this.loop = loop;
+        this.channel = new NioDomainSocketChannel(socket);
+        channel.pipeline().addLast(this);
+        var unused = loop.register(channel);
+    }
+
+    boolean free() {
+        if (asked.isEmpty()) {
+            return channel.isOpen() && !longAnswers;
+        }
+        long longest = LONGEST_WAIT.toNanos();
+        return channel.isOpen() && !longAnswers && asked.size() < MOST && asked.size() * usualNanos < longest
+                && System.nanoTime() - busySince < longest;
+    }
+
+    /**
+     * Asks if it is {@link #free}.
+     *
+     * @param patience how long an answer is of use
+     * @param deliver gets the answer, later and once, in any thread
+     */
+    public void ask(InferRequest request, Duration patience, Consumer<Answer> deliver) {
+        // made before anybody waits: an answer goes to whoever has waited longest
+        ModelMessage question = ModelProcess.question(request, patience);
+        ByteBuf bytes = channel.alloc().buffer(HEAD + question.bytes().length).writeInt(question.word())
+                .writeInt(question.bytes().length).writeBytes(question.bytes());
+        long now = System.nanoTime();
+        if (asked.isEmpty()) {
+            busySince = now;
+        }
+        asked.add(new Asked(now, process.limit(patience), deliver));
+        var unused = channel.write(bytes, channel.voidPromise());
+        if (!flushes) {
+            flushes = true;
+            loop.execute(this::flush);
+        }
+    }
+
+    /** After all that the event loop does now: questions that come together leave together. */
+    private void flush() {
+        flushes = false;
+        channel.flush();
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws IOException {
+        try {
+            read(in);
+        } catch (ModelMessage.Unreadable e) {
+            process.sentNonsense(e);
+            throw e;
+        }
+    }
+
+    private void read(ByteBuf in) throws ModelMessage.Unreadable {
+        if (in.readableBytes() >= HEAD && in.readableBytes() - HEAD >= ModelMessage
+                .length(in.getInt(in.readerIndex() + Integer.BYTES), ModelProcess.LONGEST_ANSWER)) {
+            int word = in.readInt();
+            byte[] bytes = new byte[in.readInt()];
+            in.readBytes(bytes);
+            answered(new ModelMessage(word, bytes));
+        }
+    }
+
+    private void answered(ModelMessage answer) throws ModelMessage.Unreadable {
+        Asked question = asked.poll();
+        if (question == null) {
+            throw new ModelMessage.Unreadable("an answer that nobody asked for");
+        }
+        long now = System.nanoTime();
+        long own = own(answer, now - busySince);
+        usualNanos += (now - busySince - usualNanos) / 8;
+        busySince = now;
+        longAnswers |= answer.bytes().length > LONG_ANSWER;
+        question.limit.close();
+        question.deliver.accept(new Answered(answer, Math.max(0, now - question.at - own)));
+    }
+
+    /**
+     * How much of the process's time an answer took. Answers that leave together come at one moment, so each says it itself. What none of them
+     * says goes to the last one, so that no version can claim to be faster than it is.
+     */
+    private long own(ModelMessage answer, long busy) {
+        unaccounted += busy;
+        long own = asked.isEmpty() ? unaccounted : Math.min(unaccounted, answer.took());
+        unaccounted -= own;
+        return own;
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        LOG.debug("a connection to a model's process ends", cause);
+        var unused = context.close();
+    }
+
+    @Override
+    protected void handlerRemoved0(ChannelHandlerContext context) {
+        for (Asked question = asked.poll(); question != null; question = asked.poll()) {
+            Consumer<Answer> deliver = question.deliver;
+            question.limit.close();
+            var unused = process.whyEnded().thenAccept(why -> deliver.accept(() -> {
+                throw ModelProcess.gone(why);
+            }));
+        }
+    }
+}

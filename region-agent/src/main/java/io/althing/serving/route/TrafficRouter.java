@@ -1,0 +1,57 @@
+package io.althing.serving.route;
+
+import io.althing.registry.ModelName;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Whatever divides a region's traffic between versions. Called by the region's agent, from any thread; calls may block.
+ *
+ * <p>The contract, the same for every adapter: a target that moves forward (raises the canary's weight, brings in another
+ * candidate, changes the stable version) is taken only with an index at or above the highest ever seen for the model; that index is
+ * on disk before a canary grows. A target that only makes things safer (a lower weight for the same candidate, no canary, nothing served) is
+ * taken at once whatever its index. Repeating a target changes nothing. A router that lost its memory of what it served serves
+ * no canary until told.
+ */
+public interface TrafficRouter extends AutoCloseable {
+    /**
+     * Makes the target the traffic, or as much of it as is allowed, and answers with what is now served.
+     *
+     * @throws RouterUnavailableException if what is served cannot be learned; the target may still take effect
+     */
+    ActualWeights apply(RouteTarget target);
+
+    /**
+     * What is served for a model, whether or not it was told anything about it.
+     *
+     * @throws RouterUnavailableException if it cannot be learned
+     */
+    ActualWeights actual(ModelName model);
+
+    /** What it remembers of a model across a restart; empty if it does not say. */
+    default Optional<FenceStore.Fence> fence(ModelName model) {
+        return Optional.empty();
+    }
+
+    /**
+     * Gives callers with one of these headers a version of their own choice, from now on; replaces the model's earlier list.
+     *
+     * @return false if this router cannot, so that nobody is placed
+     */
+    default boolean place(ModelName model, List<ArmOverride> testers) {
+        return testers.isEmpty();
+    }
+
+    /** Names the models that the region serves, before they are loaded here; replaces the earlier set. */
+    default void expect(Set<ModelName> models) {}
+
+    /** Names every model for which the region has a target. No other is loaded again, whatever was served before a restart. */
+    default void awaitOnly(Set<ModelName> models) {}
+
+    /** What this router can do. */
+    RouterCapabilities capabilities();
+
+    @Override
+    void close();
+}

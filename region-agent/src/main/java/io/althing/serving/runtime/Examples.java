@@ -1,0 +1,370 @@
+package io.althing.serving.runtime;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.serving.oip.InferRequest;
+import io.althing.serving.oip.InferenceException;
+import io.althing.serving.oip.LabelMatch;
+import io.althing.serving.oip.ModelSchema;
+import io.althing.serving.oip.OipMessage;
+import io.althing.serving.oip.OipReader;
+import io.althing.serving.oip.OipWriter;
+import io.althing.serving.oip.Prediction;
+import io.althing.serving.oip.Rows;
+import io.althing.serving.oip.Tensor;
+import io.althing.serving.oip.TensorSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Inputs of a model with the answers of the library that trained it. JSON: {@code {"inputs": …, "outputs": …}}, each an array with a row an
+ * example, for the first tensor, or an object with such an array by the name of a tensor. A model whose file answers otherwise computes
+ * something else than what was trained.
+ */
+public final class Examples {
+    /** The name of the artifact of a version that holds its examples. */
+    public static final String NAME = "reference-answers.json";
+
+    /** Rounding to single precision moves one example across a tree's threshold now and then. */
+    private static final int ONE_IN = 100;
+    private static final double ROUNDING = 1e-6;
+    private static final int AT_ONCE = 100;
+    /** More rows than the one or two that models are exported with. */
+    private static final int FEW = 3;
+    private static final Duration BRIEF = Duration.ofMillis(500);
+    /** The most bytes of a file that an agent reads. */
+    public static final long LARGEST = 16L << 20;
+
+    private final Map<String, ExampleRows> inputs;
+    private final Map<String, ExampleRows> outputs;
+    private final int rows;
+    private final int mostAtOnce;
+    private final ModelSchema schema;
+
+    private Examples(Map<String, ExampleRows> inputs, Map<String, ExampleRows> outputs, int rows, ModelSchema schema)
+            throws IOException {
+        this.inputs = inputs;
+        this.outputs = outputs;
+        this.rows = rows;
+        this.mostAtOnce = even(inputs) && even(outputs) ? Math.min(rows, AT_ONCE) : 1;
+        this.schema = schema;
+    }
+
+    /** The examples that were registered with a version; they lie beside its model, or above that one's folder. */
+    public static Optional<Path> beside(Path model) {
+        return Stream.of(model.resolveSibling(NAME), VersionFiles.home(model).resolve(NAME)).filter(Files::exists)
+                .findFirst();
+    }
+
+    /**
+     * Asks a model every example. One of the agent's own gets few at a time: ONNX Runtime keeps the memory of its largest request, and cannot
+     * be stopped within an operator.
+     *
+     * @return why the model is not the one that was trained, a clause; empty if it answers as the examples say
+     * @throws IOException if the file cannot be read
+     * @throws IllegalArgumentException if it holds no examples of this model; the message says what is wrong
+     * @throws InferenceException if the model gives no answer
+     */
+    public static Optional<String> difference(LoadedModel model, Path file, LongSupplier nanoClock)
+            throws IOException, InferenceException {
+        Examples examples = read(file, model.schema());
+        try {
+            Optional<String> difference = examples.compare(model, model instanceof UpstreamRelay ? AT_ONCE : FEW,
+                    nanoClock);
+            return difference.isEmpty() || examples.rightTogether(model, nanoClock) ? Optional.empty() : difference;
+        } catch (InferenceException e) {
+            if (examples.rightTogether(model, nanoClock)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Whether a model of the agent's own is right when it gets many examples at once: a ranker needs its whole list, and some take no single row. */
+    private boolean rightTogether(LoadedModel model, LongSupplier nanoClock) throws IOException {
+        try {
+            return !(model instanceof UpstreamRelay) && mostAtOnce > FEW
+                    && compare(model, AT_ONCE, nanoClock).isEmpty();
+        } catch (InferenceException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Asks up to so many examples in a request; one at a time if the model does not answer many together. Another server has other callers, and works
+     * on after its time is over. It gets one example, then twice as many each time, as long as that is brief or takes little longer than the first.
+     */
+    private Optional<String> compare(LoadedModel model, int limit, LongSupplier nanoClock)
+            throws IOException, InferenceException {
+        int different = 0;
+        int incomplete = 0;
+        int tied = 0;
+        Optional<String> first = Optional.empty();
+        int most = Math.min(limit, mostAtOnce);
+        int atOnce = model instanceof UpstreamRelay ? 1 : most;
+        long quick = BRIEF.toNanos();
+        var busy = new BusyServer(model);
+        int from = 0;
+        while (from < rows) {
+            int to = Math.min(rows, from + atOnce);
+            Map<String, Tensor> answer = new TreeMap<>();
+            long began = nanoClock.getAsLong() - busy.pausedNanos();
+            try {
+                busy.infer(new InferRequest(Optional.empty(), question(from, to).inputs(),
+                        List.copyOf(outputs.keySet())), LoadedModel.UNHURRIED)
+                        .forEach(tensor -> answer.put(tensor.name(), tensor));
+            } catch (InferenceException e) {
+                if (to - from == 1) {
+                    throw e;
+                }
+            }
+            if (to - from > 1 && !divisible(answer, from, to - from)) {
+                most = 1;
+                atOnce = 1;
+                continue;
+            }
+            long took = nanoClock.getAsLong() - busy.pausedNanos() - began;
+            quick = from == 0 ? Math.max(quick, took + took / 4) : quick;
+            atOnce = took < quick ? Math.min(most, 2 * atOnce) : atOnce;
+            for (int row = from; row < to; row++) {
+                Optional<String> difference = difference(answer, row, row - from, to - from);
+                different += difference.isPresent() ? 1 : 0;
+                incomplete += difference.isPresent() && lacksValue(row) ? 1 : 0;
+                tied += difference.isPresent() && isTie(row) ? 1 : 0;
+                first = first.or(() -> difference);
+            }
+            from = to;
+        }
+        return different * ONE_IN > rows
+                ? Optional.of(different + " of " + rows
+                        + " examples are answered otherwise than by the library that trained it: " + first.orElse("")
+                        + ". " + remedy(different, incomplete, tied))
+                : Optional.empty();
+    }
+
+    private String remedy(int different, int incomplete, int tied) {
+        if ((different - tied) * ONE_IN <= rows) {
+            return "In " + tied + " of them two classes are equally probable, and the export's rounding decides: give a"
+                    + " forest of two classes an odd number of trees, or, if either class will do, write only the"
+                    + " probabilities into the examples";
+        }
+        return (different - incomplete) * ONE_IN > rows
+                ? "Export the model again, and compare the exported file with the library"
+                : incomplete
+                        + " of them lack a value. Exports of scikit-learn's trees and forests read missing values otherwise"
+                        + " than the library: train such a model behind a SimpleImputer, and export the pipeline";
+    }
+
+    /** Whether the library's answer has probabilities of which the two largest are equal. */
+    private boolean isTie(int row) throws IOException {
+        for (ExampleRows output : outputs.values()) {
+            double[] sorted = output.values(row).stream().mapToDouble(JsonNode::doubleValue).sorted().toArray();
+            int last = sorted.length - 1;
+            if (last > 0 && Prediction.near(DoubleStream.of(sorted).sum(), 1)
+                    && sorted[last] - sorted[last - 1] < ROUNDING) {
+                return outputs.size() > 1;
+            }
+        }
+        return false;
+    }
+
+    private boolean lacksValue(int row) throws IOException {
+        for (ExampleRows input : inputs.values()) {
+            if (input.values(row).stream().anyMatch(value -> value.isNull() || Double.isNaN(value.doubleValue()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Why callers would get no answer to the examples from a model that answers as they say, a clause; empty if they would. NaN for a missing value is a
+     * refusal and no failure.
+     */
+    public static Optional<String> failures(Path file, ModelSchema schema) throws IOException {
+        Examples examples = read(file, schema);
+        List<Integer> failing = new ArrayList<>();
+        for (int row = 0; row < examples.rows; row++) {
+            if (examples.expectsNoNumber(row) && !examples.lacksValue(row)) {
+                failing.add(row + 1);
+            }
+        }
+        return failing.size() * ONE_IN > examples.rows
+                ? Optional.of("the answers to " + failing.size() + " of " + examples.rows
+                        + " examples hold NaN or an infinite number, first that to example " + failing.getFirst()
+                        + ", and callers would get 500 for them; mask scores with a large number, and export the model again")
+                : Optional.empty();
+    }
+
+    /**
+     * Why callers who send several rows would not get an answer for each, a clause; empty if they would, or if the model refuses such a request. The comparison
+     * does not show this: it asks such a model row by row.
+     */
+    public static Optional<String> merged(LoadedModel model, Path file) throws IOException {
+        Examples examples = read(file, model.schema());
+        List<String> wanted = List.copyOf(examples.outputs.keySet());
+        try {
+            List<Tensor> row = examples.question(0, 1).inputs();
+            List<Tensor> once = model.infer(new InferRequest(Optional.empty(), row, wanted));
+            List<Tensor> twice = model.infer(new InferRequest(Optional.empty(),
+                    row.stream().map(input -> Rows.pick(input, 0, 0)).toList(), wanted));
+            return IntStream.range(0, wanted.size()).filter(i -> twice.get(i).size() < 2 * once.get(i).size())
+                    .mapToObj(i -> "output '" + wanted.get(i) + "' does not have an answer for each of two rows, so"
+                            + " callers who send several would get wrong ones; export it with a fixed batch of one row,"
+                            + " or so that the number of rows stays open (in PyTorch x.shape[0], not len(x))")
+                    .findFirst();
+        } catch (InferenceException e) {
+            return Optional.empty();
+        }
+    }
+
+    private boolean expectsNoNumber(int row) throws IOException {
+        for (ExampleRows output : outputs.values()) {
+            if (output.values(row).stream().anyMatch(value -> !Double.isFinite(value.doubleValue()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether an answer to several examples has as many values as they do: else nothing tells which are whose. */
+    private boolean divisible(Map<String, Tensor> answer, int from, int asked) throws IOException {
+        for (Map.Entry<String, ExampleRows> output : outputs.entrySet()) {
+            Tensor tensor = answer.get(output.getKey());
+            if (tensor == null || tensor.size() != asked * output.getValue().values(from).size()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Requests of its first rows, to try a model with; none if the file holds no examples of it, which the comparison tells. */
+    public static List<InferRequest> some(Path file, ModelSchema schema) {
+        try {
+            Examples examples = read(file, schema);
+            List<InferRequest> requests = new ArrayList<>();
+            for (int rows = 1; rows <= Math.min(2, examples.mostAtOnce); rows++) {
+                requests.add(examples.question(0, rows));
+            }
+            return requests;
+        } catch (IOException | IllegalArgumentException | InferenceException e) {
+            return List.of();
+        }
+    }
+
+    /** Rows of different lengths, such as sentences, fit into no one tensor. */
+    private static boolean even(Map<String, ExampleRows> tensors) throws IOException {
+        for (ExampleRows tensor : tensors.values()) {
+            if (!tensor.even()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static Examples read(Path file, ModelSchema schema) throws IOException {
+        if (Files.size(file) > LARGEST) {
+            throw new IllegalArgumentException("the examples are larger than " + LARGEST + " bytes; write fewer rows");
+        }
+        try {
+            Map<String, Map<String, ExampleRows>> json = ExampleRows.of(file);
+            Map<String, ExampleRows> inputs = byName(json, "inputs", schema.inputs());
+            int rows = inputs.values().iterator().next().size();
+            Map<String, ExampleRows> outputs = byName(json, "outputs", schema.outputs());
+            for (Map<String, ExampleRows> side : List.of(inputs, outputs)) {
+                side.forEach((name, values) -> {
+                    if (values.size() != rows || rows == 0) {
+                        throw new IllegalArgumentException("the examples have " + rows + " rows of inputs, and "
+                                + values.size() + " of '" + name + "'; write one row for each example");
+                    }
+                });
+            }
+            return new Examples(inputs, outputs, rows, schema);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException("the examples are no JSON: " + e.getOriginalMessage(), e);
+        }
+    }
+
+    private static Map<String, ExampleRows> byName(Map<String, Map<String, ExampleRows>> json, String side,
+            List<TensorSpec> tensors) {
+        if (tensors.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the model's server does not name its " + side + "; register the version with an ioSchema");
+        }
+        Map<String, ExampleRows> found = new TreeMap<>();
+        json.getOrDefault(side, Map.of()).forEach(
+                (name, given) -> found.put(name.equals(ExampleRows.UNNAMED) ? tensors.getFirst().name() : name, given));
+        List<String> known = tensors.stream().map(TensorSpec::name).toList();
+        if (found.isEmpty() || !known.containsAll(found.keySet())) {
+            throw new IllegalArgumentException("the examples need '" + side
+                    + "': an array with a row an example, or an object with such an array for each of " + known);
+        }
+        return found;
+    }
+
+    private InferRequest question(int from, int to) throws InferenceException {
+        return OipReader.request(OipMessage.json(OipWriter.object(json -> {
+            json.writeArrayFieldStart("inputs");
+            for (TensorSpec spec : schema.inputs()) {
+                ExampleRows given = Optional.ofNullable(inputs.get(spec.name())).orElseThrow(
+                        () -> new IllegalArgumentException(
+                                "the examples have no values for input '" + spec.name() + "'"));
+                given.write(json, spec, from, to);
+            }
+            json.writeEndArray();
+        }))).question();
+    }
+
+    /** What one example's answer should have been, a clause. */
+    private Optional<String> difference(Map<String, Tensor> answer, int row, int place, int asked)
+            throws IOException {
+        for (Map.Entry<String, ExampleRows> output : outputs.entrySet()) {
+            Tensor tensor = Optional.ofNullable(answer.get(output.getKey())).orElseThrow(
+                    () -> new IllegalArgumentException("the model gave no output '" + output.getKey() + "'"));
+            List<JsonNode> expected = output.getValue().values(row);
+            int width = tensor.size() / asked;
+            if (width != expected.size()) {
+                return Optional.of("in example " + (row + 1) + " '" + output.getKey() + "' has " + width
+                        + " values, not " + expected.size());
+            }
+            for (int i = 0; i < width; i++) {
+                Object value = value(tensor, place * width + i);
+                if (!same(value, expected.get(i))) {
+                    return Optional.of("in example " + (row + 1) + " '" + output.getKey() + "' is " + value + ", not "
+                            + expected.get(i).asText());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Object value(Tensor tensor, int at) {
+        return switch (tensor) {
+            case Tensor.Floats floats -> (double) floats.values()[at];
+            case Tensor.Doubles doubles -> doubles.values()[at];
+            case Tensor.Longs longs -> longs.at(at);
+            case Tensor.Texts texts -> texts.values()[at];
+        };
+    }
+
+    private static boolean same(Object value, JsonNode expected) {
+        if (value instanceof Double number && expected.isNumber()) {
+            return Prediction.near(number, expected.doubleValue());
+        }
+        if (value instanceof String text && expected.isTextual()) {
+            return text.equals(expected.asText());
+        }
+        return LabelMatch.of(value.toString(), expected.asText()) == LabelMatch.RIGHT;
+    }
+}

@@ -1,0 +1,92 @@
+package io.althing.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.canary.Arm;
+import io.althing.canary.ArmCounts;
+import io.althing.canary.CheckCounts;
+import io.althing.canary.MetricCounts;
+import io.althing.codec.RecordJson;
+import io.althing.earlywarning.RequestWatch;
+import io.althing.earlywarning.Trace;
+import io.althing.registry.RolloutId;
+import io.althing.registry.evidence.LogWealth;
+import io.althing.registry.rules.Policies;
+import io.althing.serving.oip.RequestMetrics;
+import io.althing.telemetry.Sighting;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Queue;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class EarlyWarningsTest {
+    private static final RolloutAnalysis.Subject MATTER = new RolloutAnalysis.Subject(World.DIGITS,
+            new RolloutId("01JDQY6M4T3V8Z5K2N7P9R1WXA"), World.AP, Policies.builtIn(World.AP));
+
+    private final Queue<Runnable> beside = new ArrayDeque<>();
+    private final List<CheckCounts> checks = new ArrayList<>();
+    private final RecordJson json = new RecordJson();
+    private final RolloutHistory history;
+    private EarlyWarnings outlook;
+
+    EarlyWarningsTest(@TempDir Path directory) {
+        AgentFiles files = AgentFiles.onDisk(directory.resolve("policy.yaml"), directory);
+        history = new RolloutHistory(json, files, Runnable::run);
+        outlook = new EarlyWarnings(MATTER, history, beside::add);
+    }
+
+    private void check(long bad, String... units) {
+        checks.add(new CheckCounts(checks.size() + 1, 0, 500, List.of(
+                new MetricCounts("error_rate", ArmCounts.rate(100, bad), ArmCounts.rate(1_900, 19)))));
+        var sight = new RequestMetrics.Sight("x", new double[]{1, 2}, OptionalDouble.of(0.5));
+        outlook.check(new Trace(checks, Collections.nCopies(checks.size(), LogWealth.ONE)),
+                List.of(units).stream().map(unit -> new Sighting(unit, Arm.CANARY, sight)).toList(), Optional::empty,
+                Instant.EPOCH);
+    }
+
+    @Test
+    void a_check_that_takes_long_keeps_nobody_waiting_and_is_the_only_one() {
+        check(1, "ann");
+        beside.remove().run();
+        check(1, "ben");
+        check(1, "cid");
+        assertThat(outlook.shown().requests()).hasValueSatisfying(seen -> assertThat(seen.units()).isEqualTo(1));
+        assertThat(beside).hasSize(1);
+        beside.remove().run();
+        assertThat(outlook.shown().requests()).hasValueSatisfying(seen -> assertThat(seen.units()).isEqualTo(2));
+    }
+
+    @Test
+    void checks_that_came_during_a_check_are_caught_up_with_and_an_odd_one_ranks_first() {
+        for (int i = 0; i < 40; i++) {
+            check(i % 3);
+        }
+        beside.remove().run();
+        check(60);
+        beside.remove().run();
+        assertThat(outlook.shown().anomaly().checks()).isPositive();
+        assertThat(outlook.shown().anomaly().share()).isLessThan(0.1);
+    }
+
+    @Test
+    void who_was_seen_is_remembered_across_a_restart() {
+        check(1, "ann");
+        beside.remove().run();
+        byte[] memory = outlook.remembered(json).orElseThrow().bytes();
+        outlook = new EarlyWarnings(MATTER, history, beside::add);
+        outlook.resume(RequestWatch.restore(json, memory));
+        check(1, "ann");
+        beside.remove().run();
+        assertThat(outlook.shown().requests()).hasValueSatisfying(seen -> assertThat(seen.units()).isEqualTo(1));
+    }
+}
