@@ -34,7 +34,7 @@ public final class SampleRequests {
     }
 
     /** What a request is made of, beside a model's tensors. */
-    record Size(long rows, long length, float scale) {}
+    public record Size(long rows, long length, float scale) {}
 
     private static TensorSpec narrowed(TensorSpec input, ModelSchema declared) {
         Optional<TensorSpec> named = declared.inputs().stream()
