@@ -40,13 +40,13 @@ await() {
 # Runs the page's command that begins so. 10.A.B.1:7700 becomes the port FIRST_PORT + 100 A + 10 B.
 page() {
   local line
-  line=$(sed -e ':a' -e '/\\$/{N;s/\\\n *//;ba' -e '}' -e 's/^ *//' "$project/docs/BACKUP.md" | grep "^./althing $1")
+  line=$(sed -e ':a' -e '/\\$/{N;s/\\\n *//;ba' -e '}' -e 's/^ *//' "$project/docs/BACKUP.md" | grep "^althing $1")
   while [[ $line =~ 10\.([0-9])\.([0-9])\.1:7700 ]]; do
     line=${line/"${BASH_REMATCH[0]}"/127.0.0.1:$((base + 100 * BASH_REMATCH[1] + 10 * BASH_REMATCH[2]))}
   done
   line=${line/https:\/\/s3.example.com/$s3}
   say "$line"
-  eval "$line"
+  eval "./$line"
 }
 
 s3=http://127.0.0.1:$((port + 90)) node=$((port + 1))
