@@ -158,7 +158,7 @@ final class VersionCommands {
         RegisteredModel.Schemas schemas = about.schemas(model, version, file);
         if (about.tried() && about.examples.isEmpty()) {
             cluster.progress("warning: without --examples nothing checks that " + file + " answers as the library that"
-                    + " trained it. Exporters get some settings wrong; docs/AGENT.md lists them and has a recipe");
+                    + " trained it. Exporters get some settings wrong; docs/ONNX.md lists them and has a recipe");
         }
         Optional.ofNullable(files.get(ReferenceBlob.NAME)).filter(given -> about.profile.isPresent())
                 .map(profile -> json(profile.file()).path("sketches").findValuesAsText("name"))
