@@ -27,7 +27,7 @@ class PolicyPagesTest {
     private static final Pattern ROW = Pattern.compile("^\\| `([a-zA-Z.\\[\\]]+)` ", Pattern.MULTILINE);
 
     @ParameterizedTest
-    @ValueSource(strings = {"README.md", "docs/POLICIES.md"})
+    @ValueSource(strings = {"README.md", "docs/POLICIES.md", "docs/RECIPES.md", "docs/GITOPS.md"})
     void every_policy_on_a_page_is_valid(String page) throws IOException {
         List<String> examples = EXAMPLE.matcher(Files.readString(PAGES.resolve(page))).results()
                 .map(found -> found.group(1) == null ? found.group(2) : found.group(1)).toList();
