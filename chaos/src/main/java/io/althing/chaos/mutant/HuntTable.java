@@ -15,8 +15,11 @@ final class HuntTable {
     private static final String HEAD = """
             # Planted bugs and what caught them
 
-            Written by `./althing chaos mutants --keep docs/testing/MUTANTS.md`. Seconds are of the processor for simulated lives, of a clock where
-            a drill has processes of its own. A life that catches a bug is lived again by `./althing chaos mutants --only NAME --seed SEED`.
+            Written by `./althing chaos mutants --seconds 400 --keep docs/testing/MUTANTS.md`. To repeat a row, run
+            `./althing chaos mutants --only NAME --seed SEED`. After a change to the code, the same seed may need more lives.
+
+            A life is one simulated run. Their number shows how rarely the bug appears, unless the hunt began at the seed that shows it.
+            Seconds are processor time for simulated lives, and elapsed time for drills with their own processes.
 
             | bug | planted in | caught by | seed | lives | seconds |
             |---|---|---|---|---|---|
