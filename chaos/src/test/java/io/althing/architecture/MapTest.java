@@ -1,68 +1,81 @@
 package io.althing.architecture;
 
+import static io.althing.architecture.Repository.ROOT;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-/** The map in ARCHITECTURE.md shows what is there. */
+/** The map in ARCHITECTURE.md shows every package, and the developers' pages name only code that exists. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class MapTest {
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final Pattern FOR_DEVELOPERS = Pattern.compile(
+            "(ARCHITECTURE|CONTRIBUTING|SECURITY|docs/(DESIGN|GLOSSARY|BENCHMARKS|DRILLS|testing/\\w+))\\.md");
+    private static final Pattern PACKAGE = Pattern.compile("io\\.althing(\\.[a-z]+)+");
+    /** Such as {@code Registry}, {@code @CommandRule}, {@code Applier.Application} or {@code Registry.apply(state, proposal)}. */
+    private static final Pattern TYPE = Pattern.compile("@?([A-Z]\\w*[a-z]\\w*)(?:[.#](\\w+)(?:\\(.*\\))?)?");
+    private static final Pattern DECLARATION = Pattern.compile("\\b(?:class|record|interface|enum) ([A-Z]\\w*)");
+    /** Names from the JDK, HTTP and systemd that look like types of ours. */
+    private static final Set<String> FOREIGN = Set.of("Optional", "Runtime", "NaN", "RestartSec", "Authorization",
+            "Host", "Origin", "Secure", "HttpOnly", "SameSite");
+
+    private final List<Path> main = Repository.sources("main/java");
+    private final List<Path> all = Stream.concat(main.stream(), Repository.sources("test/java").stream())
+            .filter(file -> file.toString().endsWith(".java")).toList();
 
     @Test
-    void every_package_it_names_exists() throws IOException {
-        Set<String> packages = javaFiles().map(file -> file.toString().replaceFirst("/[^/]*$", "").replace('/', '.'))
-                .map(dotted -> dotted.substring(dotted.indexOf("io.althing"))).collect(Collectors.toSet());
-        List<String> named = named("`(io\\.althing(?:\\.[a-z]+)+)`");
-        assertThat(named).hasSizeGreaterThan(15);
-        assertThat(packages).containsAll(named);
+    void every_top_level_package_and_every_part_of_serving_is_on_the_map() {
+        Set<String> packages = main.stream().map(MapTest::packageOf)
+                .map(name -> name.replaceFirst("(io\\.althing\\.(serving\\.)?[a-z]+).*", "$1")).collect(toSet());
+        assertThat(packages).hasSizeGreaterThan(30);
+        assertThat(MarkdownPage.read(ROOT.resolve("ARCHITECTURE.md")).spans()).containsAll(packages);
     }
 
     @Test
-    void every_type_it_names_exists() throws IOException {
-        Set<String> types = javaFiles().map(file -> file.getFileName().toString().replace(".java", ""))
-                .collect(Collectors.toCollection(TreeSet::new));
-        List<String> named = named("`([A-Z][A-Za-z0-9]+)(?:\\.[a-z]\\w*(?:\\(.*?\\))?)?`").stream()
-                .filter(name -> !nested(name)).toList();
-        assertThat(named).hasSizeGreaterThan(30);
-        assertThat(types).containsAll(named);
+    void every_package_that_a_page_names_exists() {
+        Set<String> packages = all.stream().map(MapTest::packageOf).collect(toSet());
+        assertThat(pages().flatMap(page -> page.spans().stream().filter(PACKAGE.asMatchPredicate())
+                .filter(name -> packages.stream().noneMatch(known -> (known + ".").startsWith(name + ".")))
+                .map(name -> page.name() + ": " + name))).isEmpty();
     }
 
-    /** Events and commands are nested in their sealed interface. */
-    private static boolean nested(String name) {
-        return Stream.of("Event", "Command").anyMatch(outer -> declares(outer, name));
+    @Test
+    void every_class_test_and_member_that_a_page_names_exists() {
+        Map<String, List<String>> sources = new HashMap<>();
+        all.stream().map(Repository::text).forEach(source -> DECLARATION.matcher(source).results()
+                .forEach(type -> sources.computeIfAbsent(type.group(1), name -> new ArrayList<>()).add(source)));
+        assertThat(pages().flatMap(page -> page.spans().stream()).filter(TYPE.asMatchPredicate()))
+                .hasSizeGreaterThan(200);
+        assertThat(pages().flatMap(page -> page.spans().stream().filter(span -> isMissing(span, sources))
+                .map(span -> page.name() + ": " + span))).isEmpty();
     }
 
-    private static boolean declares(String outer, String name) {
-        try {
-            Path file = ROOT.resolve("raft-store/src/main/java/io/althing/registry/" + outer + ".java");
-            return Files.readString(file).contains("record " + name + "(");
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
+    private static boolean isMissing(String span, Map<String, List<String>> sources) {
+        Matcher name = TYPE.matcher(span);
+        if (!name.matches() || FOREIGN.contains(name.group(1))) {
+            return false;
         }
+        Pattern member = Pattern.compile("\\b" + (name.group(2) == null ? name.group(1) : name.group(2)) + "\\b");
+        return sources.getOrDefault(name.group(1), List.of()).stream().noneMatch(member.asPredicate());
     }
 
-    private static List<String> named(String pattern) throws IOException {
-        String map = Files.readString(ROOT.resolve("ARCHITECTURE.md"));
-        return Pattern.compile(pattern).matcher(map).results().map((MatchResult m) -> m.group(1)).distinct().toList();
+    private static Stream<MarkdownPage> pages() {
+        return Stream.concat(Repository.manual().stream().filter(page -> FOR_DEVELOPERS.matcher(page.name()).matches()),
+                Stream.of(MarkdownPage.read(ROOT.resolve("raft-store/src/main/java/io/althing/audit/README.md"))));
     }
 
-    private static Stream<Path> javaFiles() throws IOException {
-        try (Stream<Path> all = Files.walk(ROOT)) {
-            return all.filter(p -> p.toString().endsWith(".java") && p.toString().contains("/src/"))
-                    .map(ROOT::relativize).toList().stream();
-        }
+    private static String packageOf(Path file) {
+        return ROOT.relativize(file).toString().replaceFirst(".*?/java/(.*)/[^/]*", "$1").replace('/', '.');
     }
 }
