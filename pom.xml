@@ -4,7 +4,7 @@
 
   <groupId>io.althing</groupId>
   <artifactId>althing</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.1.0</version>
   <packaging>pom</packaging>
   <name>Althing</name>
   <description>A multi-region replicated model registry with agreed rollouts, voted rollbacks and a provable log</description>
@@ -396,6 +396,21 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.8.1</version>
+          <executions>
+            <!-- the launcher's class paths: what deploy and chaos need at run time -->
+            <execution>
+              <id>launcher</id>
+              <phase>process-classes</phase>
+              <goals>
+                <goal>build-classpath</goal>
+              </goals>
+              <configuration>
+                <includeScope>runtime</includeScope>
+                <outputFile>${project.build.directory}/libraries.txt</outputFile>
+                <silent>true</silent>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

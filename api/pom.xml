@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.althing</groupId>
     <artifactId>althing</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
   <artifactId>api</artifactId>
   <name>Althing :: api</name>

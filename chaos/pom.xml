@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.althing</groupId>
     <artifactId>althing</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
   <artifactId>chaos</artifactId>
   <name>Althing :: chaos</name>
@@ -80,21 +80,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <!-- the launcher's class path: everything this last module needs at run time, and itself -->
-          <execution>
-            <id>launcher</id>
-            <phase>process-classes</phase>
-            <goals>
-              <goal>build-classpath</goal>
-            </goals>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <outputFile>${maven.multiModuleProjectDirectory}/deploy/target/libraries.txt</outputFile>
-              <silent>true</silent>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

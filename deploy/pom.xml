@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.althing</groupId>
     <artifactId>althing</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
   <artifactId>deploy</artifactId>
   <name>Althing :: deploy</name>
@@ -75,6 +75,10 @@
       <plugin>
         <groupId>gg.jte</groupId>
         <artifactId>jte-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

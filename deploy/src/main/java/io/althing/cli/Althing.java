@@ -29,14 +29,13 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The {@code althing} command. */
-@Command(name = "althing", version = Althing.VERSION, mixinStandardHelpOptions = true, description = "A replicated model registry: regions agree on rollouts, vote on rollbacks, and prove what happened.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {
+@Command(name = "althing", mixinStandardHelpOptions = true, description = "A replicated model registry: regions agree on rollouts, vote on rollbacks, and prove what happened.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {
         "0:done, or the answer is yes", "1:the cluster refused, or the answer is no",
         "2:the command line or a file it names is wrong; nothing was asked",
         "3:no region answered, or none has a quorum; nothing was changed",
         "4:the change may have been made, or the output could not be written: look before you try again",
         "5:what was verified is whole, but nothing outside vouches for it"})
 public final class Althing {
-    static final String VERSION = Build.NAME;
     /** S_IFMT and S_IFIFO of stat(2). */
     private static final int FILE_TYPE = 0xf000;
     private static final int PIPE = 0x1000;
@@ -55,7 +54,7 @@ public final class Althing {
     public static void main(String... args) {
         if (args.length == 1 && List.of("--version", "-V").contains(args[0])) {
             // scripts ask this often, and it needs nothing of what follows
-            System.out.println(VERSION);
+            System.out.println(Build.version());
             return;
         }
         // Java asks the system's list of accounts, as no other program does
@@ -86,6 +85,10 @@ public final class Althing {
                 top.addSubcommand(group);
             }
         }
+        OutsideCommands.ALL.stream()
+                .filter(command -> needed.test(name(command)) && !top.getSubcommands().containsKey(name(command)))
+                .forEach(top::addSubcommand);
+        top.getCommandSpec().version(Build.version());
         Names.teach(top);
         top.setExpandAtFiles(false);
         if (System.getenv("NO_COLOR") != null || "dumb".equals(System.getenv("TERM"))) {

@@ -15,6 +15,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -22,7 +24,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-@Command(name = "demo", mixinStandardHelpOptions = true, description = "Tell the whole story with real processes and real models, and write target/demo/report.html. Exit code 0 only if every step held.")
+@Command(name = "demo", mixinStandardHelpOptions = true, description = "Run three regions with real models through a good rollout, a bad one and two failures, and write a report. Exit code 0 only if every step held.")
 final class DemoCommand implements Callable<Integer> {
     private static final String CLUSTER = "demo";
     private static final Path USUAL = Path.of(System.getProperty("althing.home", "."), "target", "demo");
@@ -43,12 +45,13 @@ final class DemoCommand implements Callable<Integer> {
             + UpCommand.BASE_PORT, description = "30 ports from here on (default: ${DEFAULT-VALUE})")
     private int basePort = UpCommand.BASE_PORT;
 
-    @Option(names = "--output", paramLabel = "DIR", description = "where the report goes: a new or empty directory, or that of an earlier demo (default: target/demo)")
-    private Path output = USUAL;
+    @Option(names = "--output", paramLabel = "DIR", description = "where the report goes: a new or empty directory, or that of an earlier demo (default: target/demo in the installation; a new temporary directory if that cannot be written)")
+    private Optional<Path> chosen = Optional.empty();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         Console console = new Console(spec.commandLine().getOut());
+        Path output = chosen.isPresent() ? chosen.get() : usualOutput();
         Path data = output.resolve("data");
         ClusterFiles files = new ClusterFiles(WholePath.of(data), UpCommand.ports(basePort));
         List<Integer> taken = files.ports().taken();
@@ -64,6 +67,12 @@ final class DemoCommand implements Callable<Integer> {
             WORK.forEach(name -> delete(output.resolve(name)));
         }
         return held ? ExitCode.OK : ExitCode.REFUSED;
+    }
+
+    private static Path usualOutput() throws IOException {
+        Path existing = Stream.iterate(USUAL.toAbsolutePath(), Objects::nonNull, Path::getParent).filter(Files::exists)
+                .findFirst().orElseThrow();
+        return Files.isWritable(existing) ? USUAL : Files.createTempDirectory("althing-demo");
     }
 
     /** Removes what an earlier demo left. A person's own {@code data} or {@code models} must never be taken for that. */

@@ -11,6 +11,7 @@ import io.althing.demo.step.Console;
 import io.althing.local.ClusterFiles;
 import io.althing.local.LocalCluster;
 import io.althing.local.Ports;
+import io.althing.node.Build;
 import io.althing.registry.Region;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -116,13 +117,13 @@ final class UpCommand implements Callable<Integer> {
         out.printf("""
 
                 Addresses are in %1$s/endpoints.json, tokens in %1$s/tokens.json. Worth trying next:
-                  ./althing status%2$s
-                  ./althing policy show%2$s
-                  ./althing %3$s%2$s     (and what it says next)
-                  ./althing region cut eu-west%2$s     (and heal)
-                  ./althing audit verify%2$s
+                  %4$s status%2$s
+                  %4$s policy show%2$s
+                  %4$s %3$s%2$s     (and what it says next)
+                  %4$s region cut eu-west%2$s     (and heal)
+                  %4$s audit verify%2$s
                 Ctrl-C stops all; the data stays.
-                """, data, target, model);
+                """, data, target, model, Build.command());
         out.flush();
     }
 

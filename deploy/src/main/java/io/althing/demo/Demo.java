@@ -22,6 +22,7 @@ import io.althing.demo.step.TrainModels;
 import io.althing.demo.traffic.Traffic;
 import io.althing.demo.traffic.TrafficLog;
 import io.althing.local.LocalCluster;
+import io.althing.node.Build;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,6 +91,7 @@ public final class Demo {
                 log.write(output.resolve("requests.jsonl"));
             }
             SummaryTable.print(reports, console);
+            console.plain("report: " + output.resolve("report.html"));
             console.plain(last);
             return held && log.failed() == 0;
         }
@@ -117,7 +119,7 @@ public final class Demo {
             reports.add(new StepReport(step.name(), false, since(began), Map.of(), why));
             console.say("DID NOT HOLD: " + why);
             console.say("logs: " + cluster.files().home() + "/*/node.log and agent.log; what was written stays there: "
-                    + "./althing up --data " + cluster.files().home());
+                    + Build.command() + " up --data " + cluster.files().home());
             return false;
         }
     }

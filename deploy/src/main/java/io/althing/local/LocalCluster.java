@@ -39,23 +39,7 @@ import java.util.stream.Stream;
 
 /** A cluster of child processes with a relay in every link between regions. Closing it stops all of them; the data stays. */
 public final class LocalCluster implements AutoCloseable {
-    /**
-     * Small and quick to start: six processes share a machine and live for minutes. So the first compiler begins early and copies fewer methods
-     * into their callers, which saves a fifth of the processor time of the first thousand writes. What the JDK learned at the build is for the
-     * second compiler, which they lack. Large pages save a tenth of the processor time and no memory is lost by them. With the classes of the
-     * build at one address, processes share them, which saves a fifth of their memory. Only the second compiler
-     * uses the processor's instructions for AES; without them ChaCha20 is three times as fast. The JDK's native way to call constructors is
-     * slower than the one for which it makes classes first, but not in a few minutes. A class of its own for each method handle that is
-     * called often helps the second compiler alone.
-     */
-    public static final List<String> FLAGS = List.of("-Xms64m", "-Xmx384m", "-XX:+UseSerialGC",
-            "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1", "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:-AOTReplayTraining", "-XX:CompileThresholdScaling=0.05", "-XX:C1MaxInlineLevel=4",
-            "-XX:+UseTransparentHugePages", "-XX:ArchiveRelocationMode=0",
-            "-Djdk.reflect.useNativeAccessorOnly=true",
-            "-Djava.lang.invoke.MethodHandle.CUSTOMIZE_THRESHOLD=-1",
-            "-Djdk.tls.server.cipherSuites=TLS_CHACHA20_POLY1305_SHA256,TLS_AES_128_GCM_SHA256,TLS_AES_256_GCM_SHA384,"
-                    + "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384");
+    public static final List<String> FLAGS = JvmFlags.of("local");
     /** An agent speaks TLS to nodes alone, and they agree on X25519; a key of another curve would be made for nothing. */
     private static final List<String> AGENT_FLAGS = List.of("-Djdk.tls.namedGroups=x25519");
     private static final Duration CONNECTING = Duration.ofSeconds(2);

@@ -19,17 +19,6 @@ import java.util.stream.Stream;
 
 /** Child processes, ended by their own ids; those still there are killed when this is closed or this JVM ends. */
 public final class Processes implements AutoCloseable {
-    /**
-     * What every JVM of the project is started with; a node's or agent's own are beside it. With the first compiler alone the JDK keeps so little
-     * room for code that it collects all garbage again and again, a tenth of a second each time, only to look for more.
-     */
-    private static final List<String> FLAGS = List.of("-XX:+IgnoreUnrecognizedVMOptions",
-            "--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED", "-XX:-UsePerfData",
-            "-XX:+UnlockExperimentalVMOptions", "-XX:+UseCompactObjectHeaders", "-XX:ReservedCodeCacheSize=240m",
-            "-Xlog:disable",
-            "-Djava.awt.headless=true",
-            "-Djava.library.path=" + System.getProperty("java.library.path"),
-            "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"));
     /** The flag that names the classes the JDK kept at the build; see the script {@code althing}. */
     private static final String START = "althing.start";
     /** The jars those classes are from, where this JVM itself does not run from them, as in a test. */
@@ -143,7 +132,9 @@ public final class Processes implements AutoCloseable {
     public static List<String> java(List<String> flags, List<Path> before, String mainClass, String... arguments) {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(FLAGS);
+        command.addAll(JvmFlags.of("all"));
+        Stream.of("java.library.path", "java.io.tmpdir")
+                .forEach(name -> command.add("-D" + name + "=" + System.getProperty(name)));
         if (before.isEmpty()) {
             Optional.ofNullable(System.getProperty(START))
                     .ifPresent(flag -> command.addAll(List.of(flag, "-D" + START + "=" + flag)));

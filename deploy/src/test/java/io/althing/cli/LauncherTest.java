@@ -2,6 +2,7 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.local.JvmFlags;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -21,22 +23,29 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 @EnabledOnOs(OS.LINUX)
 class LauncherTest {
+    private static final String FLAGS = "deploy/src/main/resources/io/althing/local/jvm.flags";
+
     private final Path checkout;
     private final List<Process> started = new ArrayList<>();
 
     LauncherTest(@TempDir Path checkout) throws IOException {
         this.checkout = checkout;
-        Files.copy(Path.of("../althing"), checkout.resolve("althing"));
+        for (String file : List.of("althing", "build/checkout", FLAGS)) {
+            write(file, Files.readString(Path.of("..", file)));
+        }
         for (String module : List.of(".", "raft-store", "region-agent", "global-controller", "api", "deploy",
                 "chaos")) {
             write(module + "/pom.xml", "");
         }
         write("deploy/target/libraries.txt", write("library.jar", "") + "\n");
+        write("chaos/target/libraries.txt", write("byte-buddy.jar", "") + "\n");
+        write("deploy/target/classes/jvm.flags", "");
         write("jdk/release", "JAVA_VERSION=\"101\"\n");
         program("mvn", "read line");
         program("javac", "");
-        program("jar", "");
-        program("java", "case \"$*\" in *'Althing node' | *'Althing agent') echo running $*; read line ;; esac");
+        program("jar", "while [ $# -gt 0 ]; do [ \"$1\" != --file ] || : >\"$2\"; shift; done");
+        program("java",
+                "case \"$*\" in *'Althing node' | *'Althing agent' | *'Althing drill') echo running $*; read line ;; esac");
     }
 
     private Path write(String name, String text) throws IOException {
@@ -75,7 +84,7 @@ class LauncherTest {
     @Test
     void a_node_and_an_agent_that_start_together_both_run_after_one_build_and_hold_up_no_other() throws Exception {
         Process node = start("bash", "althing", "node");
-        await(node, "building six modules");
+        await(node, "building five modules");
         Process agent = start("bash", "althing", "agent");
         await(agent, "waiting for another build");
         node.getOutputStream().write('\n');
@@ -89,16 +98,56 @@ class LauncherTest {
 
     @Test
     void a_small_heap_takes_the_place_of_the_usual_first_heap_however_it_is_written() throws Exception {
-        assertThat(optionsOfNode("-Xmx1g")).contains("-Xms640m");
-        for (String small : List.of("-Xmx512m", "-Xmx524288k", "-Xmx536870912", "-XX:MaxHeapSize=512m")) {
-            assertThat(optionsOfNode(small)).contains(small).doesNotContain("-Xms640m");
+        assertThat(optionsOfNode("-Xmx1g")).contains("-Xms");
+        for (String small : List.of("-Xmx64m", "-Xmx65536k", "-Xmx67108864", "-XX:MaxHeapSize=64m")) {
+            assertThat(optionsOfNode(small)).contains(small).doesNotContain("-Xms");
         }
     }
 
+    @Test
+    void a_node_gets_the_flags_that_benchmarks_measure_it_with() throws Exception {
+        assertThat(optionsOfNode("").split(" ")).containsAll(JvmFlags.of("all")).containsAll(JvmFlags.of("node"));
+    }
+
+    @Test
+    void the_workshop_is_built_at_its_first_use_and_is_never_on_the_class_path_of_a_node() throws Exception {
+        assertThat(optionsOfNode("")).contains("deploy.jar", "library.jar");
+        assertThat(checkout.resolve("deploy/target/jars/chaos.jar")).doesNotExist();
+
+        assertThat(output("bash", "althing", "drill")).contains("building", "deploy.jar", "chaos.jar",
+                "byte-buddy.jar");
+        assertThat(optionsOfNode("")).doesNotContain("building", "chaos.jar", "byte-buddy.jar");
+    }
+
+    @Test
+    void an_installation_runs_through_a_link_from_a_folder_with_spaces_with_a_java_runtime_alone() throws Exception {
+        write("a release/althing", Files.readString(checkout.resolve("althing")));
+        write("a release/lib/jvm.flags", Files.readString(checkout.resolve(FLAGS)));
+        write("a release/lib/classpath.txt", "deploy.jar:library.jar");
+        write("a release/lib/commit", "1234abcd");
+        Files.createSymbolicLink(checkout.resolve("link"), Path.of("a release/althing"));
+        for (String tool : List.of("javac", "jar", "mvn")) {
+            Files.delete(checkout.resolve("jdk/bin/" + tool));
+        }
+
+        Path jars = checkout.toRealPath().resolve("a release/lib/jars");
+        assertThat(output("bash", "link", "node")).startsWith("running").contains("-Dalthing.commit=1234abcd",
+                "-cp " + jars.resolve("deploy.jar") + ":" + jars.resolve("library.jar") + " ");
+    }
+
+    @Test
+    void a_copy_of_the_script_alone_says_what_is_missing() throws Exception {
+        write("bin/althing", Files.readString(checkout.resolve("althing")));
+        assertThat(output("bash", "bin/althing", "node")).contains("holds no installation");
+    }
+
     private String optionsOfNode(String own) throws IOException {
-        Process node = start("env", "ALTHING_JVM_OPTS=" + own, "bash", "althing", "node");
-        node.getOutputStream().write('\n');
-        node.getOutputStream().close();
-        return new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return output("env", "ALTHING_JVM_OPTS=" + own, "bash", "althing", "node");
+    }
+
+    private String output(String... command) throws IOException {
+        Process process = start(Stream.concat(Stream.of("sh", "-c", "echo | \"$@\"", "sh"), Stream.of(command))
+                .toArray(String[]::new));
+        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 }

@@ -5,6 +5,7 @@ import io.althing.cli.options.Output;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
+import io.althing.local.Processes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,13 +85,9 @@ public final class BenchTransport implements Callable<Integer> {
     }
 
     private List<String> command(Path tests, Path directory) {
-        String java = ProcessHandle.current().info().command().orElse("java");
-        List<String> command = new ArrayList<>(List.of(java, "-XX:+IgnoreUnrecognizedVMOptions",
-                "--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED", "-XX:-UsePerfData",
-                "-Xms1g", "-Xmx2g", "-XX:+UseSerialGC", "-cp",
-                tests + ":" + System.getProperty("java.class.path"), "io.althing.raft.TransportBench",
-                directory.toAbsolutePath().toString(), Integer.toString(warmUp), Integer.toString(seconds),
-                Integer.toString(rounds)));
+        List<String> command = new ArrayList<>(Processes.java(List.of("-Xms1g", "-Xmx2g", "-XX:+UseSerialGC"),
+                List.of(tests), "io.althing.raft.TransportBench", directory.toAbsolutePath().toString(),
+                Integer.toString(warmUp), Integer.toString(seconds), Integer.toString(rounds)));
         clients.forEach(n -> command.add(Integer.toString(n)));
         return command;
     }

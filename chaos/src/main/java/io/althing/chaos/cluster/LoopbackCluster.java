@@ -6,6 +6,7 @@ import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
+import io.althing.local.JvmFlags;
 import io.althing.local.LocalCluster;
 import io.althing.local.Processes;
 import io.althing.local.Processes.Running;
@@ -24,8 +25,7 @@ import java.util.stream.Stream;
 /** Node processes on the loopback address that reach each other directly, as a real deployment does; three seeds and whoever joins. */
 public final class LoopbackCluster implements AutoCloseable {
     /** How the launcher runs {@code althing node}. */
-    public static final List<String> NODE_FLAGS = List.of("-Xms640m", "-Xmx768m", "-Xmn448m", "-XX:+UseParallelGC",
-            "-XX:+ExitOnOutOfMemoryError", "-XX:InlineSmallCode=500", "-XX:FreqInlineSize=50", "-XX:MaxInlineLevel=9");
+    public static final List<String> NODE_FLAGS = JvmFlags.of("node");
     /** The same for a node that lives for seconds only: it starts quickly and is never fast. Compiling later saves it a quarter of its processor time. */
     public static final List<String> QUICK_TO_START = Stream
             .concat(LocalCluster.FLAGS.stream(), Stream.of("-XX:CompileThresholdScaling=0.5")).toList();

@@ -1,0 +1,24 @@
+package io.althing.local;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+
+/** The flags of {@code jvm.flags}, which the launcher reads too. */
+public final class JvmFlags {
+    private JvmFlags() {}
+
+    /** @param kind a kind of process in that file, such as {@code node}; the flags of {@code all} are a kind of their own */
+    public static List<String> of(String kind) {
+        try (InputStream file = Objects.requireNonNull(JvmFlags.class.getResourceAsStream("jvm.flags"))) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8).lines().map(line -> List.of(line.split(" ")))
+                    .filter(words -> List.of(words.getFirst().split(",")).contains(kind))
+                    .flatMap(words -> words.stream().skip(1)).toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
