@@ -1,74 +1,64 @@
 #!/usr/bin/env bash
-# Builds a container image of an Althing node without pulling anything: a Java runtime cut from this machine's JDK, the shared libraries it
-# needs, a shell, and the compiled modules. Needs Docker, a JDK of 21 or newer (JAVA_HOME) and a finished build.
+# Builds three images from the release of this checkout: NAME:TAG (the command line), NAME-node:TAG and NAME-agent:TAG. Needs Docker.
 #
-#   deploy/image/build.sh [TAG]        (default: althing:local)
+#   deploy/image/build.sh [--base IMAGE] [--release FOLDER] [NAME:TAG]        (default: althing:local)
+#
+# --base      an image with Java 21 or newer. Without it nothing is pulled: the base is made from this machine's JDK (JAVA_HOME) and libraries.
+# --release   an unpacked release, instead of one that is built now
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-project=$(cd "$here/../.." && pwd)
-tag=${1:-althing:local}
-jdk=${JAVA_HOME:?set JAVA_HOME to a JDK of 21 or newer}
-modules=java.se,jdk.unsupported,jdk.crypto.ec,jdk.httpserver,jdk.management,jdk.zipfs
+base="" release="" image=althing:local
+while [ $# -gt 0 ]; do
+    case "$1" in
+        --base) base=${2:?--base needs an image}; shift ;;
+        --release) release=${2:?--release needs a folder}; shift ;;
+        -h | --help) sed -n '2,7s/^# \{0,1\}//p' "$0"; exit ;;
+        -*) echo "there is no option $1; see --help" >&2; exit 2 ;;
+        *) image=$1 ;;
+    esac
+    shift
+done
+[[ "${image##*/}" = *:* ]] || image+=:latest
 
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-root=$work/root
-mkdir -p "$root"/{bin,tmp,etc,althing/classes,althing/lib}
-chmod 1777 "$root/tmp"
-printf 'root:x:0:0:root:/:/bin/sh\nalthing:x:65532:65532:althing:/tmp:/bin/sh\n' >"$root/etc/passwd"
-
-"$jdk/bin/jlink" --add-modules "$modules" --strip-debug --no-header-files --no-man-pages --output "$root/java"
-
-# a program or library, and the shared libraries the loader would find for it on this machine
-with_libraries() {
-    ldd "$1" 2>/dev/null | grep -o '/[^ )]*' | while read -r library; do
-        mkdir -p "$root$(dirname "$library")"
-        cp -Ln "$library" "$root$library"
+# Copies a file to the same path in the base, with the shared libraries that it needs.
+take() {
+    local file
+    for file in "$1" $(ldd "$1" 2>/dev/null | grep -o '/[^ )]*' || true); do
+        [[ "$file" != "$root"/* ]] && [ ! -e "$root$file" ] || continue
+        mkdir -p "$root$(dirname "$file")"
+        cp -L "$file" "$root$file"
     done
 }
-cp -L /bin/sh "$root/bin/sh"
-with_libraries /bin/sh
-with_libraries "$root/java/bin/java"
-find "$root/java/lib" -name '*.so' | while read -r library; do with_libraries "$library"; done
-# RocksDB's library lies inside its jar and wants these
-for library in libstdc++.so.6 libgcc_s.so.1 librt.so.1 libdl.so.2; do
-    found=$(ldconfig -p | sed -n "s|.*\b$library (.*x86-64.*) => ||p;s|.*\b$library (.*AArch64.*) => ||p" | head -1)
-    [ -z "$found" ] || { mkdir -p "$root$(dirname "$found")"; cp -Ln "$found" "$root$found"; with_libraries "$found"; }
+
+make_base() {
+    local jdk=${JAVA_HOME:?set JAVA_HOME to a JDK of 21 or newer, or give --base} program library
+    root=$(mktemp -d)
+    trap 'rm -rf "$root"' EXIT
+    chmod 755 "$root"
+    mkdir -p "$root"/{usr/bin,tmp,etc}
+    ln -s usr/bin "$root/bin"
+    chmod 1777 "$root/tmp"
+    echo 'root:x:0:0:root:/:/bin/sh' >"$root/etc/passwd"
+    "$jdk/bin/jlink" --add-modules java.se,jdk.unsupported,jdk.crypto.ec,jdk.httpserver,jdk.management,jdk.zipfs,jdk.charsets,jdk.net \
+        --generate-cds-archive --strip-debug --no-header-files --no-man-pages --output "$root/java"
+    for program in bash sh env cat chmod chown cksum dirname head ln locale ls mkdir mv readlink rm sed timeout; do take "$(type -P "$program")"; done
+    if type -P bwrap >/dev/null; then take "$(type -P bwrap)"; fi
+    find "$root/java" -name '*.so' -o -name java -type f | while read -r library; do take "$library"; done
+    find "$release/lib/native" -name '*.so' -exec ldd {} + | sed -n 's|.*=> \(/[^ ]*\) (.*|\1|p' | sort -u | while read -r library; do take "$library"; done
+    for library in /usr/lib/locale/C.[uU]*; do [ ! -d "$library" ] || cp -R --parents "$library" "$root"; done
+    base=althing-base:local
+    tar --owner=0 --group=0 -C "$root" -c . | docker import --change 'ENV JAVA_HOME=/java PATH=/usr/local/bin:/usr/bin' - "$base" >/dev/null
+}
+
+if [ -z "$release" ]; then
+    archive=$("$here/../release/build")
+    release=${archive%.tar.gz}
+fi
+[ -n "$base" ] || make_base
+for target in cli node agent; do
+    tag=$image
+    [ $target = cli ] || tag="${image%:*}-$target:${image##*:}"
+    docker build --quiet --build-arg "BASE=$base" --target $target --tag "$tag" --file "$release/deploy/image/Dockerfile" "$release" >/dev/null
+    echo "$tag"
 done
-
-for module in raft-store region-agent global-controller api deploy; do
-    "$jdk/bin/jar" --create --file "$root/althing/classes/$module.jar" -C "$project/$module/target/classes" .
-done
-mkdir -p "$root/althing/deploy"
-cp -R "$project/deploy/policies" "$root/althing/deploy/"
-# what only agents and reports need stays out
-tr ':' '\n' <"$project/deploy/target/libraries.txt" | grep '\.jar$' | grep -Ev '/(onnxruntime|openhtmltopdf|pdfbox|fontbox|xmpbox|jline|opencsv)-' |
-    while read -r jar; do cp -L "$jar" "$root/althing/lib/"; done
-
-# unpacked once here instead of at each start
-mkdir -p "$root/althing/native"
-[ ! -d "$project/deploy/target/native" ] || cp -R "$project/deploy/target/native/." "$root/althing/native/"
-
-# one flag a line; the class path by name, since the JDK keeps classes for exactly one
-cat >"$root/althing/java.args" <<FLAGS
--XX:+IgnoreUnrecognizedVMOptions
---sun-misc-unsafe-memory-access=allow
---enable-native-access=ALL-UNNAMED
--XX:-UsePerfData
--XX:+UnlockExperimentalVMOptions
--XX:+UseCompactObjectHeaders
--Xlog:disable
--Djava.awt.headless=true
--Dalthing.home=/althing
--Djava.library.path=/althing/native
--Xms64m
--Xmx384m
--Xmn63m
--XX:+UseSerialGC
--XX:+ExitOnOutOfMemoryError
--cp
-$(cd "$root" && find althing/classes althing/lib -name '*.jar' | sort | sed 's|^|/|' | paste -sd: -)
-FLAGS
-# from JDK 25 on the image keeps the classes that a region's start loads; an older one ignores both flags
-docker build --quiet --tag "$tag" --file "$here/Dockerfile" "$work"

@@ -1,4 +1,4 @@
-# Prometheus rules for Althing; README.md beside this file says what to do about each. Every node counts all rollouts and rollbacks, hence the max.
+# Prometheus rules for Althing; docs/MONITORING.md says what to do about each. Every node counts all rollouts and rollbacks, hence the max.
 # Every alert keeps `job`, which tells clusters apart that share a Prometheus.
 groups:
   - name: althing

@@ -1,0 +1,44 @@
+# See docs/CONTAINERS.md.
+
+# The Secrets NAME, NAME-keys, NAME-tls and NAME-trust hold the machine's directory that `althing cluster init` wrote. Default: the release's name.
+secret: ""
+
+image:
+  # The images are REPOSITORY-node and REPOSITORY-agent.
+  repository: althing
+  # Default: the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+  pullSecrets: []
+
+node:
+  # The port in the node's address. The API has the next one, the gateway and the operations port the two after that.
+  port: 7700
+  # Other regions must reach this Service, which is named after the release, at the node's address.
+  service: {type: ClusterIP, annotations: {}, loadBalancerIP: ""}
+  storage: {size: 20Gi, className: ""}
+  resources:
+    requests: {cpu: 500m, memory: 1Gi}
+    limits: {memory: 2Gi}
+  # For example: [{name: ALTHING_JVM_OPTS, value: -Xmx1g}]
+  env: []
+  podAnnotations: {}
+  nodeSelector: {}
+  tolerations: []
+  affinity: {}
+
+agent:
+  # false for a further node of a region that has its agent.
+  enabled: true
+  # The Service RELEASE-agent is the gateway. The operations port has its own, RELEASE-operations, inside the Kubernetes cluster.
+  service: {type: ClusterIP, annotations: {}, loadBalancerIP: ""}
+  storage: {size: 20Gi, className: ""}
+  # Each version that the agent runs is a process in its container.
+  resources:
+    requests: {cpu: 500m, memory: 1Gi}
+    limits: {memory: 4Gi}
+  env: []
+  podAnnotations: {}
+  nodeSelector: {}
+  tolerations: []
+  affinity: {}
