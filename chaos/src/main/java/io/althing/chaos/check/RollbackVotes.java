@@ -68,11 +68,16 @@ final class RollbackVotes implements Checker {
             violations.add("rollback vote " + settled.fact("rollbackVote") + " says that it counted " + said
                     + " votes for rollback and " + settled.fact("keepVotes") + " to keep; the log has " + votes);
         } else if ((byVotes && settled.fact("result").equals("rollback") && rollback < needed)
-                || (settled.fact("result").equals("keep") && keep < needed)) {
+                || (settled.fact("result").equals("keep") && keep < needed && !vetoed(settled, votes))) {
             violations.add("rollback vote " + settled.fact("rollbackVote") + " was settled as " + settled.fact("result")
                     + " by "
                     + votes + ", where " + needed + " are needed");
         }
+    }
+
+    private static boolean vetoed(Act settled, Map<String, String> votes) {
+        return votes.entrySet().stream().anyMatch(vote -> vote.getValue().equals("keep")
+                && settled.fact("rule").startsWith("veto of " + vote.getKey() + ","));
     }
 
     private static long number(Act act, String fact) {

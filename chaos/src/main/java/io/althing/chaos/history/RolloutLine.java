@@ -20,7 +20,7 @@ public sealed interface RolloutLine extends Line {
      * @param at when, at most a moment after it was decided
      * @param position audit index and ordinal
      * @param facts by name: rollout, region, version, stable, canary, weight, index, rollback vote, choice, check, result, journal, sequence,
-     *        state, policy set, attempt, accept
+     *        harmful, state, policy set, attempt, accept
      */
     record Act(String reader, long at, String position, String type, SortedMap<String, String> facts)
             implements

@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 /** Whether the regions of somebody's own cluster take the drill's bad versions back. The drill's own aborts and rollbacks do not count. */
 final class BadVersions {
     private static final String CHECK = "bad-versions-caught";
-    private static final Set<String> BY_AGENTS = Set.of("rollback-vote-opened", "local-rollback-reported");
     private static final String ADVICE = "; see the policies, and whether labels sent to 'operations' reach the agent behind 'gateway'";
 
     private BadVersions() {}
@@ -34,7 +33,7 @@ final class BadVersions {
                 ? new CheckResult(CHECK, Standing.SKIPPED, List.of("no bad version got traffic"))
                 : new CheckResult(CHECK, Standing.UNKNOWN,
                         List.of("no region objected to " + String.join(", ", canaries)
-                                + " before the drill aborted it" + ADVICE + ", or give a longer --duration"));
+                                + " before it was taken back" + ADVICE + ", or give a longer --duration"));
     }
 
     private static List<String> bad(History history, Function<Gateway, String> version) {
@@ -42,11 +41,17 @@ final class BadVersions {
     }
 
     private static List<String> objectedTo(List<Act> acts) {
-        Set<String> rollouts = acts.stream().filter(act -> BY_AGENTS.contains(act.type()))
+        Set<String> rollouts = acts.stream().filter(BadVersions::objects)
                 .map(act -> act.fact("rollout")).collect(Collectors.toSet());
         return acts.stream().filter(act -> act.type().equals("rollout-requested"))
                 .filter(act -> rollouts.contains(act.fact("rollout"))).map(act -> act.fact("version"))
                 .filter(BadVersions::isBad).distinct().toList();
+    }
+
+    /** A region also takes a canary back for a partition alone, whatever the version is like. */
+    private static boolean objects(Act act) {
+        return act.type().equals("rollback-vote-opened")
+                || (act.type().equals("local-rollback-reported") && act.fact("harmful").equals("true"));
     }
 
     private static boolean isBad(String version) {

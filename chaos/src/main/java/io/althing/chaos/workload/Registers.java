@@ -79,7 +79,14 @@ final class Registers {
 
     /** A register to operate on. */
     Register draw() {
-        int at = random.nextInt(live.size());
+        return use(random.nextInt(live.size()));
+    }
+
+    Register drawTag() {
+        return use(random.nextInt(TAGS));
+    }
+
+    private Register use(int at) {
         Register drawn = live.get(at);
         if (drawn.operations >= OPERATIONS || drawn.open.get() >= OPEN) {
             drawn = fresh(drawn.alias);

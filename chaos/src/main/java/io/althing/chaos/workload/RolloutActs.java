@@ -35,6 +35,7 @@ final class RolloutActs {
             place("journal", "/journal/journal", "/rollback/journal/journal"),
             place("sequence", "/journal/sequence", "/rollback/journal/sequence"),
             place("conflict", "/conflicts/0/promoted"), place("state", "/state"),
+            place("harmful", "/rollback/harmful"),
             place("promoted", "/promoted"), place("policySet", "/policySet"), place("attempt", "/attempt"),
             place("accept", "/vote/accept"), place("why", "/why", "/reason"));
 

@@ -38,6 +38,7 @@ public final class Workload implements AutoCloseable {
     private final SplittableRandom random;
     private final Registers registers;
     private final Thread pacer;
+    private long lastPlainWrite = -1;
 
     /**
      * What it does.
@@ -111,19 +112,29 @@ public final class Workload implements AutoCloseable {
         }
     }
 
-    private Attempts draw(long number, List<Target> targets) {
-        Registers.Register register = registers.draw();
+    /** Recovery is judged by the first acknowledged write, so after a second without one that cannot be stale, the next is one. */
+    Attempts.Wanted wanted(long number) {
+        boolean overdue = number - lastPlainWrite > plan.rate();
+        Registers.Register register = overdue ? registers.drawTag() : registers.draw();
         int percent = random.nextInt(100);
-        Kind kind = percent < 45 ? Kind.WRITE : percent < 80 ? Kind.READ : Kind.LOCAL_READ;
+        Kind kind = overdue || percent < 45 ? Kind.WRITE : percent < 80 ? Kind.READ : Kind.LOCAL_READ;
         boolean write = kind == Kind.WRITE;
-        boolean insists = write && (register.alias() || random.nextInt(4) == 0);
-        var wanted = new Attempts.Wanted("d" + plan.mark() + "-" + number, register, kind,
+        boolean insists = write && !overdue && (register.alias() || random.nextInt(4) == 0);
+        if (write && !insists) {
+            lastPlainWrite = number;
+        }
+        return new Attempts.Wanted("d" + plan.mark() + "-" + number, register, kind,
                 write ? registers.value(register, number) : "", insists ? register.revision() : Operation.NONE);
+    }
+
+    private Attempts draw(long number, List<Target> targets) {
+        Attempts.Wanted wanted = wanted(number);
+        boolean write = wanted.kind() == Kind.WRITE;
         boolean again = random.nextInt(100) < 40;
-        int tries = kind == Kind.LOCAL_READ ? 1 : again ? 3 : 1;
+        int tries = wanted.kind() == Kind.LOCAL_READ ? 1 : again ? 3 : 1;
         boolean twice = write && random.nextInt(100) < Math.max(3, duplicates.get());
         if (write) {
-            Registers.opened(register);
+            Registers.opened(wanted.register());
         }
         return new Attempts(new Attempts.Sender(http, plan.token(), plan.model(), recorder), wanted, shuffled(targets),
                 new Attempts.Effort(tries, twice));

@@ -162,6 +162,16 @@ class RolloutChecksTest {
     }
 
     @Test
+    void a_veto_keeps_a_version_without_a_quorum_if_its_region_voted_so() {
+        assertThat(List.of("eu", "us")).map(region -> of("rollbackVotes", new RolloutRuns()
+                .act(1, "vote-cast", Map.of("rollbackVote", "b", "region", region, "choice", "keep"))
+                .act(2, "rollback-vote-settled", Map.of("rollbackVote", "b", "result", "keep", "rule",
+                        "veto of eu, which votes to keep the version", "rollbackVotes", "0", "keepVotes", "1",
+                        "needed", "2"))))
+                .containsExactly(Standing.HELD, Standing.BROKEN);
+    }
+
+    @Test
     void votes_that_are_weighed_are_not_recounted() {
         assertThat(of("rollbackVotes",
                 rollbackVote("abstain", "rollback").and(new Line.Unseen(HistoryChecks.VOTE_COUNTS, "weights"))))

@@ -20,6 +20,11 @@ class BadVersionsTest {
                 new TreeMap<>(Map.of("rollout", "of-" + version, "version", version)));
     }
 
+    private static Line alone(String version, boolean harmful) {
+        return new RolloutLine.Act("a", 0, "1.0", "local-rollback-reported",
+                new TreeMap<>(Map.of("rollout", "of-" + version, "harmful", Boolean.toString(harmful))));
+    }
+
     private static Line served(String stable, String canary) {
         return new RolloutLine.Gateway("eu", 0, 0, stable, canary, 0);
     }
@@ -35,6 +40,12 @@ class BadVersionsTest {
     }
 
     @Test
+    void a_bad_canary_that_only_a_partition_ended_is_no_pass() {
+        assertThat(judged(act("rollout-requested", "bad-1"), served("good-0", "bad-1"), alone("bad-1", false)))
+                .isEqualTo(Standing.UNKNOWN);
+    }
+
+    @Test
     void a_bad_version_that_is_promoted_breaks_the_drill_even_if_another_was_caught() {
         assertThat(judged(act("rollout-requested", "bad-1"), act("rollback-vote-opened", "bad-1"),
                 act("rollout-requested", "bad-3"), served("bad-3", ""))).isEqualTo(Standing.BROKEN);
@@ -42,7 +53,7 @@ class BadVersionsTest {
 
     @Test
     void the_last_bad_version_may_be_cut_short_by_the_end() {
-        assertThat(judged(act("rollout-requested", "bad-1"), act("local-rollback-reported", "bad-1"),
+        assertThat(judged(act("rollout-requested", "bad-1"), alone("bad-1", true),
                 act("rollout-requested", "bad-3"), served("good-2", "bad-3"))).isEqualTo(Standing.HELD);
     }
 

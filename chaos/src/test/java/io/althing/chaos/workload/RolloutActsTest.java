@@ -28,4 +28,11 @@ class RolloutActsTest {
         assertThat(recorded("ours")).containsOnly(true);
         assertThat(recorded("theirs")).containsOnly(false);
     }
+
+    @Test
+    void a_local_rollback_says_whether_the_analysis_failed() {
+        var event = Map.of("type", "local-rollback-reported", "rollback", Map.of("harmful", true));
+
+        assertThat(acts.of("a", 0, "0.0", JsonNodes.tree(event)).orElseThrow().fact("harmful")).isEqualTo("true");
+    }
 }
