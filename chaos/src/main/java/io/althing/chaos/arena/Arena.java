@@ -82,7 +82,7 @@ public interface Arena extends AutoCloseable {
 
     /** Returns when the node is ready to serve. */
     default void awaitReady(String node) throws InterruptedException {
-        Waiting.until("node " + node + " is ready", LoopbackCluster.STARTING, () -> {
+        Waiting.until("node " + node + " is ready", quorumPatience(), () -> {
             try {
                 return client(node).send(ApiRequest.get("/readyz").within(QUICK)).ok()
                         && client(node).send(ApiRequest.get("/v1/models").within(QUICK)).ok();
@@ -90,6 +90,16 @@ public interface Arena extends AutoCloseable {
                 return false;
             }
         });
+    }
+
+    /** How long a leader, or a node's contact with one, is waited for. */
+    default Duration quorumPatience() {
+        return LoopbackCluster.STARTING;
+    }
+
+    /** Whether the drill was stopped, and what it wrote is being cleared away. */
+    default boolean stopped() {
+        return false;
     }
 
     /** How the certificates of the API are checked; empty without an authority of its own. */
@@ -145,7 +155,7 @@ public interface Arena extends AutoCloseable {
 
     /** Who leads, once somebody does. */
     default String awaitLeader() throws InterruptedException {
-        return Waiting.value("a node leads", LoopbackCluster.STARTING, this::leader);
+        return Waiting.value("a node leads", quorumPatience(), this::leader);
     }
 
     /** Returns when all nodes that are there have applied the same index, and what they then are. */

@@ -3,7 +3,6 @@ package io.althing.chaos.script;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -46,7 +45,7 @@ record DatedRuns(Path out, String drill, InstantSource clock, Consumer<String> p
             due = clock.instant().plus(period);
             try {
                 held &= once(run, number).passed();
-            } catch (IOException | UncheckedIOException | UserError e) {
+            } catch (IOException | RuntimeException e) {
                 if (number == 0 && e instanceof UserError refused && refused.exitCode() == ExitCode.USAGE) {
                     throw refused;
                 }

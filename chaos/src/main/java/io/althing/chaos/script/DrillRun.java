@@ -130,7 +130,7 @@ public final class DrillRun {
     private void hurt(Arena arena, Recorder recorder, Optional<RolloutLife> rollouts)
             throws IOException, InterruptedException {
         var plan = new Workload.Plan(script.load().rate(), draw.mark() + random.nextLong(0, 1_000_000_000),
-                () -> arena.nodes().stream().map(n -> new Target(n, arena.api(n))).toList(), arena.token(),
+                () -> targets(arena), arena.token(),
                 arena.registerModel(), arena.tls());
         try (Workload workload = Workload.start(plan, recorder)) {
             follow(arena, recorder, new Scene.Load(workload, rollouts));
@@ -144,6 +144,10 @@ public final class DrillRun {
                                 .plusSeconds(1));
             }
         }
+    }
+
+    static List<Target> targets(Arena arena) {
+        return arena.stopped() ? List.of() : arena.nodes().stream().map(n -> new Target(n, arena.api(n))).toList();
     }
 
     private void follow(Arena arena, Recorder recorder, Scene.Load load)

@@ -5,6 +5,7 @@ import io.althing.chaos.arena.Link;
 import io.althing.chaos.arena.LinkFault;
 import io.althing.chaos.arena.Links;
 import io.althing.chaos.arena.Shell;
+import io.althing.chaos.check.RecoveryCheck;
 import io.althing.chaos.cluster.LoopbackCluster;
 import io.althing.client.ApiClient;
 import io.althing.client.ExitCode;
@@ -71,6 +72,17 @@ final class TargetArena implements Arena, Links {
         }
         owed.clear();
         return failed;
+    }
+
+    /** A fault that is in place may be what keeps a leader away, and nothing is healed during the wait. */
+    @Override
+    public synchronized Duration quorumPatience() {
+        return owed.isEmpty() ? LoopbackCluster.STARTING : RecoveryCheck.bound(electionTimeout()).multipliedBy(3);
+    }
+
+    @Override
+    public boolean stopped() {
+        return closed;
     }
 
     private void requireOpen() {

@@ -3,10 +3,12 @@ package io.althing.chaos.script;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiClient;
 import io.althing.client.Endpoints;
+import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.files.EditedText;
 import io.althing.policy.YamlText;
+import io.althing.registry.ModelName;
 import io.althing.web.NodeTrust;
 import io.althing.web.SharedSecret;
 import java.io.IOException;
@@ -87,9 +89,17 @@ record TargetConfig(Map<String, Node> nodes, String token, Duration electionTime
         return new TargetConfig(nodes,
                 token(file, tree, "tokenFile").orElseThrow(() -> UserError.usage(file + ": 'tokenFile' is missing")),
                 DrillScript.time(tree.path("electionTimeout").asText("1s")), commands,
-                named(file, tree, "authorities").map(NodeTrust::context), tree.path("model").asText("althing-drill"),
+                named(file, tree, "authorities").map(NodeTrust::context), model(file, tree),
                 new ForRollouts(agents, token(file, tree, "approverTokenFile"),
                         token(file, tree, "operationsTokenFile")));
+    }
+
+    private static String model(Path file, JsonNode tree) {
+        try {
+            return new ModelName(tree.path("model").asText("althing-drill")).value();
+        } catch (IllegalArgumentException e) {
+            throw new UserError(ExitCode.USAGE, file + ": " + e.getMessage(), e);
+        }
     }
 
     private static Optional<String> token(Path file, JsonNode tree, String field) throws IOException {
@@ -130,7 +140,7 @@ record TargetConfig(Map<String, Node> nodes, String token, Duration electionTime
 
     private static URI uri(Path file, String name, JsonNode node) {
         String address = text(file, node, name);
-        if (!address.matches("https?://[-\\w.:\\[\\]]+(/[-\\w./]*)?")) {
+        if (!address.matches("https?://([-\\w.]+|\\[[\\p{XDigit}:.]+])(:\\d+)?(/[-\\w./]*)?")) {
             throw UserError.usage(file + ": '" + name + "' is no URL: " + address);
         }
         return URI.create(address.replaceFirst("/$", ""));

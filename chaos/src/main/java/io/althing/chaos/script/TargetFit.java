@@ -12,7 +12,10 @@ import io.althing.registry.GlobalPolicy;
 import java.net.URI;
 import io.althing.client.UserError;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,6 +31,7 @@ final class TargetFit {
     private final DrillScript script;
     private final ApiClient client;
     private final List<String> wrong = new ArrayList<>();
+    private final Map<String, String> filedAs = new HashMap<>();
 
     private TargetFit(TargetConfig config, DrillScript script, ApiClient client) {
         this.config = config;
@@ -69,7 +73,13 @@ final class TargetFit {
                 .anyMatch(fault -> !Faults.gentle(fault) || fault.name().equals("leadership-storm"))) {
             requireVoters(name, status.get());
         }
+        String first = filedAs.computeIfAbsent(status.get().path("node").asText(), itsName -> name);
+        require(first.equals(name), first + " and " + name + " are one node; correct 'nodes'");
         return true;
+    }
+
+    private boolean has(String fault) {
+        return script.timeline().stream().anyMatch(step -> step.fault().name().equals(fault));
     }
 
     /** A fault picks its victims as if the file's nodes were the voters. */
@@ -83,6 +93,11 @@ final class TargetFit {
                     votes
                             ? "add the voter under 'nodes': " + node + ": {region: REGION, api: URL}"
                             : "take the learner " + node + " out of 'nodes', or a fault could cost the quorum");
+            if (node.equals(name) && has("region-cut")) {
+                String region = Objects.requireNonNull(config.nodes().get(name)).region();
+                require(member.path("peer").asText().startsWith(name + "." + region + "@"),
+                        name + " is not in " + region + "; see `althing cluster status`, and correct 'nodes'");
+            }
         }
     }
 
@@ -101,6 +116,8 @@ final class TargetFit {
                 name + "it needs voters in two regions");
         require(config.nodes().size() > 1 || !(Faults.ofLinks(fault) || fault.name().endsWith("-follower")),
                 name + "it needs two nodes");
+        require(config.nodes().size() != 2 || !Set.of("halves", "bridge").contains(fault.name()),
+                name + "it needs three nodes");
         require(dangerous || Faults.gentle(fault), name + "it " + fault.does() + "; allow that with --dangerous");
         commands(fault).forEach(command -> require(config.commands().containsKey(command),
                 name + "add '" + command + "' under 'commands'"));
@@ -137,7 +154,11 @@ final class TargetFit {
                     "check 'gateway'");
             if (given.operationsToken().isPresent()) {
                 answer("the agent of " + region, at(region, agent.operations()).as(given.operationsToken()), "/status",
-                        "check 'operations', 'operationsTokenFile', and operations.host in its agent.json");
+                        "check 'operations', 'operationsTokenFile', and operations.host in its agent.json")
+                        .map(status -> status.json().path("region").asText())
+                        .ifPresent(its -> require(its.equals(region),
+                                "the agent at the 'operations' of " + region + " is that of " + its
+                                        + "; correct 'agents'"));
             }
         });
     }
@@ -163,6 +184,10 @@ final class TargetFit {
         require(model.status() == TargetModel.NOT_FOUND
                 || model.orThrow().json().path("owner").asText().equals(TargetModel.OWNER),
                 "the model " + config.model() + " was not made by a drill; set 'model' to a name that is free");
+        if (has("leadership-storm") || has("snapshot-storm")) {
+            require(!DENIED.contains(nodes.send(ApiRequest.get("/v1/tokens")).status()),
+                    "a storm needs an admin's token in 'tokenFile': althing token issue drill --role admin");
+        }
         script.load().rollouts().ifPresent(wanted -> {
             TargetPolicies policies = TargetPolicies.read(nodes, config.model());
             regions(nodes);

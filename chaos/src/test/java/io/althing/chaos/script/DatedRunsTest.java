@@ -51,6 +51,14 @@ class DatedRunsTest {
         assertThatThrownBy(() -> thrice(refusing(0))).hasMessage("no room");
     }
 
+    @Test
+    void a_failure_that_nobody_foresaw_does_not_end_the_schedule() throws Exception {
+        assertThat(thrice((directory, number) -> {
+            throw new IllegalStateException("odd");
+        })).isFalse();
+        assertThat(printed).hasSize(3);
+    }
+
     private static DatedRuns.Run refusing(long refused) {
         return (directory, number) -> {
             if (number == refused) {

@@ -40,8 +40,10 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class TargetFaultsTest {
     private static final String STATUS = """
-            {"node": "%s", "leads": %s, "members": [{"node": "a", "voter": true}, {"node": "b", "voter": true},
-             {"node": "c", "voter": true}, {"node": "learner", "voter": false}]}""";
+            {"node": "%s", "leads": %s, "region": "eu-west", "members": [
+             {"node": "a", "peer": "a.eu-west@127.0.0.1:1", "voter": true},
+             {"node": "b", "peer": "b.eu-west@127.0.0.1:2", "voter": true},
+             {"node": "c", "peer": "c.eu-west@127.0.0.1:3", "voter": true}, {"node": "learner", "voter": false}]}""";
     private static final Map<String, String> AGENTS = Map.of("b", """
             {"region": "eu-west", "name": "first"}""", "c", """
             {"region": "eu-west"}, {"region": "eu-west", "name": "second"}""");
@@ -56,6 +58,7 @@ class TargetFaultsTest {
     private final HttpClient http = HttpClient.newHttpClient();
     private final HttpServer nodes = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private volatile Set<String> cutOff = Set.of();
+    private volatile boolean admin = true;
 
     TargetFaultsTest() throws IOException {}
 
@@ -73,7 +76,8 @@ class TargetFaultsTest {
             }).getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "application/problem+json");
             exchange.sendResponseHeaders(switch (path) {
-                case "/v1/cluster", "/v1/agents", "/v1/regions/eu-west" -> 200;
+                case "/v1/cluster", "/v1/agents", "/v1/regions/eu-west", "/status" -> 200;
+                case "/v1/tokens" -> admin ? 200 : 403;
                 case "/v1/regions" -> cutOff.contains(node) ? 503 : 200;
                 default -> 404;
             }, body.length);
@@ -153,6 +157,46 @@ class TargetFaultsTest {
 
         assertThat(TargetFit.missing(config, drill("leadership-storm"), config.client(http), false)).singleElement()
                 .asString().contains("under 'nodes': c:");
+    }
+
+    @Test
+    void storms_need_the_token_of_an_admin() throws IOException {
+        admin = false;
+        TargetConfig config = config(node("c", "c"), "");
+
+        for (String storm : List.of("leadership-storm", "snapshot-storm")) {
+            assertThat(TargetFit.missing(config, drill(storm), config.client(http), false)).singleElement().asString()
+                    .contains("--role admin");
+        }
+        assertThat(TargetFit.missing(config, drill("duplicate-requests"), config.client(http), false)).isEmpty();
+    }
+
+    @Test
+    void a_node_under_another_region_is_refused_where_regions_are_cut() throws IOException {
+        String misplaced = node("c", "c").replace("eu-west", "us-east");
+        TargetConfig config = config(misplaced, "cut: 'true', heal: 'true'");
+
+        assertThat(TargetFit.missing(config, drill("region-cut"), config.client(http), true)).singleElement().asString()
+                .contains("c is not in us-east");
+        assertThat(missing(misplaced)).isEmpty();
+    }
+
+    @Test
+    void one_node_under_two_names_is_refused() throws IOException {
+        TargetConfig config = config(node("again", "a"), "");
+
+        assertThat(TargetFit.missing(config, drill("duplicate-requests"), config.client(http), false)).singleElement()
+                .asString().contains("a and again");
+    }
+
+    @Test
+    void the_agent_of_another_region_is_refused() throws IOException {
+        String address = "'http://127.0.0.1:" + nodes.getAddress().getPort() + "/a'";
+        TargetConfig config = config("operationsTokenFile: admin.token\nagents: {us-east: {gateway: " + address
+                + ", operations: " + address + "}}\n", "");
+
+        assertThat(TargetFit.missing(config, DrillScript.read(Path.of("drills/routine.yaml")), config.client(http),
+                false)).anyMatch(why -> why.contains("of us-east is that of eu-west"));
     }
 
     @Test

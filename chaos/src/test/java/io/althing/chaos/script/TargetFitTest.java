@@ -78,6 +78,44 @@ class TargetFitTest {
     }
 
     @Test
+    void two_nodes_have_no_halves_and_no_bridge() throws IOException {
+        Path file = config("");
+        Files.writeString(file,
+                Files.readString(file).replace("nodes:", "nodes:\n  b: {region: us-east, api: 'http://127.0.0.1:1'}"));
+        for (String fault : List.of("halves", "bridge")) {
+            assertThatThrownBy(() -> run(file, drill(fault), true))
+                    .hasMessageContaining(fault + ": it needs three nodes");
+        }
+    }
+
+    @Test
+    void a_malformed_model_or_address_is_named_with_its_file() throws IOException {
+        for (String slip : List.of("model: My Drill", "agents: {eu: {gateway: 'http://[::1:1'}}")) {
+            assertThatThrownBy(() -> TargetConfig.read(config(slip))).isInstanceOf(UserError.class)
+                    .hasMessageContaining("cluster.yaml: '");
+        }
+    }
+
+    @Test
+    void a_leader_is_not_awaited_for_minutes_while_a_fault_is_in_place() throws IOException {
+        var arena = new TargetArena(
+                TargetConfig.read(config("electionTimeout: 1s\ncommands: {pause: 'true', resume: 'true'}")),
+                new ApiClient(List.of(), Optional.empty()), 0);
+        arena.pause("a", true);
+        assertThat(arena.quorumPatience()).hasSeconds(15);
+        arena.pause("a", false);
+        assertThat(arena.quorumPatience()).hasMinutes(3);
+    }
+
+    @Test
+    void a_drill_that_is_stopped_has_no_node_to_write_to() throws IOException {
+        var arena = new TargetArena(TargetConfig.read(config("")), new ApiClient(List.of(), Optional.empty()), 0);
+        assertThat(DrillRun.targets(arena)).hasSize(1);
+        assertThat(arena.undo()).isEmpty();
+        assertThat(DrillRun.targets(arena)).isEmpty();
+    }
+
+    @Test
     void a_cluster_that_is_not_well_is_left_alone() throws IOException {
         Path file = config("");
         assertThatThrownBy(() -> run(file, drill("leadership-storm"), false))
