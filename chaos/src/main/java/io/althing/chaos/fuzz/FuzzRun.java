@@ -1,5 +1,7 @@
 package io.althing.chaos.fuzz;
 
+import io.althing.chaos.promise.Promise;
+import io.althing.chaos.promise.Rest;
 import io.althing.chaos.sim.time.Dice;
 import io.althing.chaos.sim.time.SimClock;
 import io.althing.codec.Codecs;
@@ -16,7 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** All that is asked of one registry from its beginning on, decided by a seed. One thread. */
 final class FuzzRun {
@@ -113,9 +114,7 @@ final class FuzzRun {
 
     /** In most weeks the rules alone, so that there are many. */
     private Judge judge() {
-        List<Promise> promises = weeks
-                ? Stream.concat(Promise.all().stream(), Promise.ofThePages().stream()).toList()
-                : Promise.all();
+        List<Promise> promises = weeks ? Promise.harmless(Callers.WITH_NEWCOMER, Replicas.TICK) : Promise.always();
         return weeks && !replicated && !dice.of("stored").chance(STORED)
                 ? new Lone(seals, promises, this::found)
                 : new Replicas(codecs, seals, promises, this::found);

@@ -1,5 +1,6 @@
 package io.althing.chaos.fuzz;
 
+import io.althing.chaos.promise.RolloutPolicies;
 import io.althing.chaos.sim.time.Dice;
 import io.althing.chaos.sim.time.SimClock;
 import io.althing.registry.ActiveRollout;
@@ -7,8 +8,6 @@ import io.althing.registry.Actor;
 import io.althing.registry.Alias;
 import io.althing.registry.AliasName;
 import io.althing.registry.CanaryShare;
-import io.althing.registry.RollbackVote;
-import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Clock;
 import io.althing.registry.Command;
 import io.althing.registry.Finding;
@@ -22,6 +21,8 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionPolicyFile;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
+import io.althing.registry.RollbackVote;
+import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;

@@ -1,18 +1,16 @@
 package io.althing.chaos.fuzz;
 
+import io.althing.chaos.promise.Promise;
+import io.althing.chaos.promise.Rows;
+import io.althing.chaos.promise.Watch;
 import io.althing.registry.Applied;
-import io.althing.registry.Clock;
 import io.althing.registry.Outcome;
 import io.althing.registry.RegistryState;
-import io.althing.registry.StateDelta;
-import io.althing.registry.Table;
 import io.althing.registry.rules.Registry;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
-import java.time.Instant;
 import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
 
 /** The registry's rules alone, on rows in memory: several times as fast as {@link Replicas}, which also write, read and compare. One thread. */
 final class Lone implements Judge {
@@ -37,19 +35,13 @@ final class Lone implements Judge {
 
     @Override
     public boolean apply(Sent sent) {
-        Clock clock = rows.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start);
-        Instant stamp = sent.record().stamp();
-        Instant time = stamp.isAfter(clock.time()) ? stamp : clock.time();
-        rows.put(Table.CLOCK, Table.ONLY, new Clock(time, clock.agreedMillis()));
-        var at = new Applied(sent.record().index(), stamp, time);
+        Applied at = rows.reach(sent.record());
         long start = THREADS.getCurrentThreadCpuTime();
         Registry.Decision verdict = registry.apply(rows, sent.proposal(), at);
         if (THREADS.getCurrentThreadCpuTime() - start > Replicas.MOST_NANOS) {
             again(sent, at);
         }
-        rows.take(verdict.delta());
-        watch.sees(sent, verdict.outcome(),
-                verdict.delta().changes().stream().map(StateDelta.Change::table).collect(Collectors.toSet()), rows);
+        watch.sees(sent.proposal(), sent.record(), verdict.outcome(), rows.take(verdict.delta()), rows);
         return verdict.outcome() instanceof Outcome.Accepted;
     }
 

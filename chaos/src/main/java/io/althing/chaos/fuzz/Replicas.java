@@ -1,5 +1,7 @@
 package io.althing.chaos.fuzz;
 
+import io.althing.chaos.promise.Promise;
+import io.althing.chaos.promise.Watch;
 import io.althing.codec.Codecs;
 import io.althing.registry.BuildTooOld;
 import io.althing.registry.Clock;
@@ -105,7 +107,7 @@ final class Replicas implements Judge {
             if (accepted) {
                 signature(sent.proposal().command());
             }
-            watch.sees(sent, result.get().outcome(), first.changed(), state());
+            watch.sees(sent.proposal(), sent.record(), result.get().outcome(), first.changed(), state());
         }
         return accepted;
     }

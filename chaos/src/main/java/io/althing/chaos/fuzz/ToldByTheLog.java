@@ -2,11 +2,12 @@ package io.althing.chaos.fuzz;
 
 import io.althing.audit.EntryBundle;
 import io.althing.audit.HttpTiles;
+import io.althing.chaos.promise.Promise;
+import io.althing.chaos.promise.Watch;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.Codecs;
 import io.althing.registry.Blob;
 import io.althing.registry.Sha256;
-import io.althing.registry.Table;
 import io.althing.store.AuditReplay;
 import io.althing.web.Peers;
 import io.althing.web.SharedSecret;
@@ -17,7 +18,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,9 +30,10 @@ final class ToldByTheLog {
     private final HttpClient client;
     private final Peers node;
     private final Codecs codecs = Codecs.create();
-    private final List<Promise> promises = Promise.all();
     private final Map<String, String> broken = new HashMap<>();
-    private final Past past = new Past();
+    private final Map<String, String> ofEntry = new HashMap<>();
+    private final Watch watch = new Watch(Promise.always(), (promise, what) -> ofEntry
+            .putIfAbsent(new FuzzFinding(promise, what, 0, List.of()).kind(), promise + ": " + what));
 
     ToldByTheLog(Peers node, HttpClient client) {
         this.node = node;
@@ -56,15 +57,10 @@ final class ToldByTheLog {
     }
 
     private void judge(AuditEntryCodec.Entry entry, AuditReplay replay) {
-        var moment = new Moment(entry.at().index(), entry.at().time(), entry.action(), entry.actor(), Optional.empty(),
-                entry.events(),
-                new HashSet<>(Table.all()), replay.state(), past);
-        promises.forEach(promise -> promise.after(moment, what -> {
-            String line = promise.name() + ": " + what + " (entry with index " + entry.at().index() + ", "
-                    + entry.action() + " by " + entry.actor().id() + ")";
-            broken.putIfAbsent(new FuzzFinding(promise.name(), what, 0, List.of()).kind(), line);
-        }));
-        past.take(moment);
+        watch.sees(entry, replay.state());
+        ofEntry.forEach((kind, what) -> broken.putIfAbsent(kind, what + " (entry with index " + entry.at().index()
+                + ", " + entry.action() + " by " + entry.actor().id() + ")"));
+        ofEntry.clear();
     }
 
     private Optional<Blob> blob(Sha256 digest) {

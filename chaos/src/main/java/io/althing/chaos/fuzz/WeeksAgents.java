@@ -1,5 +1,6 @@
 package io.althing.chaos.fuzz;
 
+import io.althing.chaos.promise.RolloutPolicies;
 import io.althing.chaos.sim.time.Dice;
 import io.althing.chaos.sim.time.SimClock;
 import io.althing.registry.CanaryShare;

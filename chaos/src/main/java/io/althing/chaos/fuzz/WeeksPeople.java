@@ -1,9 +1,6 @@
 package io.althing.chaos.fuzz;
 
-import io.althing.registry.rules.ModelPolicies;
-import io.althing.registry.rules.Policies;
-import io.althing.registry.RegionRollout;
-import java.time.Duration;
+import io.althing.chaos.promise.RolloutPolicies;
 import io.althing.chaos.sim.time.Dice;
 import io.althing.registry.Actor;
 import io.althing.registry.Command;
@@ -11,12 +8,16 @@ import io.althing.registry.GlobalPolicyFile;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Region;
+import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
+import io.althing.registry.rules.ModelPolicies;
+import io.althing.registry.rules.Policies;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.althing.chaos.fuzz;
 
+import io.althing.chaos.promise.WallClock;
 import io.althing.chaos.sim.time.Dice;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.Region;

@@ -1,14 +1,13 @@
 package io.althing.chaos.sim.promise;
 
 import io.althing.registry.GlobalPolicy;
-import io.althing.registry.MetricRule;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import java.util.List;
 
 /** Reads a policy's steps once more, in its own way. */
 final class Ladder {
-    static final int FULL = 10_000;
+    private static final int FULL = 10_000;
 
     private Ladder() {}
 
@@ -47,12 +46,6 @@ final class Ladder {
             person |= pause.durationMillis().isEmpty();
         }
         return person;
-    }
-
-    /** Whether going to everybody needs evidence that harm is small. */
-    static boolean judged(RegionPolicy policy) {
-        return policy.analysis().metrics().stream()
-                .anyMatch(m -> m.mode() != MetricRule.Mode.DRY_RUN && m.promoteWithin().isPresent());
     }
 
     static int wave(GlobalPolicy global, Region region) {

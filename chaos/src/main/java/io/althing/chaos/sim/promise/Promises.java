@@ -1,12 +1,19 @@
 package io.althing.chaos.sim.promise;
 
 import io.althing.audit.TreeHead;
+import io.althing.chaos.promise.Promise;
+import io.althing.chaos.promise.RegionCheck;
+import io.althing.chaos.promise.Rows;
+import io.althing.chaos.promise.Watch;
 import io.althing.chaos.sim.log.LogWatch;
 import io.althing.chaos.sim.log.SimReplica;
 import io.althing.chaos.sim.time.Agenda;
 import io.althing.codec.ProposalCodec;
+import io.althing.registry.Applied;
 import io.althing.registry.Sha256;
 import io.althing.registry.Signature;
+import io.althing.registry.StateDelta;
+import io.althing.registry.rules.Registry;
 import io.althing.store.Applier;
 import io.althing.store.LogRecord;
 import io.althing.store.Receipt;
@@ -24,11 +31,13 @@ public final class Promises implements LogWatch {
     private final TimeCheck time;
     private final RequestCheck requests;
     private final RevisionCheck revisions;
-    private final PolicyCheck policies;
+    private final SpeakerCheck speakers;
     private final RolloutCheck rollouts;
-    private final RollbackVoteCheck rollbackVotes;
     private final ServingCheck serving;
-    private final RegionCheck regions;
+    private final Watch watch;
+    /** The state after each entry, built from its events: a replica applies whole batches, so it cannot show that. */
+    private final Rows state = new Rows();
+    private final Registry evolution = new Registry((key, statement, signature) -> false);
     private final Map<Long, Standing> standings = new HashMap<>();
     private final List<LogRecord> log = new ArrayList<>();
     private final Map<Long, Applier.Result> results = new HashMap<>();
@@ -43,13 +52,12 @@ public final class Promises implements LogWatch {
         this.proposals = proposals;
         this.breaches = new Breaches(agenda);
         this.time = new TimeCheck(breaches);
-        this.regions = new RegionCheck(breaches::report);
+        this.watch = new Watch(Promise.untampered(), breaches::report);
         this.requests = new RequestCheck(breaches);
         this.revisions = new RevisionCheck(breaches);
-        this.policies = new PolicyCheck(breaches);
-        this.rollouts = new RolloutCheck(breaches, policies, time);
-        this.rollbackVotes = new RollbackVoteCheck(breaches, policies, rollouts, time);
-        this.serving = new ServingCheck(breaches, policies, rollouts);
+        this.speakers = new SpeakerCheck(breaches);
+        this.rollouts = new RolloutCheck(breaches, state, time);
+        this.serving = new ServingCheck(breaches, state);
     }
 
     /** The first promise that was broken. */
@@ -80,11 +88,17 @@ public final class Promises implements LogWatch {
         requests.on(happened);
         time.on(happened);
         revisions.on(happened);
-        if (!happened.events().isEmpty()) {
-            regions.on(happened.proposal(), happened.stamp(), happened.events());
+        speakers.on(happened);
+        // after a breach the events may no longer fit the state
+        if (first().isEmpty() && !happened.receipt().repeated()) {
+            follow(record, happened);
         }
-        policies.on(happened);
-        rollbackVotes.on(happened);
+    }
+
+    private void follow(LogRecord record, Happened happened) {
+        Applied at = state.reach(record);
+        StateDelta delta = evolution.evolved(state, happened.proposal(), at, happened.result().outcome()).delta();
+        watch.sees(happened.proposal(), record, happened.result().outcome(), state.take(delta), state);
         serving.on(happened);
         rollouts.on(happened);
     }
@@ -114,7 +128,7 @@ public final class Promises implements LogWatch {
 
     /** A region's own agent signed something. */
     public void signed(Signature signature) {
-        policies.signed(signature);
+        speakers.signed(signature);
     }
 
     /** What concerns traffic. */
@@ -124,6 +138,6 @@ public final class Promises implements LogWatch {
 
     /** What concerns regions that come and go. */
     public RegionCheck regions() {
-        return regions;
+        return watch.regions();
     }
 }

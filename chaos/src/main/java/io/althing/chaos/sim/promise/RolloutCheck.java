@@ -3,15 +3,17 @@ package io.althing.chaos.sim.promise;
 import io.althing.registry.Event;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.ModelName;
+import io.althing.registry.PolicyState;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
+import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
-import java.util.Collection;
+import io.althing.registry.rules.Policies;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,13 +21,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Rollouts go forward only as their policies allow, and a rollout that went back or ended serves nobody. */
+/** Rollouts take exactly the states, steps and waves of their policies. Knows only the kinds of policy that simulations use. */
 final class RolloutCheck {
     private static final String FORWARD = "forward-only-when-allowed";
-    private static final String ENDED = "a-rollout-that-ended-serves-nobody";
 
     private final Breaches breaches;
-    private final PolicyCheck policies;
+    private final RegistryState state;
     private final TimeCheck time;
     private final Map<RolloutId, RolloutAccount> rollouts = new LinkedHashMap<>();
     private final Map<String, Event.TargetChanged> targets = new HashMap<>();
@@ -34,17 +35,13 @@ final class RolloutCheck {
     private final Set<String> ready = new HashSet<>();
     private final Set<String> quarantined = new HashSet<>();
 
-    RolloutCheck(Breaches breaches, PolicyCheck policies, TimeCheck time) {
+    RolloutCheck(Breaches breaches, RegistryState state, TimeCheck time) {
         this.breaches = breaches;
-        this.policies = policies;
+        this.state = state;
         this.time = time;
     }
 
-    Collection<RolloutAccount> all() {
-        return rollouts.values();
-    }
-
-    Optional<RolloutAccount> find(RolloutId id) {
+    private Optional<RolloutAccount> find(RolloutId id) {
         return Optional.ofNullable(rollouts.get(id));
     }
 
@@ -64,15 +61,9 @@ final class RolloutCheck {
             case Event.VersionQuarantined e -> quarantined.add(Table.key(e.model(), e.version()));
             case Event.VersionCleared e -> quarantined.remove(Table.key(e.model(), e.version()));
             case Event.RolloutRequested e -> requested(happened, e);
-            case Event.RolloutApproved e -> find(e.rollout()).ifPresent(r -> {
-                breaches.unless(r.approved(e.approval().people()), "approvals-are-of-others",
-                        happened + ": " + e.approval().people() + " may not approve");
-            });
             case Event.RegionAdvanced e -> find(e.rollout()).ifPresent(r -> advanced(happened, r, e));
-            case Event.StepPassed e -> part(e.rollout(), e.region()).ifPresent(p -> {
-                p.passed = Math.max(p.passed, e.step());
-                p.promotable |= e.promotable();
-            });
+            case Event.StepPassed e ->
+                part(e.rollout(), e.region()).ifPresent(p -> p.passed = Math.max(p.passed, e.step()));
             case Event.ActualReported e -> reported(e);
             case Event.PauseLifted e -> part(e.rollout(), e.region()).ifPresent(p -> p.lifted = e.step());
             default -> {
@@ -91,29 +82,13 @@ final class RolloutCheck {
                 p.weight = 0;
             });
             case Event.RegionRemoved e -> targets.values().removeIf(target -> target.region().equals(e.region()));
-            case Event.RegionExcused e -> part(e.rollout(), e.region()).ifPresent(p -> p.absent = e.absent());
             case Event.TargetChanged e -> {
-                comesBack(happened, e);
                 targets.put(Table.key(e.model(), e.region()), e);
                 targetIndices.put(Table.key(e.model(), e.region()), happened.index());
             }
-            case Event.RollbackVoteOpened e ->
-                find(e.rollout()).ifPresent(r -> r.openRollbackVote = Optional.of(e.rollbackVote()));
-            case Event.RollbackVoteSettled e -> rollouts.values().stream()
-                    .filter(r -> r.openRollbackVote.equals(Optional.of(e.rollbackVote())))
-                    .forEach(r -> r.openRollbackVote = Optional.empty());
             default -> {
             }
         }
-    }
-
-    /** What failed serves again only by a rollout's own step. */
-    private void comesBack(Happened happened, Event.TargetChanged e) {
-        boolean step = happened.events().stream()
-                .anyMatch(other -> other instanceof Event.RegionAdvanced a && a.region().equals(e.region()));
-        boolean failed = e.stable().filter(v -> quarantined.contains(Table.key(e.model(), v))).isPresent();
-        breaches.unless(step || !failed || stable(e.model(), e.region()).equals(e.stable()),
-                "a-failed-version-does-not-come-back", happened + " sends " + e.region() + " back to " + e.stable());
     }
 
     /** A rollout has succeeded when every region has said that it serves the version. */
@@ -154,27 +129,18 @@ final class RolloutCheck {
         breaches.unless(ready.contains(version), FORWARD, happened + ": version " + version + " is not ready");
         breaches.unless(!quarantined.contains(version) || !e.reason().isBlank(), FORWARD,
                 happened + ": version " + version + " failed an analysis, and no reason is given");
-        breaches.unless(e.policySet() == policies.active(), FORWARD, happened + ": policy set " + e.policySet());
+        long active = state.get(Table.POLICY_STATE, Table.ONLY).map(PolicyState::active).orElse(0L);
+        breaches.unless(e.policySet() == active, FORWARD, happened + ": policy set " + e.policySet());
         breaches.unless(rollouts.values().stream().noneMatch(r -> r.request.model().equals(e.model())
                 && r.state.active()), FORWARD,
                 happened + ": another rollout is in flight");
         var account = new RolloutAccount(e);
         account.parts.forEach((region, part) -> part.previous = stable(e.model(), region));
         rollouts.put(e.rollout(), account);
-        int needed = approvals(account);
-        breaches.unless((needed > 0) == (e.state() == Rollout.State.AWAITING_APPROVAL), "approvals-are-of-others",
-                happened + " needs " + needed + " approvals and is " + e.state());
     }
 
     private Optional<VersionId> stable(ModelName model, Region region) {
         return Optional.ofNullable(targets.get(Table.key(model, region))).flatMap(Event.TargetChanged::stable);
-    }
-
-    private int approvals(RolloutAccount rollout) {
-        return rollout.parts.entrySet().stream()
-                .filter(part -> part.getValue().phase != RegionRollout.Phase.ROLLED_BACK).map(Map.Entry::getKey)
-                .flatMap(r -> policies.policy(rollout.request.policySet(), r).stream())
-                .mapToInt(p -> p.gates().approvals()).max().orElse(0);
     }
 
     private void moved(RolloutAccount rollout, Event.RolloutMoved e) {
@@ -182,8 +148,7 @@ final class RolloutCheck {
         Rollout.State before = rollout.state;
         boolean allowed = switch (next) {
             case AWAITING_APPROVAL -> false;
-            case RUNNING -> before == Rollout.State.PAUSED || (before == Rollout.State.AWAITING_APPROVAL
-                    && rollout.approvals >= approvals(rollout));
+            case RUNNING -> before == Rollout.State.PAUSED || before == Rollout.State.AWAITING_APPROVAL;
             case PAUSED -> before.analysed();
             case MONITORING -> before == Rollout.State.RUNNING;
             case SUCCEEDED, SUCCEEDED_PARTLY -> before.analysed();
@@ -204,25 +169,22 @@ final class RolloutCheck {
     private void advanced(Happened happened, RolloutAccount rollout, Event.RegionAdvanced e) {
         RolloutAccount.Part part = rollout.parts.get(e.region());
         if (part != null && part.phase == RegionRollout.Phase.MONITORING) {
-            breaches.unless(e.promoted() && rollout.openRollbackVote.isEmpty(), FORWARD,
+            breaches.unless(e.promoted(), FORWARD,
                     happened + ": " + e.region() + " ended its monitoring with " + e);
             part.phase = e.phase();
             part.weight = e.weightBasisPoints();
             return;
         }
-        boolean standing = rollout.state == Rollout.State.RUNNING && rollout.openRollbackVote.isEmpty() && part != null
-                && part.open();
-        breaches.unless(standing, FORWARD, happened + ": the rollout is " + rollout.state + ", its rollback vote "
-                + rollout.openRollbackVote + ", its part in " + e.region() + " "
-                + (part == null ? "none" : part.phase));
+        boolean standing = rollout.state == Rollout.State.RUNNING && part != null && part.open();
+        breaches.unless(standing, FORWARD, happened + ": the rollout is " + rollout.state + ", its part in "
+                + e.region() + " " + (part == null ? "none" : part.phase));
         if (!standing || part == null) {
             return;
         }
         breaches.unless(!part.wentBack, FORWARD, happened + ": " + e.region() + " had gone back by itself");
-        Optional<RegionPolicy> policy = policies.policy(rollout.request.policySet(), e.region());
         boolean judged = part.previous.filter(p -> !p.equals(rollout.request.version())).isPresent();
-        if (judged && policy.isPresent()) {
-            step(happened, rollout, part, policy.get(), e);
+        if (judged) {
+            step(happened, rollout, part, Policies.region(state, rollout.request.policySet(), e.region()), e);
         }
         part.phase = e.phase();
         part.step = e.step();
@@ -236,12 +198,7 @@ final class RolloutCheck {
                 && e.weightBasisPoints() == Ladder.weight(policy, e.step()), FORWARD,
                 happened + ": step " + e.step() + " at " + e.weightBasisPoints() + " follows step " + part.step);
         if (part.phase == RegionRollout.Phase.WAITING) {
-            policies.global(rollout.request.policySet())
-                    .ifPresent(global -> gate(happened, rollout, global, e.region()));
-            policy.gates().requiresPromoted().forEach(other -> breaches.unless(
-                    Optional.ofNullable(rollout.parts.get(other)).filter(p -> p.previous.isPresent() && !p.absent)
-                            .map(RolloutAccount.Part::full).orElse(true),
-                    FORWARD, happened + ": " + e.region() + " requires " + other));
+            gate(happened, rollout, Policies.global(state, rollout.request.policySet()), e.region());
             return;
         }
         breaches.unless(part.passed >= part.step, FORWARD, happened + ": step " + part.step + " was not passed");
@@ -250,8 +207,6 @@ final class RolloutCheck {
                 happened + ": paused only " + waited + " ms");
         breaches.unless(!Ladder.person(policy, part.step) || part.lifted >= part.step, FORWARD,
                 happened + ": no person passed the pause");
-        breaches.unless(e.weightBasisPoints() < Ladder.FULL || !Ladder.judged(policy) || part.promotable, FORWARD,
-                happened + ": no evidence that harm is small");
     }
 
     private void gate(Happened happened, RolloutAccount rollout, GlobalPolicy global, Region region) {
@@ -262,8 +217,6 @@ final class RolloutCheck {
         rollout.parts.forEach((other, part) -> {
             if (Ladder.wave(global, other) < wave && part.previous.isPresent()) {
                 breaches.unless(!part.open(), FORWARD, happened + ": " + region + " overtakes the wave of " + other);
-                breaches.unless(!part.full() || time.agreed() - part.since >= global.bakeMillis(), FORWARD,
-                        happened + ": " + other + " has not baked");
             }
         });
     }
@@ -277,9 +230,6 @@ final class RolloutCheck {
                         && share.weightBasisPoints() <= part.weight;
                 breaches.unless(serves, "a-target-is-its-rollout's", "after " + happened + " the target of "
                         + target.region() + " is " + share + ", its part " + (part == null ? "none" : part.phase));
-                breaches.unless(!rollout.state.ended() && rollout.state != Rollout.State.ROLLED_BACK, ENDED,
-                        "after " + happened + " " + target.region() + " is to serve " + share + " of a rollout that is "
-                                + rollout.state);
             }));
         }
         for (RolloutAccount rollout : rollouts.values()) {

@@ -5,9 +5,11 @@ import io.althing.registry.Event;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
+import io.althing.registry.RegistryState;
 import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.rules.Policies;
 import io.althing.serving.route.ActualWeights;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,8 +26,7 @@ public final class ServingCheck {
     private static final String AGAIN = "what-was-taken-back-never-serves-again";
 
     private final Breaches breaches;
-    private final PolicyCheck policies;
-    private final RolloutCheck rollouts;
+    private final RegistryState state;
     private final Map<String, NavigableMap<Long, Target>> targets = new HashMap<>();
     private final Set<String> backEffective = new HashSet<>();
     private final Set<String> backAlone = new HashSet<>();
@@ -43,10 +44,9 @@ public final class ServingCheck {
         }
     }
 
-    ServingCheck(Breaches breaches, PolicyCheck policies, RolloutCheck rollouts) {
+    ServingCheck(Breaches breaches, RegistryState state) {
         this.breaches = breaches;
-        this.policies = policies;
-        this.rollouts = rollouts;
+        this.state = state;
     }
 
     void on(Happened happened) {
@@ -191,8 +191,8 @@ public final class ServingCheck {
      */
     public void alone(Region region, ActualWeights actual, long silentNanos) {
         actual.canary().filter(share -> share.weightBasisPoints() > 0)
-                .ifPresent(share -> rollouts.find(share.rollout())
-                        .flatMap(r -> policies.policy(r.request.policySet(), region)).map(RegionPolicy::partition)
+                .ifPresent(share -> state.get(Table.ROLLOUTS, share.rollout().value())
+                        .map(r -> Policies.region(state, r.policySet(), region).partition())
                         .filter(rule -> rule.onPartition() == RegionPolicy.OnPartition.ROLLBACK)
                         .ifPresent(rule -> breaches.unless(
                                 silentNanos <= rule.afterMillis() * 1_000_000 + 3 * SLACK_NANOS,

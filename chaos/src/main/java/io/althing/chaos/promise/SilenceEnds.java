@@ -1,0 +1,53 @@
+package io.althing.chaos.promise;
+
+import io.althing.registry.Event;
+import io.althing.registry.PolicyState;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
+import io.althing.registry.Table;
+import io.althing.registry.rules.Policies;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** No rollout that runs waits for a silent region much longer than {@code regionLostAfter}. */
+final class SilenceEnds implements Promise {
+    private static final long SHORTEST = 10_000;
+
+    /** Agreed time for which each region has held up a rollout since its last heartbeat. */
+    private final Map<String, Long> waited = new HashMap<>();
+    private final long tickMillis;
+
+    SilenceEnds(long tickMillis) {
+        this.tickMillis = tickMillis;
+    }
+
+    @Override
+    public String name() {
+        return "no-wait-without-an-end";
+    }
+
+    @Override
+    public void after(Moment moment, Consumer<String> wrong) {
+        moment.each(Event.RegionHeard.class, e -> waited.keySet().removeIf(key -> key.endsWith("/" + e.region())));
+        // a new policy set may shorten the limit, so every region gets all of it anew
+        moment.each(Event.PolicySetActivated.class, e -> waited.clear());
+        moment.each(Event.TimePassed.class, e -> tick(moment.state(), wrong));
+    }
+
+    private void tick(RegistryState state, Consumer<String> wrong) {
+        long active = state.get(Table.POLICY_STATE, Table.ONLY).map(PolicyState::active).orElse(0L);
+        long limit = Math.max(SHORTEST, Policies.global(state, active).regionLostAfterMillis());
+        state.all(Table.LATEST_ROLLOUTS, "").stream()
+                .flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value()).stream())
+                .filter(r -> r.state() == Rollout.State.RUNNING || r.state() == Rollout.State.MONITORING)
+                .flatMap(r -> RolloutPolicies.parts(state, r).stream()).filter(part -> part.open() || part.compares())
+                .forEach(part -> {
+                    if (waited.merge(Table.key(part.rollout(), part.region()), tickMillis, Long::sum) > limit
+                            + tickMillis) {
+                        wrong.accept(
+                                "a rollout waits for the silent " + part.region() + " longer than " + limit + " ms");
+                    }
+                });
+    }
+}
