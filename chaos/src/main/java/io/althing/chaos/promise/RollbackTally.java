@@ -54,10 +54,15 @@ public final class RollbackTally {
         if (said.rollback() != rollback || said.keep() != keep) {
             wrong.accept(name + " says that it counted " + said.rollback() + " votes for rollback and " + said.keep()
                     + " to keep; the log has " + choices);
-        } else if (tooFew && !said.rule().startsWith("veto")) {
+        } else if (tooFew && !vetoed(result, said)) {
             wrong.accept(name + " was settled as " + result + " by " + choices + ", where " + said.needed()
                     + " are needed");
         }
+    }
+
+    private boolean vetoed(RollbackVote.Result result, RollbackVote.Counts said) {
+        return chose(result == RollbackVote.Result.KEEP ? Vote.Choice.KEEP : Vote.Choice.ROLLBACK).stream()
+                .anyMatch(region -> (said.rule() + ",").startsWith("veto of " + region + ","));
     }
 
     /** The regions whose latest vote is this. */

@@ -57,7 +57,8 @@ final class StableUsersStay implements Promise {
                             .flatMap(ServingTarget::stable);
                     boolean failed = before.equals(Optional.of(r.version())) && (voted || withAnother(moment, e, r));
                     if (before.isPresent() && !failed && !named.contains(before.get()) && !now.equals(before)
-                            && !hadAllUsers(moment, r, e.region(), now)) {
+                            && !hadAllUsers(moment, r, e.region(), now)
+                            && !quarantinedHoldback(moment, r, e.region(), before.get())) {
                         wrong.accept(e.region() + " left a rollout, and its users of " + before.get() + " get "
                                 + now.map(VersionId::value).orElse("nothing") + " (" + moment.action() + ")");
                     }
@@ -76,6 +77,15 @@ final class StableUsersStay implements Promise {
                 wrong.accept(e.region() + " is to serve nothing after a rollback that nobody said so of");
             }
         }));
+    }
+
+    /** A quarantined version that only the holdback gets is no rollback target (docs/ROLLBACKS.md). */
+    private static boolean quarantinedHoldback(Moment moment, Rollout rollout, Region region, VersionId stable) {
+        return moment.past().target(rollout.model(), region).flatMap(ServingTarget::canary)
+                .flatMap(share -> moment.past().part(share.rollout(), region))
+                .filter(p -> p.phase() == RegionRollout.Phase.MONITORING).isPresent()
+                && moment.state().get(Table.VERSIONS, Table.key(rollout.model(), stable))
+                        .filter(v -> v.quarantine().isPresent()).isPresent();
     }
 
     /** Whether a region that departs had confirmed this version for all users, so that the stable one had none. */
