@@ -8,24 +8,17 @@ import io.althing.audit.json.CanonicalJson;
 import io.althing.audit.json.Json;
 import io.althing.audit.json.MalformedException;
 import io.althing.files.EditedText;
+import io.althing.web.BodyReader;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.InflaterInputStream;
 
 /** Reads JSON bodies; what is wrong with one is a {@link ProblemException} that says where. */
 final class Bodies {
@@ -38,11 +31,11 @@ final class Bodies {
     private Bodies() {}
 
     /** The object in the body; an empty body is an empty object. */
-    static Json.JObject object(Buffer body) {
-        if (body.length() == 0) {
+    static Json.JObject object(byte[] body) {
+        if (body.length == 0) {
             return new Json.JObject(new TreeMap<>());
         }
-        byte[] bytes = unmarked(body.getBytes());
+        byte[] bytes = unmarked(body);
         try {
             if (CanonicalJson.parse(bytes) instanceof Json.JObject object) {
                 return object;
@@ -83,76 +76,29 @@ final class Bodies {
     }
 
     /**
-     * Takes in a whole body, unpacked; fails with 413 as soon as it grows beyond the limit, packed or unpacked, and with 408 if it is not
-     * whole in time.
+     * The whole body, decoded; an empty one may name any coding.
      *
-     * @param room takes memory for so many more bytes, or says no: that is 429
+     * @param room reserves memory for so many more bytes, or says no
      */
-    static Future<Buffer> collect(Vertx vertx, HttpServerRequest request, int limit, IntPredicate room) {
-        Promise<Buffer> done = Promise.promise();
-        Buffer all = Buffer.buffer();
-        long timer = vertx.setTimer(PATIENCE.toMillis(), late -> done.tryFail(Problem.of("body-too-slow", 408,
-                "the body was not whole after " + PATIENCE.toSeconds() + " s; send it again").asException()));
-        done.future().onComplete(over -> vertx.cancelTimer(timer));
-        request.handler(chunk -> {
-            if (done.future().isComplete()) {
-                return;
-            }
-            if (all.length() + chunk.length() > limit) {
-                done.tryFail(Problems.tooLarge(limit).asException());
-            } else if (!room.test(chunk.length())) {
-                done.tryFail(noRoom());
-            } else {
-                all.appendBuffer(chunk);
-            }
-        });
-        request.exceptionHandler(done::tryFail);
-        request.endHandler(end -> done.tryComplete(all));
-        String announced = request.getHeader("Content-Length");
-        if (announced != null && Long.parseLong(announced.strip()) > limit) {
-            done.tryFail(Problems.tooLarge(limit).asException());
-        } else {
-            sendContinue(request);
-        }
-        String coding = Optional.ofNullable(request.getHeader("Content-Encoding")).orElse("identity").strip();
-        boolean plain = coding.equalsIgnoreCase("identity");
-        return done.future().map(body -> plain || body.length() == 0 ? body : unpacked(body, coding, limit, room));
+    static Future<byte[]> collect(Vertx vertx, HttpServerRequest request, int limit, IntPredicate room) {
+        var reader = new BodyReader(request, limit, room);
+        return reader.receive(vertx, PATIENCE).map(length -> length == 0 ? new byte[0] : reader.decoded())
+                .recover(failure -> Future.failedFuture(failure instanceof BodyReader.Refusal refusal
+                        ? problem(refusal, request, limit).asException()
+                        : failure));
     }
 
-    private static ProblemException noRoom() {
-        return Problem.of("overloaded", 429,
-                "the bodies of requests that wait for answers fill the memory set aside for them; try again later")
-                .asException();
-    }
-
-    /** Lets a caller that waits for permission send its body: whoever is refused before this sends none. */
-    static void sendContinue(HttpServerRequest request) {
-        if ("100-continue".equalsIgnoreCase(request.getHeader("Expect"))) {
-            request.response().writeContinue();
-        }
-    }
-
-    static Buffer unpacked(Buffer packed, String coding, int limit, IntPredicate room) {
-        try (InputStream in = stream(new ByteArrayInputStream(packed.getBytes()), coding.toLowerCase(Locale.ROOT))) {
-            byte[] plain = in.readNBytes(limit + 1);
-            if (plain.length > limit) {
-                throw Problems.tooLarge(limit).asException();
-            }
-            if (!room.test(plain.length)) {
-                throw noRoom();
-            }
-            return Buffer.buffer(plain);
-        } catch (IOException e) {
-            throw Problem.of("malformed-body", 400, "the body cannot be unpacked as Content-Encoding " + coding
-                    + " says: " + e.getMessage()).with("field", "Content-Encoding").asException();
-        }
-    }
-
-    private static InputStream stream(InputStream packed, String coding) throws IOException {
-        return switch (coding) {
-            case "gzip", "x-gzip" -> new GZIPInputStream(packed);
-            case "deflate" -> new InflaterInputStream(packed);
-            default -> throw Problems.coding(coding, "gzip, deflate").asException();
+    private static Problem problem(BodyReader.Refusal refusal, HttpServerRequest request, int limit) {
+        String coding = String.valueOf(request.getHeader("Content-Encoding")).strip();
+        return switch (refusal.fault()) {
+            case TOO_LONG -> Problems.tooLarge(limit);
+            case TOO_SLOW -> Problem.of("body-too-slow", 408,
+                    "the body was not whole after " + PATIENCE.toSeconds() + " s; send it again");
+            case NO_ROOM -> Problem.of("overloaded", 429,
+                    "the bodies of requests that wait for answers fill the memory set aside for them; try again later");
+            case UNKNOWN_CODING -> Problems.coding(coding, BodyReader.CODINGS);
+            case UNDECODABLE -> Problem.of("malformed-body", 400, "the body cannot be unpacked as Content-Encoding "
+                    + coding + " says: " + refusal.getMessage()).with("field", "Content-Encoding");
         };
     }
 }

@@ -19,7 +19,6 @@ import io.althing.store.RequestLedger;
 import io.althing.store.StoreFailure;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +39,7 @@ public final class Call {
     private final Meters meters;
     private final Workers workers;
     private final Actor actor;
-    private final Buffer body;
+    private final byte[] body;
     private final Conditions conditions;
     private final IssuedToken token;
     private boolean confirmed;
@@ -48,7 +47,7 @@ public final class Call {
     /** What every call of a server shares. */
     record Serving(ApiContext api, Meters meters, CallerLimits limits, Sessions sessions, Workers workers) {}
 
-    Call(RoutingContext context, Serving serving, Actor actor, Buffer body) {
+    Call(RoutingContext context, Serving serving, Actor actor, byte[] body) {
         this.context = context;
         this.api = serving.api();
         this.meters = serving.meters();
@@ -102,7 +101,7 @@ public final class Call {
 
     /** The body as it was sent. */
     public byte[] bytes() {
-        return body.getBytes();
+        return body.clone();
     }
 
     /** The body's object; empty if there is no body. */

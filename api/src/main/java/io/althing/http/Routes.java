@@ -3,6 +3,7 @@ package io.althing.http;
 import io.althing.registry.Actor;
 import io.althing.security.Authenticator.Judgement;
 import io.althing.security.Pseudonym;
+import io.althing.web.BodyReader;
 import io.althing.web.Rarely;
 import io.althing.web.Unexpected;
 import io.vertx.core.Future;
@@ -71,7 +72,7 @@ public final class Routes {
     public void plain(HttpMethod method, String path, OperationHandler operation) {
         stream(method, path,
                 context -> actor(context).filter(actor -> admits(context, actor))
-                        .ifPresent(actor -> run(context, operation, actor, Future.succeededFuture(Buffer.buffer()))));
+                        .ifPresent(actor -> run(context, operation, actor, Future.succeededFuture(new byte[0]))));
     }
 
     /** The same for a request whose body is taken as it is, up to so many bytes, from anybody whose token is not wrong. */
@@ -247,7 +248,7 @@ public final class Routes {
 
     /** Lets a caller that sent {@code Expect: 100-continue} send its body. Call it once, before reading the request. */
     public void sendContinue(RoutingContext context) {
-        Bodies.sendContinue(context.request());
+        BodyReader.sendContinue(context.request());
     }
 
     /** Answers with whatever the failure means. */
@@ -320,7 +321,7 @@ public final class Routes {
         return path.replace(':', '\uffff').replace('*', '\uffff');
     }
 
-    private void run(RoutingContext context, OperationHandler operation, Actor actor, Future<Buffer> body) {
+    private void run(RoutingContext context, OperationHandler operation, Actor actor, Future<byte[]> body) {
         body.compose(whole -> confirmed(context).map(whole))
                 .compose(whole -> operation.answer(new Call(context, serving, actor, whole))).map(answer -> {
                     send(context, answer);

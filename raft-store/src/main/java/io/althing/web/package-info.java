@@ -1,4 +1,4 @@
-/** How one part of the project asks another over HTTP, and the TLS of all its servers. */
+/** How one part of the project asks another over HTTP, and what its servers share: TLS and the reading of bodies. */
 @NullMarked
 package io.althing.web;
 

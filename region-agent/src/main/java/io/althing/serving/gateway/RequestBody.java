@@ -2,124 +2,104 @@ package io.althing.serving.gateway;
 
 import io.althing.serving.oip.BodyRoom;
 import io.althing.serving.oip.OipWriter;
+import io.althing.web.BodyReader;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.InflaterInputStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Receives a request's body: whole, no longer than the limit, and without the coding it was sent in. */
+/** Receives a request's body with a {@link BodyReader}, holds its room until the answer, and answers refusals as the gateway's errors. */
 final class RequestBody {
-    /** Of a length that is still read as a number. */
-    private static final int DIGITS = 10;
-    private static final String CODINGS = "gzip, deflate";
-    private static final String FULL = "the bodies of other requests fill the memory there is for them; try again";
-    /** What is still read from a caller who was turned away, so that the caller reads the answer instead of a broken connection. */
+    private static final Logger LOG = LoggerFactory.getLogger(RequestBody.class);
+    /** Bytes that are still read after a refusal, so that the caller reads the answer instead of a broken connection. */
     private static final long MOST_THROWN_AWAY = 256L << 20;
 
+    private final Vertx vertx;
     private final HttpServerRequest request;
     private final int limit;
-    private final BodyLease lease;
+    private final Duration patience;
     private final Consumer<HttpServerRequest> withoutRoom;
-    private final String coding;
-    private Buffer received = Buffer.buffer();
+    private final BodyLease lease;
+    private final BodyReader reader;
+    private final long began = System.nanoTime();
     private boolean released;
-    private boolean refused;
     private long thrownAway;
 
-    private RequestBody(HttpServerRequest request, int limit, BodyRoom room, Consumer<HttpServerRequest> withoutRoom) {
+    private RequestBody(Vertx vertx, HttpServerRequest request, int limit, BodyRoom room, Duration patience,
+            Consumer<HttpServerRequest> withoutRoom) {
+        this.vertx = vertx;
         this.request = request;
         this.limit = limit;
-        this.lease = new BodyLease(room);
+        this.patience = patience;
         this.withoutRoom = withoutRoom;
-        String given = request.getHeader(HttpHeaders.CONTENT_ENCODING);
-        this.coding = given == null ? "identity" : given.strip().toLowerCase(Locale.ROOT);
+        this.lease = new BodyLease(room);
+        this.reader = new BodyReader(request, limit, lease::take);
     }
 
     /**
      * Hands the body over, or answers with what is wrong with it. To be called on the request's event loop.
      *
-     * @param vertx has the timers
      * @param patience in which the body must be whole, since it takes room from others
      * @param withoutRoom told of a request that gets 503 because others have the room
      */
     static void receive(Vertx vertx, HttpServerRequest request, int limit, BodyRoom room, Duration patience,
             Consumer<HttpServerRequest> withoutRoom, BiConsumer<byte[], BodyLease> whole) {
-        new RequestBody(request, limit, room, withoutRoom).receive(vertx, patience, whole);
+        new RequestBody(vertx, request, limit, room, patience, withoutRoom).receive(whole);
     }
 
-    private void receive(Vertx vertx, Duration patience, BiConsumer<byte[], BodyLease> whole) {
-        long timer = vertx.setTimer(patience.toMillis(), late -> tooSlow(patience));
-        request.response().endHandler(answered -> giveBack()).closeHandler(gone -> {
-            vertx.cancelTimer(timer);
-            giveBack();
-        });
-        request.handler(this::take);
-        request.endHandler(end -> {
-            vertx.cancelTimer(timer);
-            if (refused) {
-                finish();
-            } else {
-                decode(whole);
-            }
-        });
-        String length = withoutLeadingZeros(
-                Optional.ofNullable(request.getHeader(HttpHeaders.CONTENT_LENGTH)).orElse("0"));
+    private void receive(BiConsumer<byte[], BodyLease> whole) {
+        request.response().endHandler(answered -> giveBack()).closeHandler(gone -> giveBack());
         String expected = request.getHeader(HttpHeaders.EXPECT);
-        switch (coding) {
-            case "identity", "gzip", "x-gzip", "deflate" -> {
-                if (length.length() > DIGITS || Long.parseLong(length) > limit) {
-                    tooLong();
-                } else if (expected != null && expected.equalsIgnoreCase("100-continue")) {
-                    request.response().writeContinue();
-                } else if (expected != null) {
-                    refuse(417, "'Expect: " + expected + "' cannot be met; only 100-continue is known");
-                }
-            }
-            default -> {
-                request.response().putHeader(HttpHeaders.ACCEPT_ENCODING, CODINGS);
-                refuse(415, "bodies in '" + coding + "' are not read; send " + CODINGS + " or none");
-            }
-        }
-    }
-
-    private static String withoutLeadingZeros(String number) {
-        int first = 0;
-        while (first < number.length() - 1 && number.charAt(first) == '0') {
-            first++;
-        }
-        return number.substring(first);
-    }
-
-    private void take(Buffer chunk) {
-        if (refused) {
-            thrownAway += chunk.length();
-            if (thrownAway > MOST_THROWN_AWAY) {
-                finish();
-            }
-        } else if (received.length() + chunk.length() > limit) {
-            tooLong();
-        } else if (lease.take(chunk.length())) {
-            received.appendBuffer(chunk);
+        if (!reader.knowsCoding()) {
+            answer(BodyReader.Fault.UNKNOWN_CODING, "", this::refuse);
+        } else if (expected != null && !expected.equalsIgnoreCase("100-continue") && !reader.announcesTooMuch()) {
+            refuse(417, "'Expect: " + expected + "' cannot be met; only 100-continue is known");
         } else {
-            foundNoRoom();
-            refuse(503, FULL);
+            reader.receive(vertx, patience).onComplete(length -> decode(whole), this::failed);
         }
     }
 
-    private void foundNoRoom() {
-        withoutRoom.accept(request);
-        request.response().putHeader("retry-after", "1");
+    private void failed(Throwable failure) {
+        if (failure instanceof BodyReader.Refusal refusal) {
+            answer(refusal.fault(), "", this::refuse);
+        } else {
+            LOG.debug("a caller went away before its request was whole", failure);
+        }
+    }
+
+    private void decode(BiConsumer<byte[], BodyLease> whole) {
+        try {
+            whole.accept(reader.decoded(), lease);
+        } catch (BodyReader.Refusal e) {
+            answer(e.fault(), String.valueOf(e.getMessage()), (status, words) -> Reply.error(request, status, words));
+        }
+    }
+
+    private void answer(BodyReader.Fault fault, String detail, BiConsumer<Integer, String> send) {
+        switch (fault) {
+            case TOO_LONG -> send.accept(413,
+                    "the body is longer than " + limit + " bytes, the most this gateway takes; send less at once");
+            case TOO_SLOW ->
+                send.accept(408, "the body was not whole after " + patience.toSeconds() + " s; send it again");
+            case NO_ROOM -> {
+                withoutRoom.accept(request);
+                request.response().putHeader("retry-after", "1");
+                send.accept(503, "the bodies of other requests fill the memory there is for them; try again");
+            }
+            case UNKNOWN_CODING -> {
+                request.response().putHeader(HttpHeaders.ACCEPT_ENCODING, BodyReader.CODINGS);
+                send.accept(415,
+                        "bodies in '" + reader.coding() + "' are not read; send " + BodyReader.CODINGS + " or none");
+            }
+            case UNDECODABLE ->
+                send.accept(400, "the body is not " + reader.coding() + ", as its Content-Encoding says: " + detail);
+        }
     }
 
     private void giveBack() {
@@ -129,53 +109,8 @@ final class RequestBody {
         }
     }
 
-    private void decode(BiConsumer<byte[], BodyLease> whole) {
-        byte[] body = received.getBytes();
-        // the request keeps this object until it is answered
-        received = Buffer.buffer(0);
-        if (coding.equals("identity")) {
-            whole.accept(body, lease);
-            return;
-        }
-        byte[] decoded;
-        try (InputStream in = coding.equals("deflate")
-                ? new InflaterInputStream(new ByteArrayInputStream(body))
-                : new GZIPInputStream(new ByteArrayInputStream(body))) {
-            decoded = in.readNBytes(limit + 1);
-        } catch (IOException e) {
-            Reply.error(request, 400,
-                    "the body is not " + coding + ", as its Content-Encoding says: " + e.getMessage());
-            return;
-        }
-        if (decoded.length > limit) {
-            Reply.error(request, 413, tooLongWords());
-        } else if (!lease.take(decoded.length)) {
-            foundNoRoom();
-            Reply.error(request, 503, FULL);
-        } else {
-            whole.accept(decoded, lease);
-        }
-    }
-
-    private void tooSlow(Duration patience) {
-        if (!refused) {
-            refuse(408, "the body was not whole after " + patience.toSeconds() + " s; send it again");
-        }
-        finish();
-    }
-
-    private void tooLong() {
-        refuse(413, tooLongWords());
-    }
-
-    private String tooLongWords() {
-        return "the body is longer than " + limit + " bytes, the most this gateway takes; send less at once";
-    }
-
-    /** Sends the whole answer, and leaves the connection open until the caller has sent what was on its way. */
+    /** Sends the whole answer, and leaves the connection open until the caller has sent what was on its way or its time is over. */
     private void refuse(int status, String message) {
-        refused = true;
-        received = Buffer.buffer(0);
         giveBack();
         Buffer error = Buffer.buffer(OipWriter.error(message));
         HttpServerResponse response = request.response();
@@ -183,6 +118,15 @@ final class RequestBody {
                 .putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE)
                 .putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(error.length()));
         response.write(error);
+        long timer = vertx.setTimer(Math.max(1, patience.minusNanos(System.nanoTime() - began).toMillis()),
+                late -> finish());
+        response.endHandler(sent -> vertx.cancelTimer(timer)).closeHandler(gone -> vertx.cancelTimer(timer));
+        request.endHandler(end -> finish()).handler(chunk -> {
+            thrownAway += chunk.length();
+            if (thrownAway > MOST_THROWN_AWAY) {
+                finish();
+            }
+        });
         if (request.headers().contains(HttpHeaders.EXPECT)) {
             finish();
         }

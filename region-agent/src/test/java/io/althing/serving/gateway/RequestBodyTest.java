@@ -93,6 +93,16 @@ class RequestBodyTest {
     }
 
     @Test
+    void a_length_beyond_any_number_is_refused() throws Exception {
+        try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.getOutputStream().write(("POST / HTTP/1.1\r\nhost: x\r\ncontent-length: " + "9".repeat(30)
+                    + "\r\n\r\n").getBytes(StandardCharsets.ISO_8859_1));
+
+            assertThat(status(socket)).endsWith(" 400");
+        }
+    }
+
+    @Test
     void a_caller_who_sends_too_much_reads_the_answer_instead_of_a_broken_connection() throws Exception {
         assertThat(post(new byte[30_000_000]).statusCode()).isEqualTo(413);
         assertThat(room.left()).isEqualTo(ROOM);
