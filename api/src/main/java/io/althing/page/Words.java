@@ -127,6 +127,9 @@ public final class Words {
             case Event.FindingReported e -> Optional.of(e.region() + ", " + e.finding() + because(e.basis()));
             case Event.WindowPassed e -> Optional.of(e.region() + " goes on outside its windows" + because(e.why()));
             case Event.PauseLifted e -> Optional.of(e.region() + ": a person ended the pause");
+            case Event.RegionRolledBack e when e.gradual() -> Optional.of(
+                    e.region() + " rolls back in steps, so users may get the version a while longer"
+                            + because(e.why()));
             case Event.RegionRolledBack e -> Optional.of(e.region() + " rolled back" + because(e.why()));
             case Event.RegionRecovery e when e.signature().isEmpty() ->
                 Optional.of(e.region() + ": not known whether users recovered");

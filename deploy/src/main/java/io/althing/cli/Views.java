@@ -2,7 +2,6 @@ package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.JsonNodes;
-import io.althing.client.Narration;
 import io.althing.client.TextTable;
 import io.althing.codec.RecordJson;
 import io.althing.registry.RegionAgents;
@@ -115,7 +114,7 @@ final class Views {
     static void rolloutHead(JsonNode rollout, PrintWriter out) {
         String why = text(rollout, "why");
         out.println("rollout " + text(rollout, "id") + ": " + text(rollout, "model") + " "
-                + text(rollout, "version") + " " + Narration.state(text(rollout, "state"))
+                + text(rollout, "version") + " " + inWords(text(rollout, "state"))
                 + (why.isEmpty() ? "" : " (" + why + ")"));
         String commit = commit(rollout);
         if (!commit.isEmpty()) {
@@ -252,5 +251,20 @@ final class Views {
     private static String fields(JsonNode object) {
         return object.properties().stream().map(e -> e.getKey() + "=" + e.getValue().asText())
                 .collect(Collectors.joining(" "));
+    }
+
+    /** What follows a rollout's name to tell its state. */
+    private static String inWords(String state) {
+        return switch (state) {
+            case "awaiting-approval" -> "waits for approval";
+            case "succeeded-partly" -> "succeeded in part";
+            case "rolling-back" -> "is being rolled back";
+            case "rolled-back" -> "is rolled back";
+            case "recovered" -> "is rolled back, and users are well";
+            case "escalated" -> "needs a person";
+            case "aborted" -> "was aborted";
+            case "succeeded" -> "succeeded";
+            default -> "is " + state;
+        };
     }
 }

@@ -226,7 +226,7 @@ class ExitCodesTest {
                 .answerOnce("GET /v1/rollouts/" + ID, 200, "{\"rollout\": {\"state\": \"running\"}}")
                 .answer("GET /v1/rollouts/" + ID, 200, "{\"rollout\": {\"state\": \"recovered\"}}");
         assertThat(run("rollout", "watch", ID)).isEqualTo(ExitCode.REFUSED);
-        assertThat(told.toString()).contains("rollback vote: rollback").doesNotContain("keep");
+        assertThat(told.toString()).contains("result: rollback").doesNotContain("keep");
     }
 
     @Test

@@ -28,6 +28,12 @@ class NarrationTest {
         return Narration.of(new EventStream.Occurred("1.0", type, json));
     }
 
+    private static Optional<String> said(String data) throws IOException {
+        var json = JsonNodes.object();
+        json.set("data", JsonNodes.mapper().readTree(data.replace('\'', '"')));
+        return Narration.of(new EventStream.Occurred("1.0", json.path("data").path("type").asText(), json));
+    }
+
     private static Event advanced(int weight, Phase phase) {
         return new Event.RegionAdvanced(ROLLOUT, US, 0, weight, 0, phase);
     }
@@ -37,7 +43,7 @@ class NarrationTest {
         assertThat(said("region-advanced", advanced(500, Phase.CANARY))).contains("us-east: canary at 5 %");
         assertThat(said("region-advanced", advanced(9_800, Phase.MONITORING)))
                 .contains("us-east: all traffic, monitored at 98 %");
-        assertThat(said("region-advanced", advanced(10_000, Phase.PROMOTED))).contains("us-east: promoted to 100 %");
+        assertThat(said("region-advanced", advanced(10_000, Phase.PROMOTED))).contains("us-east promoted");
     }
 
     @Test
@@ -52,9 +58,9 @@ class NarrationTest {
     @Test
     void a_version_that_leaves_in_steps_is_not_said_to_be_gone() throws Exception {
         assertThat(said("region-rolled-back", new Event.RegionRolledBack(ROLLOUT, US, true, true, 1, "slow")))
-                .contains("us-east: rolls back in steps, so users may get the version a while longer (slow)");
+                .contains("us-east rolls back in steps, so users may get the version a while longer: slow");
         assertThat(said("region-rolled-back", new Event.RegionRolledBack(ROLLOUT, US, true, false, 1, "slow")))
-                .contains("us-east: rolled back (slow)");
+                .contains("us-east rolled back: slow");
     }
 
     @Test
@@ -63,6 +69,15 @@ class NarrationTest {
                 .contains("us-east: not known whether users recovered");
         assertThat(said("region-recovery",
                 new Event.RegionRecovery(ROLLOUT, US, false, "errors", Optional.of(new Signature("signed")))))
-                .contains("us-east: users did NOT recover");
+                .contains("us-east: users did not recover");
+    }
+
+    @Test
+    void an_event_of_a_newer_build_is_told_as_far_as_it_is_understood() throws Exception {
+        assertThat(said("{'type': 'region-drained', 'region': 'us-east', 'why': 'maintenance', 'steps': [1]}"))
+                .contains("region drained, region: us-east, why: maintenance");
+        String moved = "{'type': 'rollout-moved', 'rollout': '" + ROLLOUT + "', 'state': '%s', 'why': '', 'cost': 5}";
+        assertThat(said(moved.formatted("frozen"))).contains("rollout moved, state: frozen");
+        assertThat(said(moved.formatted("paused"))).contains("rollout paused");
     }
 }

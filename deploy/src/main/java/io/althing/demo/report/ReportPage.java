@@ -1,7 +1,6 @@
 package io.althing.demo.report;
 
 import io.althing.client.EventStream.Occurred;
-import io.althing.client.Narration;
 import io.althing.demo.step.EvidenceLog;
 import io.althing.demo.step.Timeline;
 import io.althing.demo.traffic.Sample;
@@ -152,7 +151,7 @@ public final class ReportPage {
 
     /** What happened, in order. */
     public List<Event> events() {
-        return report.timeline().all().stream().flatMap(event -> Narration.of(event).stream()
+        return report.timeline().all().stream().flatMap(event -> Timeline.sentence(event).stream()
                 .map(line -> new Event(
                         decimal("%+.2f", Duration.between(from, Timeline.at(event)).toMillis() / 1000.0), kind(event),
                         line, event.id().replaceFirst("\\..*", ""))))

@@ -14,9 +14,13 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** The registry's events as one region streams them; goes on at another region when that one breaks off. Thread-safe. */
 public final class Timeline implements AutoCloseable {
+    private static final Pattern TOLD = Pattern.compile("(rollout|rollback-vote)-.*|version-(ready|quarantined|cleared)"
+            + "|region-(advanced|rolled-back|recovery|cannot-serve)|target-changed|step-passed|pause-lifted|vote-cast"
+            + "|actual-reported|serving-stopped|model-rolled-back|candidate-rejected|policy-set-activated");
     private static final long PAUSE_MILLIS = 100;
 
     private final List<Occurred> events = new CopyOnWriteArrayList<>();
@@ -48,12 +52,17 @@ public final class Timeline implements AutoCloseable {
                     last = Optional.of(next.get().id());
                     first = false;
                     events.add(next.get());
-                    Narration.of(next.get()).ifPresent(console::say);
+                    sentence(next.get()).ifPresent(console::say);
                 }
             } catch (IOException | UserError e) {
                 pause();
             }
         }
+    }
+
+    /** What the demo says about an event; nothing about files, tokens and the like. */
+    public static Optional<String> sentence(Occurred event) {
+        return TOLD.matcher(event.type()).matches() ? Narration.of(event) : Optional.empty();
     }
 
     private void pause() {
