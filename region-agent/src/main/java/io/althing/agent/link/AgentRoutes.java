@@ -5,6 +5,8 @@ import io.althing.audit.json.Json;
 import io.althing.codec.RecordJson;
 import io.althing.registry.Blob;
 import io.althing.registry.Command;
+import io.althing.registry.Region;
+import io.althing.registry.RolloutId;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -17,58 +19,43 @@ final class AgentRoutes {
 
     /** @throws IllegalArgumentException if an agent has no business giving the command */
     static Route of(RecordJson json, Command command) {
-        if (command instanceof Command.ProposeRegionPolicy c) {
-            return route("PUT", "/v1/policies/" + c.policy().region(), json, c, Set.of());
-        }
-        if (command instanceof Command.VoteOnCandidate c) {
-            return route("POST", "/v1/policy-sets/" + c.policySet() + "/votes", json, c, Set.of("policySet"));
-        }
-        if (command instanceof Command.ReportActual c) {
-            return route("POST", "/v1/regions/" + c.region() + "/actual", json, c, Set.of("region"));
-        }
-        if (command instanceof Command.ReportUnservable c) {
-            return route("POST", "/v1/regions/" + c.region() + "/unservable", json, c, Set.of("region"));
-        }
-        if (command instanceof Command.ReportStepPassed c) {
-            return route("POST", "/v1/rollouts/" + c.rollout() + "/regions/" + c.region() + "/passed", json, c,
-                    Set.of("rollout", "region"));
-        }
-        if (command instanceof Command.ReportRecovery c) {
-            return route("POST", "/v1/rollouts/" + c.rollout() + "/regions/" + c.region() + "/recovery", json, c,
-                    Set.of("rollout", "region"));
-        }
-        if (command instanceof Command.ReportFinding c) {
-            return route("POST", "/v1/rollouts/" + c.rollout() + "/regions/" + c.region() + "/finding", json, c,
-                    Set.of("rollout", "region"));
-        }
-        if (command instanceof Command.OpenRollbackVote c) {
-            return route("POST", "/v1/rollback-votes", json, c, Set.of());
-        }
-        if (command instanceof Command.SendHeartbeat c) {
-            return new Route("POST", "/v1/regions/" + c.region() + "/heartbeat", Blob.of(new byte[0]));
-        }
-        if (command instanceof Command.ReportLocalRollback c) {
-            return route("POST", "/v1/regions/" + c.region() + "/local-rollbacks", json, c, Set.of("region"));
-        }
-        if (command instanceof Command.ReportAgent c) {
-            return route("POST", "/v1/regions/" + c.region() + "/roll-call", json, c, Set.of("region"));
-        }
-        if (command instanceof Command.CastVote c) {
-            return route("POST", "/v1/rollback-votes/" + c.rollbackVote() + "/votes", json, c, Set.of("rollbackVote"));
-        }
-        throw new IllegalArgumentException("an agent does not ask for " + command.getClass().getSimpleName());
+        return switch (command) {
+            case Command.ProposeRegionPolicy c -> new Route("PUT", "/v1/policies/" + c.region(), body(json, c));
+            case Command.VoteOnCandidate c ->
+                post("/v1/policy-sets/" + c.policySet() + "/votes", body(json, c, "policySet"));
+            case Command.ReportActual c -> ofRegion(json, c, c.region(), "actual");
+            case Command.ReportUnservable c -> ofRegion(json, c, c.region(), "unservable");
+            case Command.ReportLocalRollback c -> ofRegion(json, c, c.region(), "local-rollbacks");
+            case Command.ReportAgent c -> ofRegion(json, c, c.region(), "roll-call");
+            case Command.SendHeartbeat c -> post("/v1/regions/" + c.region() + "/heartbeat", Blob.of(new byte[0]));
+            case Command.ReportStepPassed c -> ofRollout(json, c, c.rollout(), c.region(), "passed");
+            case Command.ReportRecovery c -> ofRollout(json, c, c.rollout(), c.region(), "recovery");
+            case Command.ReportFinding c -> ofRollout(json, c, c.rollout(), c.region(), "finding");
+            case Command.OpenRollbackVote c -> post("/v1/rollback-votes", body(json, c));
+            case Command.CastVote c ->
+                post("/v1/rollback-votes/" + c.rollbackVote() + "/votes", body(json, c, "rollbackVote"));
+            default ->
+                throw new IllegalArgumentException("an agent does not ask for " + command.getClass().getSimpleName());
+        };
     }
 
-    private static <T extends Command> Route route(String method, String path, RecordJson json, T command,
-            Set<String> inPath) {
-        @SuppressWarnings("unchecked")
-        Class<T> type = (Class<T>) command.getClass();
-        if (!(json.toJson(type, command) instanceof Json.JObject whole)) {
-            throw new IllegalStateException("a command is written as a JSON object");
-        }
-        var fields = new TreeMap<>(whole.fields());
-        fields.keySet().removeAll(inPath);
+    private static Route ofRegion(RecordJson json, Command command, Region region, String what) {
+        return post("/v1/regions/" + region + "/" + what, body(json, command, "region"));
+    }
+
+    private static Route ofRollout(RecordJson json, Command command, RolloutId rollout, Region region, String what) {
+        return post("/v1/rollouts/" + rollout + "/regions/" + region + "/" + what,
+                body(json, command, "rollout", "region"));
+    }
+
+    private static Route post(String path, Blob body) {
+        return new Route("POST", path, body);
+    }
+
+    private static Blob body(RecordJson json, Command command, String... inPath) {
+        var fields = new TreeMap<>(((Json.JObject) json.toJson(Command.class, command)).fields());
+        fields.keySet().removeAll(Set.of(inPath));
         fields.remove("type");
-        return new Route(method, path, Blob.of(CanonicalJson.write(Json.object(fields))));
+        return Blob.of(CanonicalJson.write(Json.object(fields)));
     }
 }
