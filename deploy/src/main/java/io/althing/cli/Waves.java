@@ -22,7 +22,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -142,9 +141,7 @@ record Waves(ClusterOptions cluster, Members members) {
     }
 
     private static Optional<SequenceNode> find(String text) {
-        return StreamSupport
-                .stream(new Compose(YamlText.settings(text).build()).composeAllFromString(YamlText.untabbed(text))
-                        .spliterator(), false)
+        return StreamSupport.stream(YamlText.compose("the global policy", text).spliterator(), false)
                 .flatMap(root -> field(root, "spec")).flatMap(spec -> field(spec, "waves"))
                 .filter(SequenceNode.class::isInstance).map(SequenceNode.class::cast).findFirst();
     }

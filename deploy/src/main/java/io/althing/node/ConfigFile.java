@@ -17,8 +17,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.snakeyaml.engine.v2.api.ConstructNode;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -67,12 +65,9 @@ public final class ConfigFile {
     private static <T> T read(Path file, Function<Json, T> meaning) throws ConfigException {
         String text = "";
         try {
-            text = YamlText.untabbed(EditedText.read(file));
-            LoadSettings settings = YamlText.settings(text).setLabel(file.toString()).setTagConstructors(AS_WRITTEN)
-                    .build();
-            YamlText.needShallow(settings, text);
-            Object tree = new Load(settings).loadFromString(text);
-            if (tree == null || tree instanceof Nothing) {
+            text = EditedText.read(file);
+            Object tree = YamlText.load(file.toString(), text, AS_WRITTEN).orElse(new Nothing(""));
+            if (tree instanceof Nothing) {
                 throw new ConfigException(file + " is empty");
             }
             return meaning.apply(json(tree, 0));

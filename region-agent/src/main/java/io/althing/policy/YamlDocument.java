@@ -12,8 +12,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -23,7 +21,6 @@ import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
-import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /** One YAML 1.2 document as a JSON tree, with the line of every field. Numbers keep their decimals exactly. */
 final class YamlDocument {
@@ -61,7 +58,7 @@ final class YamlDocument {
         }
         try {
             // each document may begin with a byte order mark, as where files were joined
-            compose(file, YamlText.untabbed(EditedText.of(bytes).replace("\n\ufeff", "\n")), documents);
+            compose(file, EditedText.of(bytes).replace("\n\ufeff", "\n"), documents);
         } catch (CharacterCodingException e) {
             return List.of(new YamlDocument(file).refused("is not UTF-8 text; save it as UTF-8"));
         }
@@ -74,11 +71,9 @@ final class YamlDocument {
     }
 
     private static void compose(String file, String text, List<YamlDocument> documents) {
-        LoadSettings settings = YamlText.settings(text).setLabel(file).setSchema(new CoreSchema()).build();
         var broken = new YamlDocument(file);
         try {
-            YamlText.needShallow(settings, text);
-            for (Node root : new Compose(settings).composeAllFromString(text)) {
+            for (Node root : YamlText.compose(file, text)) {
                 if (root instanceof ScalarNode nothing && nothing.getValue().isEmpty()) {
                     continue;
                 }

@@ -1,17 +1,25 @@
 package io.althing.policy;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.snakeyaml.engine.v2.api.ConstructNode;
+import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.LoadSettingsBuilder;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.Tag;
+import org.snakeyaml.engine.v2.schema.CoreSchema;
 
-/** What people write that YAML understands otherwise, and what to do about it. */
+/** Reads YAML that people wrote, and explains their usual mistakes. */
 public final class YamlText {
     /** Readers of trees call themselves for each level. */
     private static final int DEEPEST = 100;
@@ -32,8 +40,34 @@ public final class YamlText {
         return names.stream().map(YamlText::name).toList().toString();
     }
 
+    /**
+     * The one document in the text as maps, lists and scalars; empty if it holds nothing.
+     *
+     * @param label names the text in error messages
+     * @param tags how nodes of these tags become values, in place of the reader's own way
+     * @throws YamlEngineException if the text is not well-formed, or nested too deeply
+     */
+    public static Optional<Object> load(String label, String text, Map<Tag, ConstructNode> tags) {
+        String spaced = untabbed(text);
+        LoadSettings settings = settings(spaced).setLabel(label).setTagConstructors(tags).build();
+        needShallow(settings, spaced);
+        return Optional.ofNullable(new Load(settings).loadFromString(spaced));
+    }
+
+    /**
+     * The documents in the text as nodes that know their places, by YAML's core schema.
+     *
+     * @throws YamlEngineException as {@link #load} does, also while iterating
+     */
+    public static Iterable<Node> compose(String label, String text) {
+        String spaced = untabbed(text);
+        LoadSettings settings = settings(spaced).setLabel(label).setSchema(new CoreSchema()).build();
+        needShallow(settings, spaced);
+        return new Compose(settings).composeAllFromString(spaced);
+    }
+
     /** Settings that read the text in one piece: the parser fails where a piece ends in the middle of an emoji. */
-    public static LoadSettingsBuilder settings(String text) {
+    private static LoadSettingsBuilder settings(String text) {
         return LoadSettings.builder().setBufferSize(text.length() + 1);
     }
 
@@ -41,7 +75,7 @@ public final class YamlText {
      * The text with spaces in place of the tabs that JSON and YAML allow between values but the parser refuses. Tabs within texts stay, and so
      * do those that indent YAML. Every character keeps its place.
      */
-    public static String untabbed(String text) {
+    private static String untabbed(String text) {
         String now = text;
         for (int i = 0; i < MOST_TABS && now.indexOf('\t') >= 0; i++) {
             int at = stop(now);
@@ -77,7 +111,7 @@ public final class YamlText {
      *
      * @throws YamlEngineException if it is, or if the text is not well-formed
      */
-    public static void needShallow(LoadSettings settings, String text) {
+    private static void needShallow(LoadSettings settings, String text) {
         try {
             needShallow(new Parse(settings).parseString(text));
         } catch (IllegalArgumentException e) {
@@ -114,7 +148,7 @@ public final class YamlText {
     /** What is likely wrong with the text, mostly in the line at which the reader stopped or the one before, and what to do about it; else nothing. */
     public static String hint(String text, MarkedYamlEngineException stopped) {
         int line = stopped.getProblemMark().map(mark -> mark.getLine() + 1).orElse(0);
-        List<String> lines = text.lines().toList();
+        List<String> lines = untabbed(text).lines().toList();
         for (int at = 1; at <= lines.size(); at++) {
             if (lines.get(at - 1).startsWith("<<<<<<< ")) {
                 return "; line " + at + " begins a merge conflict; resolve it";

@@ -19,9 +19,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
@@ -180,9 +180,7 @@ public record DrillScript(String name, String question, int nodes, Duration dura
 
     private static JsonNode tree(String where, String yaml) {
         try {
-            Object loaded = new Load(YamlText.settings(yaml).setLabel(where).build())
-                    .loadFromString(YamlText.untabbed(yaml));
-            return JsonNodes.tree(loaded == null ? List.of() : loaded);
+            return JsonNodes.tree(YamlText.load(where, yaml, Map.of()).orElse(List.of()));
         } catch (YamlEngineException e) {
             throw UserError.usage(where + " is no YAML: " + e.getMessage());
         }

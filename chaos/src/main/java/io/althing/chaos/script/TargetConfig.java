@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import javax.net.ssl.SSLContext;
-import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
@@ -121,10 +120,7 @@ record TargetConfig(Map<String, Node> nodes, String token, Duration electionTime
 
     private static JsonNode tree(Path file) throws IOException {
         try {
-            String text = EditedText.read(file);
-            Object loaded = new Load(YamlText.settings(text).setLabel(file.toString()).build())
-                    .loadFromString(YamlText.untabbed(text));
-            return JsonNodes.tree(Optional.ofNullable(loaded).orElse(Map.of()));
+            return JsonNodes.tree(YamlText.load(file.toString(), EditedText.read(file), Map.of()).orElse(Map.of()));
         } catch (YamlEngineException e) {
             throw UserError.usage(file + " is no YAML: " + e.getMessage());
         }
