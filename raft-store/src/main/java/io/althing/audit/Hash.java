@@ -39,22 +39,6 @@ public final class Hash {
     }
 
     /**
-     * The hash written as 64 hexadecimal digits.
-     *
-     * @throws MalformedException
-     *             unless the text is that
-     */
-    public static Hash fromHex(String hex) {
-        try {
-            return of(HexFormat.of().parseHex(hex));
-        } catch (MalformedException e) {
-            throw e;
-        } catch (IllegalArgumentException e) {
-            throw new MalformedException("'" + hex + "' is not hexadecimal");
-        }
-    }
-
-    /**
      * The hash written in base64.
      *
      * @throws MalformedException

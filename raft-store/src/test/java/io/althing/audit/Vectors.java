@@ -37,12 +37,12 @@ public final class Vectors {
     }
 
     public static Hash hash(JsonNode node, String field) {
-        return Hash.fromHex(node.get(field).asText());
+        return fromHex(node.get(field).asText());
     }
 
     static List<Hash> hashes(JsonNode list) {
         List<Hash> hashes = new ArrayList<>();
-        list.forEach(hex -> hashes.add(Hash.fromHex(hex.asText())));
+        list.forEach(hex -> hashes.add(fromHex(hex.asText())));
         return hashes;
     }
 
@@ -51,6 +51,10 @@ public final class Vectors {
     }
 
     public static TreeHead largeHead(long size) {
-        return new TreeHead(size, Hash.fromHex(ALL.at("/merkle_large/roots/" + size).asText()));
+        return new TreeHead(size, fromHex(ALL.at("/merkle_large/roots/" + size).asText()));
+    }
+
+    private static Hash fromHex(String hex) {
+        return Hash.of(HexFormat.of().parseHex(hex));
     }
 }

@@ -71,11 +71,6 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
         join(model).judge(metrics);
     }
 
-    /** What a model's labels amounted to, since the start or the last change of window. */
-    public FeedbackJoin.Totals labelTotals(ModelName model) {
-        return join(model).totals();
-    }
-
     /** A label that was not its prediction, for people; one that could not be compared if there was any. */
     public Optional<String> unequal(ModelName model) {
         return join(model).unequal();

@@ -157,7 +157,6 @@ class TelemetryTest {
         now.set(1_000_000_001);
 
         assertThat(telemetry.drain(DIGITS, ROLLOUT).canary().labels()).isEqualTo(new LabelCounts(1, 1, 1));
-        assertThat(telemetry.labelTotals(DIGITS).joined()).isEqualTo(1);
     }
 
     @Test
