@@ -10,6 +10,7 @@ import io.althing.http.Resource;
 import io.althing.http.Routes;
 import io.althing.http.Wire;
 import io.althing.registry.Command;
+import io.althing.registry.CommandScope;
 import io.althing.registry.Event;
 import io.althing.registry.Model;
 import io.althing.registry.ModelName;
@@ -62,7 +63,7 @@ final class ModelResource implements Resource {
         return Wire.with(wire.json(target), "confirmed", Json.bool(target.confirmed()));
     }
 
-    private <T extends Command & Command.InRegions> Future<Answer> takeBack(Call call, Class<T> type) {
+    private <T extends Command & CommandScope.InRegions> Future<Answer> takeBack(Call call, Class<T> type) {
         T command = call.command(type, Map.of("model", call.path("model")),
                 Map.of("regions", Json.array(List.of())));
         return call.propose(command).compose(receipt -> call

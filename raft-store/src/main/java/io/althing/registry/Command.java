@@ -2,6 +2,10 @@ package io.althing.registry;
 
 import io.althing.registry.CommandRule.By;
 import io.althing.registry.CommandRule.Effect;
+import io.althing.registry.CommandScope.InRegions;
+import io.althing.registry.CommandScope.OfRegion;
+import io.althing.registry.CommandScope.OnModel;
+import io.althing.registry.CommandScope.OnRollout;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -13,30 +17,6 @@ public sealed interface Command {
         return List.of();
     }
 
-    /** What a region says, and nobody may say for it. */
-    interface OfRegion {
-        /** Whose word it is. */
-        Region region();
-    }
-
-    /** What concerns one model. */
-    interface OnModel {
-        /** Which. */
-        ModelName model();
-    }
-
-    /** What concerns one rollout. */
-    interface OnRollout {
-        /** Which. */
-        RolloutId rollout();
-    }
-
-    /** What changes what regions serve. */
-    interface InRegions {
-        /** Which; empty for every region. */
-        List<Region> regions();
-    }
-
     /** What concerns the cluster itself. */
     sealed interface OfCluster extends Command {}
 
@@ -45,7 +25,6 @@ public sealed interface Command {
 
     /** Whether a region belongs to the cluster and takes part in rollouts. */
     sealed interface OfPresence extends Command {
-        /** Which. */
         Region region();
     }
 
@@ -68,9 +47,7 @@ public sealed interface Command {
     /** Records a change of the replicas' membership after it took effect. */
     @CommandRule(by = By.ADMIN, effect = Effect.SAFE)
     record RecordMembership(NodeId node, Region region, String peer, MembershipChange change,
-            @MaxSize(1000) String reason)
-            implements
-                OfCluster {}
+            @MaxSize(1000) String reason) implements OfCluster {}
 
     /** Gives the model's targets this entry's index, so that gateways that followed a lost part of the log take them. */
     @CommandRule(by = By.ADMIN, effect = Effect.FORWARD, since = FeatureLevel.REGIONS)
@@ -292,11 +269,7 @@ public sealed interface Command {
      */
     @CommandRule(by = By.OPERATOR, effect = Effect.SAFE)
     record RollbackModel(ModelName model, Optional<VersionId> version, Optional<VersionId> to, List<Region> regions,
-            @MaxSize(1000) String reason)
-            implements
-                Command,
-                OnModel,
-                InRegions {}
+            @MaxSize(1000) String reason) implements Command, OnModel, InRegions {}
 
     /**
      * Serves nothing of the model any more, until a version is rolled out again.
@@ -314,10 +287,7 @@ public sealed interface Command {
      */
     @CommandRule(by = By.REGION, effect = Effect.SAFE)
     record ReportActual(ModelName model, Region region, ServingTarget.Actual actual, @MaxSize(1000) String concern,
-            Signature signature)
-            implements
-                Command,
-                OfRegion {}
+            Signature signature) implements Command, OfRegion {}
 
     /**
      * A region's agent cannot serve a version of its target.
@@ -327,10 +297,7 @@ public sealed interface Command {
      */
     @CommandRule(by = By.REGION, effect = Effect.SAFE)
     record ReportUnservable(ModelName model, Region region, long index, VersionId version, @MaxSize(1000) String why,
-            Signature signature)
-            implements
-                Command,
-                OfRegion {}
+            Signature signature) implements Command, OfRegion {}
 
     /**
      * A region found out something that its policy has an answer to.
@@ -348,8 +315,8 @@ public sealed interface Command {
      */
     @CommandRule(by = By.REGION, effect = Effect.SAFE)
     record OpenRollbackVote(RollbackVoteId rollbackVote, RolloutId rollout, Region region, RegionEvidence evidence,
-            String basis, boolean minor,
-            Blob checkCounts, JournalRef journal, Signature signature) implements Command, OfRegion {
+            String basis, boolean minor, Blob checkCounts, JournalRef journal,
+            Signature signature) implements Command, OfRegion {
         /** One about a critical metric. */
         public OpenRollbackVote(RollbackVoteId rollbackVote, RolloutId rollout, Region region, RegionEvidence evidence,
                 String basis, Blob checkCounts, JournalRef journal, Signature signature) {
@@ -364,15 +331,12 @@ public sealed interface Command {
 
     @CommandRule(by = By.REGION, effect = Effect.SAFE)
     record CastVote(RollbackVoteId rollbackVote, Region region, Vote.Choice choice, RegionEvidence evidence,
-            String basis,
-            Signature signature) implements Command, OfRegion {}
+            String basis, Signature signature) implements Command, OfRegion {}
 
     /** A region says what became of its users after it went back. */
     @CommandRule(by = By.REGION, effect = Effect.SAFE)
-    record ReportRecovery(RolloutId rollout, Region region, boolean recovered, String basis, Signature signature)
-            implements
-                Command,
-                OfRegion {}
+    record ReportRecovery(RolloutId rollout, Region region, boolean recovered, String basis,
+            Signature signature) implements Command, OfRegion {}
 
     /** A person asks the regions to vote on a rollback, each by its own checks. */
     @CommandRule(by = By.OPERATOR, effect = Effect.SAFE, since = FeatureLevel.REGIONS)

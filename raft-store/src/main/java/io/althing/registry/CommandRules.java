@@ -53,7 +53,7 @@ public final class CommandRules {
     /** Why the actor may not give the command; empty if the actor may. */
     public static Optional<Rejection> forbidden(Actor actor, Command command) {
         CommandRule.By by = of(command).by();
-        if (command instanceof Command.OfRegion own) {
+        if (command instanceof CommandScope.OfRegion own) {
             return regional(actor, command, own.region());
         }
         return by.includes(actor) ? Optional.empty() : Optional.of(refusal(actor, command, by.words()));

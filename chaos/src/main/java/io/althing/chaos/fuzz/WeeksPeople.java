@@ -4,6 +4,7 @@ import io.althing.chaos.promise.RolloutPolicies;
 import io.althing.chaos.sim.time.Dice;
 import io.althing.registry.Actor;
 import io.althing.registry.Command;
+import io.althing.registry.CommandScope;
 import io.althing.registry.GlobalPolicyFile;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
@@ -139,7 +140,8 @@ final class WeeksPeople {
         if (who.kind() == Actor.Kind.SERVICE && names.chance(0.2)) {
             who = Callers.naming(who, Optional.empty());
         }
-        return new Ask(who, command instanceof Command.OnRollout ? latest.map(Rollout::revision) : Optional.empty(),
+        return new Ask(who,
+                command instanceof CommandScope.OnRollout ? latest.map(Rollout::revision) : Optional.empty(),
                 command);
     }
 

@@ -1,6 +1,7 @@
 package io.althing.chaos.fuzz;
 
 import io.althing.registry.Command;
+import io.althing.registry.CommandScope;
 import io.althing.registry.Deadline;
 import io.althing.registry.Event;
 import io.althing.registry.RegionRollout;
@@ -63,7 +64,7 @@ final class Transitions implements BiConsumer<Command, List<Event>> {
             case Command.AdvanceRegion c -> "controller";
             case Command.GiveUpRegion c -> "controller";
             case Command.ApproveRollout c -> "approver";
-            case Command.OfRegion c -> "region";
+            case CommandScope.OfRegion c -> "region";
             default -> "operator";
         };
     }

@@ -3,6 +3,7 @@ package io.althing.registry.rules;
 import io.althing.registry.AccessToken;
 import io.althing.registry.Actor;
 import io.althing.registry.Command;
+import io.althing.registry.CommandScope;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Outcome;
@@ -81,7 +82,7 @@ final class TokenDecisions {
         if (FeatureLevel.agreed(state) < FeatureLevel.TOO_FEW_REGIONS) {
             return "";
         }
-        if (command instanceof Command.OnRollout on) {
+        if (command instanceof CommandScope.OnRollout on) {
             return state.get(Table.ROLLOUTS, on.rollout().value()).filter(rollout -> limits.include(rollout.model()))
                     .map(rollout -> "; rollout " + rollout.id() + " includes " + RolloutEnd.names(
                             rollout.scope().stream().filter(region -> !limits.regions().contains(region)).toList())
@@ -89,8 +90,8 @@ final class TokenDecisions {
                     .orElse("");
         }
         List<Region> own = Regions.all(state).stream().filter(limits.regions()::contains).toList();
-        return command instanceof Command.InRegions in && in.regions().isEmpty() && !own.isEmpty()
-                && command instanceof Command.OnModel on && limits.include(on.model())
+        return command instanceof CommandScope.InRegions in && in.regions().isEmpty() && !own.isEmpty()
+                && command instanceof CommandScope.OnModel on && limits.include(on.model())
                         ? "; this is for every region. To do it in yours, add " + option(own)
                         : "";
     }
@@ -116,10 +117,10 @@ final class TokenDecisions {
 
     private static boolean within(RegistryState state, Actor.Limits limits, Command command) {
         return switch (command) {
-            case Command.InRegions wide when !limits.regions().isEmpty() && wide.regions().isEmpty() -> false;
-            case Command.OnModel on -> limits.include(on.model())
-                    && limits.include(command instanceof Command.InRegions in ? in.regions() : List.of());
-            case Command.OnRollout on -> {
+            case CommandScope.InRegions wide when !limits.regions().isEmpty() && wide.regions().isEmpty() -> false;
+            case CommandScope.OnModel on -> limits.include(on.model())
+                    && limits.include(command instanceof CommandScope.InRegions in ? in.regions() : List.of());
+            case CommandScope.OnRollout on -> {
                 Optional<Rollout> rollout = state.get(Table.ROLLOUTS, on.rollout().value());
                 yield rollout.isEmpty() || (limits.include(rollout.get().model())
                         && limits.include(rollout.get().scope()));
