@@ -122,7 +122,7 @@ public final class ArtifactStore {
         return held;
     }
 
-    /** The same for somebody who is about to name the artifact: it is not swept away for a while. */
+    /** Finds an artifact that the caller is about to name, and keeps it from being swept away for a while. */
     public synchronized Optional<Path> findToName(Sha256 digest) throws IOException {
         Optional<Path> found = find(digest);
         if (found.isPresent()) {

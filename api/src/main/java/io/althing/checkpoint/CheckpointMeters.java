@@ -14,7 +14,6 @@ public final class CheckpointMeters {
         this.checkpoints = checkpoints;
     }
 
-    /** Registers them. */
     public static void watch(MeterRegistry meters, CheckpointService checkpoints) {
         var all = new CheckpointMeters(meters, checkpoints);
         all.gauge("althing.checkpoint.size", "Audit entries under the newest cosigned checkpoint here",

@@ -99,7 +99,6 @@ public record TrustVersions(String origin, SortedMap<Integer, String> texts) {
         return Optional.ofNullable(texts.get(version));
     }
 
-    /** The active policy. */
     public TrustPolicy active() {
         return policy(text(newest()).orElseThrow());
     }

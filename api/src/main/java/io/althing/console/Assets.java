@@ -13,7 +13,6 @@ public final class Assets {
 
     private Assets() {}
 
-    /** A file's address. */
     public static String address(String file) {
         return "/console/assets/" + file + "?" + Sha256.of(Page.resource(Assets.class, file)).value().substring(0, 12);
     }

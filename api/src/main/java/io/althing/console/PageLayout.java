@@ -28,12 +28,12 @@ public record PageLayout(String title, String section, Region region, Actor acto
                 .filter(silence -> status.leader().isEmpty() || silence.compareTo(USUAL) > 0), true, Optional.empty());
     }
 
-    /** The same around a whole page, or around nothing. */
+    /** A copy around a whole page, or around nothing. */
     PageLayout with(boolean aWholePage) {
         return new PageLayout(title, section, region, actor, silent, aWholePage, model);
     }
 
-    /** The same around a page about a model. */
+    /** A copy for a page about the model. */
     PageLayout about(ModelName name) {
         return new PageLayout(title, section, region, actor, silent, whole, Optional.of(name));
     }

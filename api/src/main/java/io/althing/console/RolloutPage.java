@@ -30,7 +30,6 @@ public record RolloutPage(PageLayout frame, Recall recall, Journey journey, bool
         story = List.copyOf(story);
     }
 
-    /** A rollback vote with its votes. */
     public record Ballot(RollbackVote vote, List<Vote> votes) {
         public Ballot {
             votes = List.copyOf(votes);

@@ -51,7 +51,7 @@ final class Proof {
                 .map(login -> Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** One by each key that a receiver may have; one that verifies is enough for it. */
+    /** A signature by each key that a receiver may have; one that verifies is enough for it. */
     private static String signatures(Webhook webhook, WebhookMessages.Letter letter, long second) {
         byte[] head = (letter.id() + "." + second + ".").getBytes(StandardCharsets.UTF_8);
         return webhook.secret().stream().flatMap(known -> known.all().stream())

@@ -22,7 +22,7 @@ final class Retries {
         return pause(answer.pause());
     }
 
-    /** The same; empty if the receiver has answered nothing else for the whole time that it may take to set it up. */
+    /** The pause before the next attempt; empty if the receiver has answered nothing else for the whole time that it may take to set it up. */
     Optional<Duration> after(Courier.Answer.HardlyEver answer, Instant asked) {
         Instant since = unknownSince.orElse(asked);
         unknownSince = Optional.of(since);

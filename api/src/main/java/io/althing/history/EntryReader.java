@@ -55,7 +55,7 @@ record EntryReader(AuditSearch search, AuditEntryCodec codec) {
         return walk(with(filter, type), AuditSearch.Order.NEWEST_FIRST, Optional.empty(), FEW);
     }
 
-    /** The same, oldest first. */
+    /** The entries with such an event, oldest first. */
     Stream<LogEntry> oldest(EntryFilter filter, Class<? extends Event> type) {
         return walk(with(filter, type), AuditSearch.Order.OLDEST_FIRST, Optional.empty(), FEW);
     }

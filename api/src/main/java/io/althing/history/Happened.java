@@ -21,7 +21,7 @@ public record Happened(long auditIndex, Instant time, Optional<Region> region, S
         what = List.copyOf(what);
     }
 
-    /** The same, beginning with the models that it concerns unless its first sentence names them. */
+    /** A copy that begins with the models it concerns, unless its first sentence names them. */
     public Happened about(Set<String> models) {
         if (Arrays.asList(what.getFirst().split(": ", 2)[0].split(" ", -1)).containsAll(models)) {
             return this;

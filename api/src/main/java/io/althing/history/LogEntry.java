@@ -25,7 +25,7 @@ public record LogEntry(long auditIndex, AuditEntryCodec.Entry entry) {
         return entry.events().stream().filter(type::isInstance).map(type::cast);
     }
 
-    /** The same with these of its events. */
+    /** A copy with only these events. */
     LogEntry only(Predicate<Event> kept) {
         return new LogEntry(auditIndex, new AuditEntryCodec.Entry(entry.at(), entry.requestId(), entry.actor(),
                 entry.action(), events().stream().filter(kept).toList(), entry.blobs(), entry.before(), entry.after()));

@@ -13,7 +13,6 @@ public final class Markdown {
 
     private Markdown() {}
 
-    /** The document. */
     public static String of(Postmortem postmortem) {
         var text = new Markdown();
         text.write(postmortem);

@@ -52,7 +52,6 @@ public record SuccessRate(ModelName model, Optional<Region> region, Rate rollout
         }
     }
 
-    /** Cases. */
     record Count(long good, long all) {
         private Rate beside(BigDecimal aim) {
             BigDecimal needed = ALL.divide(ALL.subtract(aim), 0, RoundingMode.CEILING);

@@ -42,7 +42,7 @@ final class SuccessRates {
             promoted = Map.copyOf(promoted);
         }
 
-        /** The same, with success only in those regions that confirmed the version. */
+        /** A copy that counts as a success only in the regions that confirmed the version. */
         Ended confirmedIn(Predicate<Region> confirmed) {
             return succeeded
                     ? this

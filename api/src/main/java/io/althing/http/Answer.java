@@ -20,7 +20,6 @@ public record Answer(int status, String mediaType, Buffer body, Map<String, Stri
         headers = Map.copyOf(headers);
     }
 
-    /** A JSON answer. */
     public static Answer json(int status, Json body) {
         return new Answer(status, "application/json", Buffer.buffer(CanonicalJson.write(body)), Map.of());
     }
@@ -35,14 +34,13 @@ public record Answer(int status, String mediaType, Buffer body, Map<String, Stri
         return new Answer(200, mediaType, Buffer.buffer(body), Map.of());
     }
 
-    /** The same with one more header. */
     public Answer with(String name, String value) {
         var all = new LinkedHashMap<>(headers);
         all.put(name, value);
         return new Answer(status, mediaType, body, all);
     }
 
-    /** The same with the revision as its entity tag. */
+    /** A copy with the revision as its entity tag. */
     public Answer revision(long revision) {
         return with("ETag", "\"" + revision + "\"");
     }

@@ -308,7 +308,7 @@ public final class Call {
         return context.vertx().executeBlocking(work, false);
     }
 
-    /** The same for what a rollback's answer waits for. */
+    /** Like {@link #aside}, for work that a rollback's answer waits for. */
     public <T> Future<T> urgently(Callable<T> work) {
         return workers.urgently(work);
     }
@@ -318,7 +318,7 @@ public final class Call {
         return workers.searches().run(context, CallerLimits.who(context, actor), left(), work);
     }
 
-    /** The same for a tile, bundle or receipt. These are quick and their clients give up at 429, so they wait for no search. */
+    /** Makes an answer from a tile, bundle or receipt. These are quick and their clients give up at 429, so they wait for no {@link #search}. */
     public Future<Answer> fromTiles(Callable<Answer> work) {
         return workers.tiles().run(context, CallerLimits.who(context, actor), left(), work);
     }

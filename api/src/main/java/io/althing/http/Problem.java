@@ -32,14 +32,12 @@ public record Problem(String kind, int status, String detail, SortedMap<String, 
         return new Problem(kind, status, detail, new TreeMap<>(), Map.of());
     }
 
-    /** The same with one more member. */
     public Problem with(String name, String value) {
         var all = new TreeMap<>(more);
         all.put(name, value);
         return new Problem(kind, status, detail, all, headers);
     }
 
-    /** The same with one more header on the answer. */
     public Problem header(String name, String value) {
         var all = new TreeMap<>(headers);
         all.put(name, value);

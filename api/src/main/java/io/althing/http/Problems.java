@@ -37,7 +37,6 @@ public final class Problems {
         };
     }
 
-    /** A failure of the store. */
     public static Problem of(StoreFailure failure, String idempotencyKey) {
         String detail = String.valueOf(failure.getMessage());
         return switch (failure.reason()) {
@@ -101,7 +100,7 @@ public final class Problems {
         return Problem.of("not-found", 404, "there is no " + noun + " '" + id + "'").with("noun", noun).with("id", id);
     }
 
-    /** The same, with the noun and its name in one. */
+    /** Like {@link #notFound}, with the noun and its name in one text. */
     public static Problem missing(String what) {
         return Problem.of("not-found", 404, "there is no " + what);
     }

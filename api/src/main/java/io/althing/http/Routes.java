@@ -75,7 +75,7 @@ public final class Routes {
                         .ifPresent(actor -> run(context, operation, actor, Future.succeededFuture(new byte[0]))));
     }
 
-    /** The same for a request whose body is taken as it is, up to so many bytes, from anybody whose token is not wrong. */
+    /** Binds an operation outside the document that takes its body as it is, up to so many bytes, from anybody whose token is not wrong. */
     public void plain(HttpMethod method, String path, int maxBodyBytes, OperationHandler operation) {
         stream(method, path,
                 context -> actor(context).filter(actor -> admits(context, actor))

@@ -37,7 +37,6 @@ public final class Sessions {
 
     private record Session(String holder, String token, Instant used) {}
 
-    /** Nobody yet. */
     public Sessions(NodeId node, InstantSource clock) {
         this(node, clock, MOST);
     }

@@ -48,20 +48,18 @@ public record Settings(String host, int port, int eventLoops, int maxBodyBytes, 
                 Duration.ofSeconds(15), Anonymous.NOTHING, Optional.empty(), Optional.empty());
     }
 
-    /** The same for other callers without a token. */
     public Settings with(Anonymous other) {
         return new Settings(host, port, eventLoops, maxBodyBytes, deadline, readySilence, readyLag, heartbeat, other,
                 certificate, loopback);
     }
 
-    /** The same over TLS. */
     public Settings with(Certificate other) {
         return new Settings(host, port, eventLoops, maxBodyBytes, deadline, readySilence, readyLag, heartbeat,
                 anonymous,
                 Optional.of(other), loopback);
     }
 
-    /** The same with a port for browsers on this machine, to which no certificate would be known. */
+    /** A copy with a port for browsers on this machine, to which no certificate would be known. */
     public Settings withLoopback(Optional<Integer> other) {
         return new Settings(host, port, eventLoops, maxBodyBytes, deadline, readySilence, readyLag, heartbeat,
                 anonymous, certificate, other);

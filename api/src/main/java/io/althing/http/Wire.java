@@ -16,7 +16,6 @@ public final class Wire {
         this.records = records;
     }
 
-    /** A record as JSON. */
     public <T extends Record> Json json(T value) {
         @SuppressWarnings("unchecked")
         Class<T> type = (Class<T>) value.getClass();

@@ -17,7 +17,6 @@ public record Digests(NodeId node, List<DigestMark> marks) {
         marks = List.copyOf(marks);
     }
 
-    /** As JSON. */
     public Json json() {
         List<Json> all = new ArrayList<>();
         marks.forEach(mark -> all.add(Json.object(

@@ -25,7 +25,6 @@ public final class DocsPage {
     /** A parameter, body, answer or field. */
     public record Row(String name, List<Word> words) {}
 
-    /** One request. */
     public record Operation(String method, String path, String summary, List<String> description, List<Row> rows) {}
 
     /** The shape of a JSON object. */

@@ -76,7 +76,7 @@ final class MetricsResource implements Resource {
                         text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** One at a time: a row is missing while it is replaced. */
+    /** Synchronized, because a row is missing while it is replaced. */
     private synchronized String text(Figures figures) {
         openRollbackVotes.set(figures.openRollbackVotes());
         List<MultiGauge.Row<?>> rows = new ArrayList<>();

@@ -13,7 +13,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.Map;
 
 /**
- * Notes on models. The busiest of all resources: a write is answered from its receipt, without waiting until this
+ * Tags of models. The busiest of all resources: a write is answered from its receipt, without waiting until this
  * node has applied it.
  */
 final class TagResource implements Resource {

@@ -55,7 +55,7 @@ public final class ClusterTokens implements Authenticator, AutoCloseable {
         catchUp();
     }
 
-    /** One at a time, so that an older answer never replaces a newer one; local reads answer at once. */
+    /** Synchronized, so that an older answer never replaces a newer one; local reads answer at once. */
     private synchronized void read() {
         var unused = store.read(new Consistency.Local(), state -> state.all(Table.TOKENS, "")).thenAccept(read -> {
             tokens = read.value().stream().collect(Collectors.toMap(AccessToken::sha256, Function.identity()));

@@ -20,7 +20,7 @@ public record TokenEntry(Sha256 sha256, String id, Actor.Kind kind, Optional<Reg
         roles = List.copyOf(roles);
     }
 
-    /** One that does not expire. */
+    /** A token that does not expire. */
     public TokenEntry(Sha256 sha256, String id, Actor.Kind kind, Optional<Region> region, List<Actor.Role> roles) {
         this(sha256, id, kind, region, roles, Optional.empty());
     }

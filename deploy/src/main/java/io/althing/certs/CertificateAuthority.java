@@ -182,7 +182,10 @@ public final class CertificateAuthority {
                         + " to go back to this one, first copy its authorities.pem over that file");
     }
 
-    /** The same, or that the node has finished the succession which is still under way here: issuing would bring the former authority back. */
+    /**
+     * Like {@link #outdatedFor}; also if the node has finished the succession that is still under way here, since issuing would bring the
+     * former authority back.
+     */
     public Optional<String> outdatedToIssueFor(NodeDirectory node) {
         boolean finished = node.authorities().equals(List.of(issuer.certificate())) && trusted().stream().skip(1)
                 .anyMatch(other -> isDrawn(other, clusterId) && !isOlder(issuer.certificate(), other));

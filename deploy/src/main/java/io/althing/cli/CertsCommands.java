@@ -20,7 +20,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code althing certs …}: who may be a node. */
 @Command(name = "certs", mixinStandardHelpOptions = true, description = "Make, renew and show the certificates by which nodes know each other.", subcommands = {
         CertsRotateCommand.class, CertsShowCommand.class})
 final class CertsCommands {

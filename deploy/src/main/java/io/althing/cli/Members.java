@@ -187,7 +187,7 @@ final class Members {
         return reports(ask(member, "/v1/agents"));
     }
 
-    /** The same for a check that goes on without this node: one that is cut off or catches up may tell its name, but nothing else. */
+    /** What agents told this node of late, for a check that goes on without it: a node that is cut off or catches up may tell only its name. */
     List<JsonNode> agentsOrWarning(Genesis.Member member) {
         Optional<ApiResponse> answer = ask(member, "/v1/agents");
         if (answer.filter(ApiResponse::ok).isEmpty()) {
@@ -232,7 +232,7 @@ final class Members {
         return beforeLosing(member, 0);
     }
 
-    /** The same for removing it. */
+    /** What a person must do first, if removing the node would cost the quorum. */
     Optional<String> beforeRemoving(Genesis.Member member) {
         return beforeLosing(member, 1);
     }

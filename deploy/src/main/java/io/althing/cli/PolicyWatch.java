@@ -53,7 +53,7 @@ final class PolicyWatch {
     private final Map<RequestedRollout, Wish> wishes = new HashMap<>();
     /** The quarantine that the version had when a file first gave the reason: the only one that the reason can be meant for. */
     private final Map<Reason, Optional<Quarantine>> overruled = new HashMap<>();
-    /** The same for the regions in which the model was stopped. */
+    /** Like {@link #overruled}, for the regions in which the model was stopped. */
     private final Map<Reason, Map<String, Long>> knownStops = new HashMap<>();
     /** For each model, the first file that met a shared hold-up at this look, which may end before the next file is tried. */
     private final Map<ModelName, Path> ahead = new HashMap<>();
@@ -94,7 +94,6 @@ final class PolicyWatch {
 
     private record Quarantine(VersionId version, String why) {}
 
-    /** One file. */
     private static final class Watched {
         private final AtRest<Blob> rest = new AtRest<>();
         private boolean first;

@@ -36,7 +36,6 @@ record PreviewView(String approval, List<Row> regions, List<Metric> metrics, Str
     /** One region. Times are the least, from now on. */
     record Row(int wave, String region, String starts, String steps, String everybody) {}
 
-    /** One metric in a region. */
     record Metric(String region, String metric, String usersPerSecond, String goodPasses, String badFails) {}
 
     static PreviewView of(RolloutPreview.Situation now) {

@@ -18,7 +18,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code althing rollback}: the emergency rollback. */
 @Command(name = "rollback", description = "Roll a version back at once, everywhere, without a vote; recorded with its reason.")
 final class RollbackCommand implements Callable<Integer> {
     @Mixin

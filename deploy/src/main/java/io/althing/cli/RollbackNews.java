@@ -50,7 +50,7 @@ final class RollbackNews {
         printAliases(back.path("version"), out);
     }
 
-    /** The same after an abort, also for regions outside the rollout that have yet to leave its version. */
+    /** Like {@link #printLate} after an abort, also for regions outside the rollout that have yet to leave its version. */
     void printLateToAbort(JsonNode rollout, PrintWriter out) throws InterruptedException {
         JsonNode version = rollout.path("version");
         printLate(model + " " + version.asText(), among(rollout.path("scope")).or(target -> leaves(target, version)),
@@ -83,7 +83,7 @@ final class RollbackNews {
     }
 
     /**
-     * The same after a stop, whose answer leaves out the regions that were told to stop before.
+     * Like {@link #printLate} after a stop, whose answer leaves out the regions that were told to stop before.
      *
      * @param asked empty for every region
      */

@@ -25,7 +25,6 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code althing status}: each region as it sees itself. */
 @Command(name = "status", description = "Show every region's node, leader, lag and what it serves. Exit code 0 if every region answers and has a leader.")
 final class StatusCommand implements Callable<Integer> {
     private static final Pattern CLOCK_AHEAD = Pattern.compile("^althing_clock_ahead_seconds\\S* (-?[0-9.E]+)$",

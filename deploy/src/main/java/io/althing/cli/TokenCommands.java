@@ -28,7 +28,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code althing token}: who may use the cluster. */
 @Command(name = "token", mixinStandardHelpOptions = true, description = {
         "Give people and services tokens that every node knows, and take them back. Needs an admin's token.",
         "Agents and the first tokens of a cluster are in the nodes' own files (token-digests.json)."})

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
-/** How the registry's resources check to a person. */
+/** How the registry's resources look to a person. */
 final class Views {
     /** Of a digest in a table. */
     static final int SHOWN_DIGITS = 12;

@@ -99,13 +99,13 @@ public final class ApiClient {
         return of(endpoints, Http.client(CONNECT, endpoints.tls()), token);
     }
 
-    /** The same over a client that stays the caller's. */
+    /** A client over an HTTP client that stays the caller's. */
     public static ApiClient of(Endpoints endpoints, HttpClient http, Optional<String> token) {
         return new ApiClient(http, endpoints.regions().stream().map(r -> new Place(r.region(), r.api())).toList(),
                 token.map(SharedSecret::of));
     }
 
-    /** The same, asking only one region. */
+    /** A client that asks only this region. */
     public ApiClient only(String region) {
         List<Place> one = places.stream().filter(p -> p.region().equals(region)).toList();
         if (one.isEmpty()) {
@@ -115,24 +115,24 @@ public final class ApiClient {
         return new ApiClient(http, one, token);
     }
 
-    /** The same, as another principal. */
+    /** A client for another principal. */
     public ApiClient as(Optional<String> otherToken) {
         return new ApiClient(http, places, otherToken.map(SharedSecret::of));
     }
 
-    /** The same, as whoever the secret is of at each request: in a file it may be replaced while this client is in use. */
+    /** A client that takes its token from the secret at each request, since the secret's file may be replaced meanwhile. */
     public ApiClient as(SharedSecret secret) {
         return new ApiClient(http, places, Optional.of(secret));
     }
 
-    /** The same, asking this region before the others. */
+    /** A client that asks this region before the others. */
     public ApiClient first(String region) {
         return asking(places.stream().sorted(Comparator.comparing(place -> !place.region().equals(region))).toList());
     }
 
     /**
-     * The same, asking first a region that has a quorum, if one shows that soon. A region that is cut off refuses a change only after seconds, and
-     * takes uploads that the others cannot fetch.
+     * A client that first asks a region with a quorum, if one shows that soon. A region that is cut off refuses a change only after seconds,
+     * and takes uploads that the others cannot fetch.
      */
     public ApiClient connectedFirst() {
         if (places.size() == 1) {
@@ -163,12 +163,12 @@ public final class ApiClient {
         return UNAVAILABLE.contains(answer.status()) || answer.errorOfProxy();
     }
 
-    /** The same, asking these in this order. */
+    /** A client that asks these places in this order. */
     public ApiClient asking(List<Place> otherPlaces) {
         return new ApiClient(http, otherPlaces, token);
     }
 
-    /** The same, asking these, but still first the one that answered last. */
+    /** A client that asks these places, but still first the one that answered last. */
     public ApiClient among(List<Place> otherPlaces) {
         return asking(inFront(order.getFirst(), otherPlaces));
     }
@@ -335,7 +335,7 @@ public final class ApiClient {
         fetch(path, into, size, file -> true);
     }
 
-    /** The same, from the first region whose bytes pass the check. */
+    /** Fetches bytes into a file, from the first region whose bytes pass the check. */
     public void fetch(String path, Path into, long size, Predicate<Path> whole) {
         StringBuilder tried = new StringBuilder();
         boolean refused = false;

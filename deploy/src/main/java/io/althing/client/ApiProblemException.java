@@ -23,12 +23,12 @@ public final class ApiProblemException extends UserError {
         return problem.unavailable() ? ExitCode.UNREACHABLE : ExitCode.REFUSED;
     }
 
-    /** The same for a person, who cannot repeat the request under its key. */
+    /** This problem worded for a person, who cannot repeat the request under its key. */
     ApiProblemException toPerson(ApiRequest call) {
         return problem.outcomeUnknown() && call.changes() ? saying(call.whatNext()) : this;
     }
 
-    /** The same with another detail, where the API's advice is of no use on the command line. */
+    /** This problem with another detail, where the API's advice is of no use on the command line. */
     public ApiProblemException saying(String detail) {
         return new ApiProblemException(problem.saying(detail));
     }

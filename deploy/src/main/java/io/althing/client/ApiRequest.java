@@ -44,7 +44,6 @@ public record ApiRequest(String method, String path, Body body, Map<String, Stri
         headers = Map.copyOf(headers);
     }
 
-    /** A read. */
     public static ApiRequest get(String path) {
         return new ApiRequest("GET", path, Body.NONE, Map.of(), PATIENCE);
     }
@@ -101,30 +100,29 @@ public record ApiRequest(String method, String path, Body body, Map<String, Stri
                 Map.of(), PATIENCE);
     }
 
-    /** The same with one more header. */
     public ApiRequest with(String header, String value) {
         Map<String, String> more = new TreeMap<>(headers);
         more.put(header, value);
         return new ApiRequest(method, path, body, more, deadline);
     }
 
-    /** The same under a key: asked twice, done once. */
+    /** A copy with an idempotency key: asked twice, done once. */
     public ApiRequest withKey(String idempotencyKey) {
         return with("Idempotency-Key", idempotencyKey);
     }
 
-    /** The same on condition that the resource still has this revision. */
+    /** A copy on condition that the resource still has this revision. */
     public ApiRequest ifMatch(long revision) {
         return with("If-Match", "\"" + revision + "\"");
     }
 
-    /** The same with another deadline, told to the region too. */
+    /** A copy with another deadline, which the region is told too. */
     public ApiRequest within(Duration limit) {
         return new ApiRequest(method, path, body, headers, limit.plusMillis(500)).with("Althing-Deadline-Ms",
                 Long.toString(limit.toMillis()));
     }
 
-    /** The same with a short deadline, for what only one region knows and a command can do without. */
+    /** A copy with a short deadline, for what only one region knows and a command can do without. */
     public ApiRequest briefly() {
         return within(GLANCE);
     }

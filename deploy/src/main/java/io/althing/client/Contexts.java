@@ -61,7 +61,7 @@ public record Contexts(@JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Str
                 .resolve("contexts.json");
     }
 
-    /** Whether this person has any, or had. */
+    /** Whether the contexts file exists. */
     public static boolean exist() {
         return Files.exists(file());
     }

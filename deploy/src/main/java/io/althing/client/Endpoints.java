@@ -104,7 +104,7 @@ public record Endpoints(String cluster, List<RegionEndpoint> regions,
         JsonNodes.writeAtomically(file, textAt(file), false);
     }
 
-    /** The same for a file that was read before: a symbolic link stays one. */
+    /** Like {@link #write}, for a file that was read before: a symbolic link stays one. */
     public void rewrite(Path file) throws IOException {
         JsonNodes.writeAtomically(file.toRealPath(), textAt(file), false);
     }

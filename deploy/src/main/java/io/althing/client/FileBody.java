@@ -17,7 +17,7 @@ final class FileBody {
         return counted(BodyPublishers.ofFile(file), sent);
     }
 
-    /** The same body, telling how many bytes have gone. */
+    /** Wraps the body to report how many bytes have been sent. */
     static BodyPublisher counted(BodyPublisher plain, LongConsumer sent) {
         return plain.contentLength() == 0
                 ? BodyPublishers.noBody()

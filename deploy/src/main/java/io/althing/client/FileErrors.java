@@ -22,12 +22,12 @@ public final class FileErrors {
         return file + " " + (Files.isDirectory(file) ? "is a directory; name a file in it" : of(failure));
     }
 
-    /** The same for a path that is meant to be a directory. */
+    /** The path, what is wrong, and what to do, where the path is meant to be a directory. */
     public static String withDirectory(Path directory, IOException failure) {
         return directory + " " + of(failure);
     }
 
-    /** The same for a failure that may name its own file; its message if that says more than the name. */
+    /** Explains a failure that may name its own file; gives its message if that says more than the name. */
     public static String with(IOException failure) {
         return failure instanceof FileSystemException bare && bare.getFile() != null && bare.getReason() == null
                 ? bare.getFile() + " " + of(failure)

@@ -56,7 +56,7 @@ public final class JsonNodes {
         }
     }
 
-    /** The same in YAML, without an end of line. */
+    /** The value as YAML, without an end of line. */
     public static String yaml(Object value) {
         var settings = DumpSettings.builder().setDefaultFlowStyle(FlowStyle.BLOCK).build();
         var quoting = new StandardRepresenter(settings) {

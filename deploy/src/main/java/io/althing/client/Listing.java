@@ -30,7 +30,7 @@ public final class Listing {
         return whole;
     }
 
-    /** The same with the newest first, by a field that holds a time. */
+    /** Like {@link #all}, newest first by a field that holds a time. */
     public static ObjectNode newestFirst(ApiClient client, String path, String time) {
         List<JsonNode> items = new ArrayList<>();
         all(client, path).path("items").forEach(items::add);

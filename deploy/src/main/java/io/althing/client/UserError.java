@@ -15,7 +15,6 @@ public class UserError extends RuntimeException {
         this.exitCode = exitCode;
     }
 
-    /** The same, keeping what led to it for the log. */
     public UserError(int exitCode, String message, Throwable cause) {
         super(message, cause);
         this.exitCode = exitCode;

@@ -40,7 +40,7 @@ public final class DigitsLife {
         return begin(cluster, console, TRAFFIC);
     }
 
-    /** The same with as many requests as planned. */
+    /** Starts the planned requests, and returns once users are being served. */
     public static Traffic begin(LocalCluster cluster, Console console, Traffic.Plan plan) throws InterruptedException {
         Digits digits = Digits.load();
         console.say("training three versions of the model " + DemoContext.MODEL);

@@ -12,7 +12,6 @@ public final class ConfigException extends Exception {
         super(message);
     }
 
-    /** The same with what led to it. */
     public ConfigException(String message, Throwable cause) {
         super(message, cause);
     }

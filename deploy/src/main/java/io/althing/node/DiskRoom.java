@@ -20,7 +20,6 @@ record DiskRoom(long usable, long total) {
         return Math.max(total / ONE_IN, FLOOR);
     }
 
-    /** For messages. */
     @Override
     public String toString() {
         return (usable >> 20) + " of " + (total >> 20) + " MiB free";

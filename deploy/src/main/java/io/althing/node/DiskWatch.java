@@ -62,7 +62,6 @@ final class DiskWatch {
         }
     }
 
-    /** One check. */
     void check() throws IOException {
         DiskRoom room = disk.room();
         boolean before = low.isPresent();

@@ -269,7 +269,7 @@ public final class NodeMain implements AutoCloseable {
         return run(config, NodeSeams.none());
     }
 
-    /** The same with faults in it, for drills. */
+    /** Runs a node with faults injected, for drills. */
     public static ProcessExit run(NodeConfig config, NodeSeams seams) {
         LOG.info("node {} of {} starts on {}", config.node(), config.region(), config.data());
         if (config.toPeers().plaintext()) {

@@ -58,7 +58,6 @@ public final class AuditReport {
         });
     }
 
-    /** The page. */
     public String html() {
         return Page.of("audit.jte", this);
     }

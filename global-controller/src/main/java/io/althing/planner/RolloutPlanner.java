@@ -60,7 +60,7 @@ public final class RolloutPlanner {
     /**
      * The plan for this state.
      *
-     * @param now the wall clock, for the stamp that a rule might check at; deadlines go by agreed time in the state
+     * @param now the wall clock, for the stamp that a rule might look at; deadlines go by agreed time in the state
      */
     public Plan plan(RegistryState state, Instant now) {
         if (state.get(Table.GENESIS, Table.ONLY).isEmpty()) {

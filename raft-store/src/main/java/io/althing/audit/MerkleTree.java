@@ -10,7 +10,7 @@ import java.util.List;
  * {@link TreeReader} makes the proofs that are checked here.
  */
 public final class MerkleTree {
-    /** Copied for each use: to look one up costs as much as a small digest. */
+    /** Cloned for each digest, because {@code MessageDigest.getInstance} is slow. */
     private static final MessageDigest UNUSED = unused();
 
     /** The root of a tree without entries: SHA-256 of nothing. */

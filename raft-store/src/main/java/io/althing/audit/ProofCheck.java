@@ -8,7 +8,6 @@ public sealed interface ProofCheck {
     /** The proof does not hold, and why. */
     record Invalid(String reason) implements ProofCheck {}
 
-    /** Whether the proof holds. */
     default boolean holds() {
         return this instanceof Valid;
     }

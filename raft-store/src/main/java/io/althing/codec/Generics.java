@@ -4,7 +4,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.time.Instant;
 
-/** Questions to the declared type of a component. */
+/** Reflection on generic component types. */
 final class Generics {
     private Generics() {}
 

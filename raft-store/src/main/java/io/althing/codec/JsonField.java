@@ -80,7 +80,6 @@ sealed interface JsonField {
         Object empty();
     }
 
-    /** A list. */
     record Items(JsonForm item) implements Container {
         @Override
         public void write(Object value, JsonOutput out) {

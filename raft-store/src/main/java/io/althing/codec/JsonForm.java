@@ -12,7 +12,7 @@ import io.althing.codec.RecordJson.Reading;
 import io.althing.registry.Texts;
 import java.util.function.Function;
 
-/** How values of one type check in JSON. */
+/** How values of one type look in JSON. */
 interface JsonForm {
     void write(Object value, JsonOutput out);
 

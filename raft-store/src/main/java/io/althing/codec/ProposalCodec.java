@@ -19,14 +19,13 @@ public class ProposalCodec {
      * @param body SHA-256 over the command's bytes and the expected revision: equal for repetitions, whichever node took them
      */
     public record Decoded(Proposal proposal, Sha256 body) {
-        /** The same with the person a service acts for as part of the content: another person's request is another one. */
+        /** A copy whose content includes the person a service acts for: another person's request is another request. */
         public Decoded ofPerson() {
             return proposal.actor().onBehalfOf()
                     .map(person -> new Decoded(proposal, Sha256.of(body + " for " + person))).orElse(this);
         }
     }
 
-    /** The bytes of a proposal. */
     public byte[] encode(Proposal proposal) {
         return envelopes.encode(new Envelope(proposal.requestId(), proposal.actor(), proposal.node(),
                 proposal.expectedRevision(), Blob.of(commands.encode(proposal.command()))));

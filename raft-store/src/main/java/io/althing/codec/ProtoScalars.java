@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** The wire form of the types that are one value in both worlds. */
+/** Encodes Java types that map to one protobuf scalar. */
 final class ProtoScalars {
     private ProtoScalars() {}
 

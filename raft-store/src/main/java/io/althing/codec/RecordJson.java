@@ -42,7 +42,7 @@ public final class RecordJson {
         EXACT,
         /** Unknown keys refused, absent lists and maps empty: what people write. */
         REQUEST,
-        /** The same, and a text may look like a number or a truth value: what people write in YAML without quotes. */
+        /** Like {@link #REQUEST}, and a text may look like a number or a truth value: what people write in YAML without quotes. */
         CONFIGURATION,
         /** Unknown keys ignored, absent lists and maps empty: what another version wrote. */
         TOLERANT

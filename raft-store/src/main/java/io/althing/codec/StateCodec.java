@@ -10,7 +10,6 @@ public class StateCodec {
         this.json = json;
     }
 
-    /** The bytes of a row. */
     public <T> byte[] encode(Table<T> table, T row) {
         return json.write(table.type(), row);
     }

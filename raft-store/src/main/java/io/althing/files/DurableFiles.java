@@ -36,7 +36,7 @@ public final class DurableFiles {
         publish(fresh, file);
     }
 
-    /** The same for a file that only its owner may read; and its group, if the file before was for these two alone. */
+    /** Like {@link #replace}, for a file that only its owner may read; and its group, if the file before was for these two alone. */
     public static void replaceSecret(Path file, byte[] content) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
         Path fresh = file.resolveSibling(file.getFileName() + ".new");

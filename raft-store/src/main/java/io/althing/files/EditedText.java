@@ -50,7 +50,7 @@ public final class EditedText {
                 .toString();
     }
 
-    /** The same for bytes that may be anything: what is no text becomes replacement characters. */
+    /** The text in bytes that may be anything: what is no text becomes replacement characters. */
     public static String lenient(byte[] bytes) {
         Form form = Form.of(bytes);
         return new String(bytes, form.mark(), bytes.length - form.mark(), form.charset());

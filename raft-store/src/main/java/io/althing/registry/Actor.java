@@ -50,7 +50,7 @@ public record Actor(String id, Kind kind, Optional<Region> region, List<Role> ro
         }
     }
 
-    /** One whose roles hold everywhere. */
+    /** An actor whose roles hold everywhere. */
     public Actor(String id, Kind kind, Optional<Region> region, List<Role> roles, String method,
             Optional<String> onBehalfOf) {
         this(id, kind, region, roles, method, onBehalfOf, Optional.empty());
@@ -79,7 +79,7 @@ public record Actor(String id, Kind kind, Optional<Region> region, List<Role> ro
         return new Actor("anonymous", Kind.ANONYMOUS, Optional.empty(), List.of(), "none", Optional.empty());
     }
 
-    /** The same caller with the person it says it acts for: nothing else about it changes. */
+    /** This caller with the person it says it acts for; nothing else about it changes. */
     public Actor actingFor(String person) {
         return new Actor(id, kind, region, roles, method, Optional.of(person), limits);
     }

@@ -20,7 +20,7 @@ public sealed interface Command {
     /** What concerns the cluster itself. */
     sealed interface OfCluster extends Command {}
 
-    /** What concerns a model's versions and notes. */
+    /** What concerns a model's versions and tags. */
     sealed interface OfModel extends Command, OnModel {}
 
     /** Whether a region belongs to the cluster and takes part in rollouts. */
@@ -151,7 +151,7 @@ public sealed interface Command {
     @CommandRule(by = By.REGION, effect = Effect.GROWS)
     record ProposeRegionPolicy(RegionPolicy policy, Blob file, long replaces, Signature signature,
             Optional<GitCommit> commit) implements OfPolicies, OfRegion {
-        /** One of a file that is in no commit. */
+        /** A proposal of a file that is in no commit. */
         public ProposeRegionPolicy(RegionPolicy policy, Blob file, long replaces, Signature signature) {
             this(policy, file, replaces, signature, Optional.empty());
         }
@@ -176,7 +176,7 @@ public sealed interface Command {
      */
     @CommandRule(by = By.ADMIN, effect = Effect.GROWS)
     record ProposeGlobalPolicy(GlobalPolicy policy, Blob file, Optional<GitCommit> commit) implements OfPolicies {
-        /** One of a file that is in no commit. */
+        /** A proposal of a file that is in no commit. */
         public ProposeGlobalPolicy(GlobalPolicy policy, Blob file) {
             this(policy, file, Optional.empty());
         }
@@ -206,7 +206,7 @@ public sealed interface Command {
     @CommandRule(by = By.OPERATOR, effect = Effect.FORWARD)
     record RequestRollout(RolloutId rollout, ModelName model, VersionId version, List<Region> regions,
             @MaxSize(1000) String reason, Optional<GitCommit> commit) implements Command, OnModel, InRegions {
-        /** One that no committed file asks for. */
+        /** A request that comes from no committed file. */
         public RequestRollout(RolloutId rollout, ModelName model, VersionId version, List<Region> regions,
                 String reason) {
             this(rollout, model, version, regions, reason, Optional.empty());
@@ -239,7 +239,7 @@ public sealed interface Command {
     @CommandRule(by = By.REGION, effect = Effect.FORWARD)
     record ReportStepPassed(RolloutId rollout, Region region, int step, RegionEvidence evidence, boolean promotable,
             @MaxSize(1000) String basis, Signature signature) implements Command, OfRegion {
-        /** One without figures. */
+        /** A report without figures. */
         public ReportStepPassed(RolloutId rollout, Region region, int step, RegionEvidence evidence,
                 boolean promotable, Signature signature) {
             this(rollout, region, step, evidence, promotable, "", signature);
@@ -317,7 +317,7 @@ public sealed interface Command {
     record OpenRollbackVote(RollbackVoteId rollbackVote, RolloutId rollout, Region region, RegionEvidence evidence,
             String basis, boolean minor, Blob checkCounts, JournalRef journal,
             Signature signature) implements Command, OfRegion {
-        /** One about a critical metric. */
+        /** A vote about a critical metric. */
         public OpenRollbackVote(RollbackVoteId rollbackVote, RolloutId rollout, Region region, RegionEvidence evidence,
                 String basis, Blob checkCounts, JournalRef journal, Signature signature) {
             this(rollbackVote, rollout, region, evidence, basis, false, checkCounts, journal, signature);

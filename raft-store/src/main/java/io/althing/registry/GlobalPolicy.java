@@ -21,7 +21,7 @@ public record GlobalPolicy(List<List<Region>> waves, Barrier barrier, long bakeM
         waves = waves.stream().map(List::copyOf).toList();
     }
 
-    /** One without an owner that waits five minutes for silent regions. */
+    /** A policy without an owner that waits five minutes for silent regions. */
     public GlobalPolicy(List<List<Region>> waves, Barrier barrier, long bakeMillis, int maxConcurrentRollouts,
             QuorumRule policyQuorum, RollbackVoteRules rollbackVote) {
         this(waves, barrier, bakeMillis, maxConcurrentRollouts, policyQuorum, rollbackVote, "", REGION_LOST_AFTER);

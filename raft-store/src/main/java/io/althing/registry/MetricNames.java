@@ -16,7 +16,6 @@ public final class MetricNames {
         REQUESTS, LABELS, LATENCIES, BUSINESS
     }
 
-    /** The source of a metric. */
     public static Source source(MetricRule metric) {
         if (metric.name().startsWith(LATENCY)) {
             return Source.LATENCIES;

@@ -17,7 +17,7 @@ import java.util.Optional;
 public record MetricRule(String name, Kind kind, Optional<BigDecimal> quantile, Bad bad,
         Optional<Boundary> rollbackBeyond, Optional<Boundary> promoteWithin, Optional<BigDecimal> slo,
         BigDecimal share, Optional<Long> labelWindowMillis, Mode mode, Optional<BigDecimal> cap) {
-    /** One without a cap. */
+    /** A rule without a cap. */
     public MetricRule(String name, Kind kind, Optional<BigDecimal> quantile, Bad bad, Optional<Boundary> rollbackBeyond,
             Optional<Boundary> promoteWithin, Optional<BigDecimal> slo, BigDecimal share,
             Optional<Long> labelWindowMillis, Mode mode) {

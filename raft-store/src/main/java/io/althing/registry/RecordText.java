@@ -27,7 +27,6 @@ final class RecordText {
 
     private RecordText() {}
 
-    /** The text of a record. */
     static String of(Record value) {
         var walk = new RecordText();
         walk.write(value);

@@ -26,44 +26,39 @@ public record RegionPolicy(Region region, String owner, Strategy strategy, List<
         forModels = List.copyOf(forModels);
     }
 
-    /** One for all models that says nothing beyond. */
+    /** A policy for all models, without the optional parts. */
     public RegionPolicy(Region region, String owner, Strategy strategy, List<Step> steps, Analysis analysis,
             Gates gates, Rollback rollback, Partition partition, Accepts accepts) {
         this(region, owner, strategy, steps, analysis, gates, rollback, partition, accepts, Optional.empty(),
                 List.of(), Optional.empty(), Optional.empty(), List.of(), Selector.ALL, List.of());
     }
 
-    /** The same with policies for certain models. */
+    /** A copy with policies for certain models. */
     public RegionPolicy with(List<RegionPolicy> others) {
         return new RegionPolicy(region, owner, strategy, steps, analysis, gates, rollback, partition, accepts,
                 validation, testers, monitoring, retention, signals, selector, others);
     }
 
-    /** The same with something to follow once the version has all traffic. */
     public RegionPolicy with(Monitoring afterwards) {
         return new RegionPolicy(region, owner, strategy, steps, analysis, gates, rollback, partition, accepts,
                 validation, testers, Optional.of(afterwards), retention, signals, selector, forModels);
     }
 
-    /** The same where a version must show something before it gets traffic. */
     public RegionPolicy with(Validation beforehand) {
         return new RegionPolicy(region, owner, strategy, steps, analysis, gates, rollback, partition, accepts,
                 Optional.of(beforehand), testers, monitoring, retention, signals, selector, forModels);
     }
 
-    /** The same with a rule on which versions' files are kept. */
     public RegionPolicy with(Retention rule) {
         return new RegionPolicy(region, owner, strategy, steps, analysis, gates, rollback, partition, accepts,
                 validation, testers, monitoring, Optional.of(rule), signals, selector, forModels);
     }
 
-    /** The same with other steps. */
     public RegionPolicy withSteps(List<Step> others) {
         return new RegionPolicy(region, owner, strategy, others, analysis, gates, rollback, partition, accepts,
                 validation, testers, monitoring, retention, signals, selector, forModels);
     }
 
-    /** The same with other gates. */
     public RegionPolicy with(Gates others) {
         return new RegionPolicy(region, owner, strategy, steps, analysis, others, rollback, partition, accepts,
                 validation, testers, monitoring, retention, signals, selector, forModels);

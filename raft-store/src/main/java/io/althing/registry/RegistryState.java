@@ -16,7 +16,6 @@ public interface RegistryState {
      */
     <T> List<Row<T>> range(Table<T> table, String prefix, Optional<String> after, int limit);
 
-    /** One row. */
     record Row<T>(String key, T value) {}
 
     /** Every row under the prefix; only for tables that stay small. */

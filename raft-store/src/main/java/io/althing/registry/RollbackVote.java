@@ -25,7 +25,7 @@ public record RollbackVote(RollbackVoteId id, RolloutId rollout, ModelName model
         voters = List.copyOf(voters);
     }
 
-    /** One that a region opened. */
+    /** A vote that a region opened. */
     public RollbackVote(RollbackVoteId id, RolloutId rollout, ModelName model, VersionId version,
             Optional<Region> opener, List<Region> voters, long deadline, Optional<Sha256> checkCounts, boolean minor,
             Result result, Optional<Counts> counts, Instant openedAt, long revision) {

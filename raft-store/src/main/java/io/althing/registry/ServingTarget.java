@@ -49,7 +49,7 @@ public record ServingTarget(ModelName model, Region region, Optional<VersionId> 
         return actual.filter(e -> e.index() >= index).isPresent();
     }
 
-    /** The same without a canary. */
+    /** This target without its canary. */
     public ServingTarget alone() {
         return new ServingTarget(model, region, stable, Optional.empty(), index, actual, fault);
     }

@@ -7,7 +7,7 @@ import java.util.HexFormat;
 
 /** A SHA-256 digest as 64 lower-case hexadecimal digits; the name of an artifact or blob. */
 public record Sha256(String value) implements Comparable<Sha256> {
-    /** Copied for each use: to look one up costs as much as a small digest. */
+    /** Cloned for each digest, because {@code MessageDigest.getInstance} is slow. */
     private static final MessageDigest UNUSED = unused();
     private static final int DIGITS = 64;
 

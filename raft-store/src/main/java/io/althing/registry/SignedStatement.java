@@ -28,7 +28,7 @@ public final class SignedStatement {
     }
 
     /**
-     * The same command with its region's signature; the command itself if commands of its kind carry none.
+     * The command with its region's signature; the command itself if commands of its kind carry none.
      *
      * @param key signs a text with the region's key
      */

@@ -36,7 +36,7 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
             OpenRollbackVoteRef.class);
     /** In the order in which they are due. */
     public static final Table<Deadline> DEADLINES = audited("deadline", Deadline.class);
-    /** The same, by what is to be settled. */
+    /** The deadlines by what is to be settled. */
     public static final Table<Deadline> DEADLINE_OF = audited("deadline-of", Deadline.class);
     public static final Table<Vote> VOTES = audited("vote", Vote.class);
     public static final Table<JournalMark> JOURNAL_MARKS = audited("journal-mark", JournalMark.class);

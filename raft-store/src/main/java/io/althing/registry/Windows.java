@@ -27,7 +27,7 @@ public final class Windows {
         return closed(windows, at, FeatureLevel.RULES);
     }
 
-    /** The same as a cluster at this {@link FeatureLevel} sees it; they differ on the days on which clocks change. */
+    /** Why no step may be taken, as a cluster at this {@link FeatureLevel} sees it; levels differ on the days on which clocks change. */
     public static Optional<Closed> closed(List<Window> windows, Instant at, int level) {
         Optional<Closed> denied = windows.stream()
                 .filter(w -> w.kind() == Window.Kind.DENY && w.openUntil(at, level) > 0)

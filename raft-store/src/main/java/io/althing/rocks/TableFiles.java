@@ -25,7 +25,7 @@ final class TableFiles {
 
     private TableFiles() {}
 
-    /** The same damage, with a table as its file if one is found to be damaged; MANIFEST and logs are known to be sound. */
+    /** The damage, with a table as its file if one is found to be damaged; MANIFEST and logs are known to be sound. */
     static StateDamaged blame(Path dir, StateDamaged damage) throws IOException {
         if (damage.file().toString().endsWith(".sst")) {
             return damage;

@@ -80,7 +80,6 @@ final class IndexRows {
         values.write(batch.put(MARK, reached.toBytes()));
     }
 
-    /** Removes everything. */
     void clear() {
         List<KeyValue.Entry> rows = values.range(new byte[0], new byte[0], ROWS_AT_ONCE);
         while (!rows.isEmpty()) {

@@ -93,7 +93,7 @@ final class IndexedSearch {
         return low;
     }
 
-    /** Checks through the rest of the group that holds this index, as far as the page and its bounds allow; where to go on. */
+    /** Looks through the rest of the group that holds this index, as far as the page and its bounds allow; where to go on. */
     private long inGroup(long start, long low, long high) {
         long at = start;
         long group = start / Tile.FULL / IndexRows.GROUP;

@@ -28,7 +28,6 @@ final class Term {
         return hash;
     }
 
-    /** The terms of an entry's fields. */
     static int[] of(Map<EntryField, Set<String>> fields) {
         return fields.entrySet().stream()
                 .flatMapToInt(field -> field.getValue().stream().mapToInt(value -> hash(field.getKey(), value)))

@@ -76,7 +76,7 @@ public final class AuditArchive {
     }
 
     /**
-     * The same for a move that no person asked for.
+     * Like {@link #move}, for a move that no person asked for.
      *
      * @throws IOException also if the store does not seem to be the one that has the earlier bundles
      */

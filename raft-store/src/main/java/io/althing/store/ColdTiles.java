@@ -23,7 +23,7 @@ final class ColdTiles {
         return sound(() -> bundle.entries(read(bundle.path())));
     }
 
-    /** The same, if they lead to the tree's own hash of that bundle. */
+    /** The entries of a full bundle, if they lead to the tree's own hash of that bundle. */
     List<byte[]> bundle(long number, Hash root) {
         List<byte[]> entries = bundle(number);
         if (!MerkleTree.rootOf(entries.stream().map(MerkleTree::leafHash).toList()).equals(root)) {
@@ -40,7 +40,7 @@ final class ColdTiles {
         return sound(() -> cold.read(tile.path()).map(tile::hashes)).orElseGet(() -> computedLeaves(number, root));
     }
 
-    /** The same, leading to the tree's own hash of that bundle: also computed if the tile is damaged or cannot be read. */
+    /** The leaf hashes that lead to the tree's own hash of a full bundle; computed from the entries if the tile is missing, damaged or unreadable. */
     List<Hash> leaves(long number, Hash root) {
         Tile tile = new Tile(0, number, Tile.FULL);
         try {

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param repeated whether the request had been answered before
  */
 public record Receipt(long index, Optional<Long> auditIndex, Optional<Rejection> rejection, boolean repeated) {
-    /** Whether it holds. */
+    /** Whether the proposal was accepted. */
     public boolean accepted() {
         return rejection.isEmpty();
     }

@@ -24,9 +24,7 @@ public interface RegistryStore extends AutoCloseable {
      */
     CompletableFuture<Receipt> propose(Proposal proposal, Duration deadline);
 
-    /**
-     * The same for work only the leader does: fails with {@link StoreFailure.Reason#NOT_LEADER} unless this node leads in the term.
-     */
+    /** Like {@link #propose}, for work only the leader does: fails with {@link StoreFailure.Reason#NOT_LEADER} unless this node leads in the term. */
     CompletableFuture<Receipt> proposeInTerm(Proposal proposal, long term);
 
     /**

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 /**
  * Recently used rows, decoded and as stored, present or known to be absent. The memory of requests stays out, each of its rows being
- * written once and read, if ever, much later; but the head of its queue, which every request checks at, is kept. One thread; the
+ * written once and read, if ever, much later; but the head of its queue, which every request looks at, is kept. One thread; the
  * least recently used go first.
  */
 final class RowCache {

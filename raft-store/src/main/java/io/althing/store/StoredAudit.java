@@ -22,7 +22,7 @@ public final class StoredAudit implements AuditReader {
         this(applier, Optional.empty());
     }
 
-    /** The same, with the place where {@link AuditArchive} puts the oldest bundles. */
+    /** A log with the place where {@link AuditArchive} puts the oldest bundles. */
     public StoredAudit(Supplier<Applier> applier, Optional<ColdStore> cold) {
         this.applier = applier;
         this.cold = cold.map(ColdTiles::new);

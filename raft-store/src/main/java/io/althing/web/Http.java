@@ -30,7 +30,7 @@ public final class Http {
         return client(connecting, Optional.empty());
     }
 
-    /** The same, which believes the servers that the context believes. */
+    /** Like {@link #client(Duration)}, trusting the servers that the context trusts. */
     public static HttpClient client(Duration connecting, Optional<SSLContext> tls) {
         HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(connecting);

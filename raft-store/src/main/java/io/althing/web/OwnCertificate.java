@@ -59,7 +59,7 @@ public final class OwnCertificate {
     }
 
     /**
-     * The same for callers who name one of these hosts, and the node's certificate for all others.
+     * Like {@link #read} for callers who name one of these hosts, and the node's certificate for all others.
      *
      * @throws IllegalStateException as {@link #read} does, for either
      */

@@ -27,7 +27,7 @@ public record Peers(Supplier<List<URI>> current, Optional<SharedSecret> token, O
         return current.get();
     }
 
-    /** The same token and certificates for other addresses. */
+    /** This token and these certificates for other addresses. */
     public Peers at(Supplier<List<URI>> addresses) {
         return new Peers(addresses, token, tls);
     }

@@ -60,7 +60,7 @@ public final class SharedSecret {
         this.lines = lines;
     }
 
-    /** One that stays as it is. Blanks and ends of lines around it are left out, as in a file. */
+    /** A secret that is not read from a file. Blanks and ends of lines around it are left out, as in a file. */
     public static SharedSecret of(String token) {
         return new SharedSecret(Optional.empty(), new Lines(Stamp.NONE, List.of(token.strip())));
     }

@@ -18,12 +18,12 @@ public record AgentSettings(Region region, AgentFiles files, Duration refresh, D
         this(region, files, refresh, pulse, Optional.empty());
     }
 
-    /** The same under a name, which each of a region's several agents has. */
+    /** A copy with a name, which each of a region's several agents has. */
     public AgentSettings named(Optional<String> given) {
         return new AgentSettings(region, files, refresh, pulse, given);
     }
 
-    /** Events bring news at once; without any a view every two seconds, and five checks a second at what is due. */
+    /** Events bring news at once; without any a view every two seconds, and five looks a second at what is due. */
     public static AgentSettings of(Region region, Path policyFile, Path memory) {
         return new AgentSettings(region, AgentFiles.onDisk(policyFile, memory), Duration.ofSeconds(2),
                 Duration.ofMillis(200));

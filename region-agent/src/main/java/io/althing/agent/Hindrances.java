@@ -38,7 +38,7 @@ final class Hindrances {
     private LabelTrust labels;
     private LabelTrust latestLabels = LabelTrust.NONE;
     private Room room = Room.UNKNOWN;
-    /** The same of the canary's failures that do not count. Its answers do, so it looks better than it is. */
+    /** Like {@link #room}, for the canary's failures that do not count. Its answers do, so it looks better than it is. */
     private Room excused = Room.UNKNOWN;
     private Optional<String> missing = Optional.empty();
     private Optional<String> unequal = Optional.empty();
@@ -46,7 +46,7 @@ final class Hindrances {
     private boolean used;
     /** Whether the agent's own gateway has had nobody, not even a user whom it knows from before a restart. */
     private boolean unvisited = true;
-    /** The same in this step. A metrics server counts the requests of other agents' gateways, too. */
+    /** Like {@link #unvisited}, in this step. A metrics server counts the requests of other agents' gateways, too. */
     private boolean bypassed;
     /** Whether the agent itself saw nobody in the last check. */
     private boolean nobody;

@@ -30,7 +30,6 @@ public interface Observations {
         REQUESTS
     }
 
-    /** What is counted. */
     default Counting counting() {
         return Counting.UNITS;
     }
@@ -49,7 +48,7 @@ public interface Observations {
      */
     ArmWindows ofRollout(ModelName model, RolloutId rollout);
 
-    /** The same for a check that cannot wait, since the weight is about to change: what is not at hand is in the next one. */
+    /** Like {@link #ofRollout}, for a check that cannot wait, since the weight is about to change: what is not available is in the next one. */
     default ArmWindows atOnce(ModelName model, RolloutId rollout) {
         return ofRollout(model, rollout);
     }
@@ -149,7 +148,7 @@ public interface Observations {
         return of(telemetry, labelCapacity, Counting.UNITS);
     }
 
-    /** The same of traffic that the gateway or somebody else splits. */
+    /** The gateway's own counts, of traffic that it or somebody else splits. */
     static Observations of(Telemetry telemetry, int labelCapacity, Counting counting) {
         return new Observations() {
             @Override

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * at most {@link Journal#PATIENCE}) and the router.
  */
 public final class RegionAgent implements AutoCloseable {
-    /** How often people see how analyses go. */
+    /** How often the status is published. */
     private static final Duration SHOW = Duration.ofSeconds(1);
     /** Passes follow each other much faster during a rollback; what only keeps count is done this often at most. */
     private static final Duration NOTE = Duration.ofMillis(100);

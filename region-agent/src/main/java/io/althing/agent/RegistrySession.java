@@ -52,7 +52,7 @@ final class RegistrySession {
         this.lastAsked = start.nanos();
     }
 
-    /** Something happened: check soon. */
+    /** Something happened: read the view soon. */
     void want() {
         wanted.add(Freshness.LOCAL);
         if (!contact.linearizable()) {

@@ -33,7 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One rollout before one region's judge: checks taken at the policy's interval, and the path the evidence took.
+ * One region's analysis of one rollout: checks taken at the policy's interval, and the path the evidence took.
  *
  * <p>Labels of requests routed under an earlier weight still come in for a label window after the weight changed, and for a check longer. For
  * so long the checks are taken without a declared weight, where bets are fair by the check's own totals; whether traffic arrives as
@@ -80,7 +80,7 @@ final class RolloutAnalysis {
     private int chosen = HALF;
     private long chosenAt;
 
-    /** @param earlierChecks checks at this rollout that were reported by somebody who does not remember them */
+    /** @param earlierChecks checks of this rollout that were reported by somebody who does not remember them */
     RolloutAnalysis(Subject subject, long earlierChecks) {
         this(subject, new CanaryAnalysis(subject.settings()), List.of(), earlierChecks, LabelTrust.NONE);
     }
@@ -265,7 +265,7 @@ final class RolloutAnalysis {
         return open() && now.nanos() >= nextCheck;
     }
 
-    /** Takes a check at all there is. */
+    /** Takes a check of everything observed so far. */
     void check(ArmWindows windows, AgentTime now) {
         check(windows, Visits.of(windows), Optional.empty(), now);
     }
@@ -389,7 +389,7 @@ final class RolloutAnalysis {
         return last.map(check -> EvidenceReport.metrics(subject.policy(), check, List.of())).orElse(List.of());
     }
 
-    /** The same with the counts that each difference is of: for a quantile, those of the last check's step. */
+    /** Like {@link #metrics}, with the counts that each difference is of: for a quantile, those of the last check's step. */
     List<AgentStatus.Metric> differences() {
         return last.map(check -> EvidenceReport.metrics(subject.policy(), check, ofLastStep)).orElse(List.of());
     }

@@ -110,7 +110,7 @@ public final class Signer {
                 Base64.getEncoder().encodeToString(key.apply(statement.getBytes(StandardCharsets.UTF_8))));
     }
 
-    /** The same command with the region's signature, if it is one that carries one. */
+    /** The command with the region's signature, if its kind carries one. */
     public Command signed(String cluster, Command command) {
         return SignedStatement.signed(cluster, command, this::sign);
     }

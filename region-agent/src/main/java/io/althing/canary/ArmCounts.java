@@ -16,7 +16,6 @@ import java.util.stream.Stream;
  */
 public record ArmCounts(long n, long bad, List<CellCount> cells) {
 
-    /** Nothing seen. */
     public static final ArmCounts NONE = new ArmCounts(0, 0, List.of());
 
     /**
@@ -48,7 +47,6 @@ public record ArmCounts(long n, long bad, List<CellCount> cells) {
                 sum.entrySet().stream().map(cell -> new CellCount(cell.getKey(), cell.getValue())).toList());
     }
 
-    /** Counts of a rate. */
     public static ArmCounts rate(long n, long bad) {
         return new ArmCounts(n, bad, List.of());
     }

@@ -44,12 +44,10 @@ public record CanarySettings(Alpha alpha, long minSampleSize, Duration maxDurati
         return new CanarySettings(Alpha.STANDARD, 400, Duration.ofHours(2), List.of(metrics), Tuning.DEFAULT);
     }
 
-    /** The same with other error probabilities. */
     public CanarySettings with(Alpha other) {
         return new CanarySettings(other, minSampleSize, maxDuration, metrics, tuning);
     }
 
-    /** The same with other tuning. */
     public CanarySettings with(Tuning other) {
         return new CanarySettings(alpha, minSampleSize, maxDuration, metrics, other);
     }

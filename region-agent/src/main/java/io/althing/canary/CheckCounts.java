@@ -37,7 +37,7 @@ public record CheckCounts(long index, int step, int weight, List<MetricCounts> m
         return new CheckCounts(next.index, step, weight, totals(List.of(this, next)), shifting);
     }
 
-    /** The same with these metrics alone. */
+    /** A copy with only these metrics. */
     public CheckCounts only(Set<String> names) {
         return new CheckCounts(index, step, weight,
                 metrics.stream().filter(counts -> names.contains(counts.metric())).toList(), shifting);

@@ -35,12 +35,10 @@ public final class CountedUnits {
         return 2L * taken.cardinality() > places;
     }
 
-    /** Begins anew. */
     public void clear() {
         taken.clear();
     }
 
-    /** The state. */
     public void save(DataOutput out) throws IOException {
         byte[] bits = taken.toByteArray();
         boolean few = 2L * taken.cardinality() < bits.length;

@@ -89,7 +89,7 @@ public final class LongSet {
         save(members(), out);
     }
 
-    /** The same for a copy of the {@link #members}, which is sorted in place. */
+    /** Writes a copy of the {@link #members} as {@link #save(DataOutput)} does; the copy is sorted in place. */
     public static void save(long[] members, DataOutput out) throws IOException {
         Arrays.sort(members);
         Packed.write(members.length, out);

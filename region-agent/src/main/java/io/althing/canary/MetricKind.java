@@ -17,7 +17,7 @@ public sealed interface MetricKind {
      *            a ratio above 1 allows at least so much more than stable's, in the metric's unit
      */
     record Quantile(BigDecimal quantile, double negligible) implements MetricKind {
-        /** One that is judged by its ratio alone. */
+        /** A quantile that is judged by its ratio alone. */
         public Quantile(BigDecimal quantile) {
             this(quantile, 0);
         }

@@ -39,7 +39,7 @@ public record MetricSettings(String name, MetricKind kind, HarmDirection bad, Li
         }
     }
 
-    /** A rate that hurts by rising, with a share of one. */
+    /** A rate for which an increase is harmful, with share 1. */
     public static MetricSettings errorRate(String name, Limits limits) {
         return new MetricSettings(name, new MetricKind.Rate(), HarmDirection.INCREASE, limits, Standing.ordinary());
     }

@@ -46,7 +46,7 @@ final class OpenBet {
         }
     }
 
-    /** The same with what the open check has already counted. */
+    /** This bet with what the open check has already counted. */
     OpenBet with(Cells counts) {
         double largest = cash > 0 ? Math.log(cash) : Double.NEGATIVE_INFINITY;
         double[] logs = new double[wealth.length];

@@ -57,7 +57,7 @@ public final class RateCounter {
         return bet.isPresent() ? bet.get().evidence() : closed;
     }
 
-    /** The same as a logarithm, in nats. */
+    /** The logarithm of {@link #evidence}, in nats. */
     public double logEvidence() {
         if (seen != process.generation()) {
             refresh();

@@ -58,12 +58,12 @@ public record ReferenceSketch(String name, List<BigDecimal> edges, List<Long> co
         }
     }
 
-    /** One that does not tell how many values were missing. */
+    /** A sketch that does not tell how many values were missing. */
     public ReferenceSketch(String name, List<BigDecimal> edges, List<Long> counts) {
         this(name, edges, counts, Optional.empty());
     }
 
-    /** The same, telling how many values were missing beside those counted. */
+    /** A copy that tells how many values were missing beside those counted. */
     public ReferenceSketch withMissing(long examples) {
         return new ReferenceSketch(name, edges, counts, Optional.of(examples));
     }
@@ -177,7 +177,6 @@ public record ReferenceSketch(String name, List<BigDecimal> edges, List<Long> co
         return at;
     }
 
-    /** The cell of a value. */
     public int cell(double value) {
         return cell(edgeValues(), value);
     }

@@ -29,7 +29,7 @@ public record StepStart(int step, int weight, int routed, Instant at) {
         }
     }
 
-    /** One in which what is counted is what is routed. */
+    /** A step in which what is counted is what is routed. */
     public StepStart(int step, int weight, Instant at) {
         this(step, weight, weight, at);
     }

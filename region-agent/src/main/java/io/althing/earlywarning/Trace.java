@@ -39,7 +39,7 @@ public record Trace(List<CheckCounts> checks, List<LogWealth> evidence) {
         return checks.stream().flatMap(check -> check.metrics().stream()).anyMatch(metric -> metric.canary().n() > 0);
     }
 
-    /** The same for the early warning, in less room: of the values only the quantile that {@link Features} compares. */
+    /** A smaller copy for the early warning: of the values it keeps only the quantile that {@link Features} compares. */
     public Trace brief() {
         return new Trace(checks.stream().map(check -> new CheckCounts(check.index(), check.step(), check.weight(),
                 check.metrics().stream()

@@ -51,7 +51,7 @@ public final class AnalysisSettings {
         return settings(policy, AnalysisSettings::metric);
     }
 
-    /** The same for latencies of an unknown unit, of which no difference is {@link #negligible}. */
+    /** Like {@link #settings}, for latencies of an unknown unit, of which no difference is {@link #negligible}. */
     public static CanarySettings inAnyUnit(RegionPolicy policy) {
         return settings(policy, rule -> metric(rule, 0));
     }

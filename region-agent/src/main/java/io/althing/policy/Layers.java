@@ -87,7 +87,7 @@ final class Layers {
         return all;
     }
 
-    /** The same without the defaults within parts. */
+    /** All layers as one tree, without the defaults within parts. */
     private ObjectNode written() {
         return merge("", file, merge("", profile, defaults));
     }

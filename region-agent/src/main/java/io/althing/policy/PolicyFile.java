@@ -55,7 +55,7 @@ public final class PolicyFile {
          */
         record ForRegion(RegionPolicy policy, Sha256 digest, Blob file, EffectivePolicy effective,
                 Optional<GitCommit> commit) implements Result {
-            /** The same, found in a commit or in none. */
+            /** A copy with the commit in which the file was found, if any. */
             public ForRegion in(Optional<GitCommit> found) {
                 return new ForRegion(policy, digest, file, effective, found);
             }

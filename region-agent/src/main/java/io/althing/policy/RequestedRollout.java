@@ -23,7 +23,6 @@ public record RequestedRollout(String name, ModelName model, VersionId version, 
                 new VersionId(spec.text("version")), spec.regions("regions"), spec.text("reason"));
     }
 
-    /** The same with another reason. */
     public RequestedRollout because(String other) {
         return new RequestedRollout(name, model, version, regions, other);
     }

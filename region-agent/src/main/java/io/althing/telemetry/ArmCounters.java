@@ -56,7 +56,7 @@ final class ArmCounters {
         others.increment();
     }
 
-    /** One whose arrival was counted alone counts as every other now. */
+    /** A unit of which only the arrival was counted now counts like every other. */
     void answeredAfterAll() {
         others.decrement();
     }

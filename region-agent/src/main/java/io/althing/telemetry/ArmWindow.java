@@ -20,7 +20,6 @@ import java.util.TreeMap;
  */
 public record ArmWindow(long arrivals, long requests, long errors, List<LatencyCount> latencies, LabelCounts labels,
         List<Measured> values, Outcomes outcomes, Returned returned, long refusedLabels, Visits.Count visits) {
-    /** Nothing seen. */
     public static final ArmWindow EMPTY = new ArmWindow(0, 0, List.of(), LabelCounts.NONE);
 
     /**
@@ -39,7 +38,6 @@ public record ArmWindow(long arrivals, long requests, long errors, List<LatencyC
      * @param entered how many had their window end
      */
     public record Returned(long requests, long labelled, long entered) {
-        /** None. */
         public static final Returned NONE = new Returned(0, 0, 0);
 
         Returned plus(Returned other) {
@@ -52,7 +50,7 @@ public record ArmWindow(long arrivals, long requests, long errors, List<LatencyC
         values = List.copyOf(values);
     }
 
-    /** One without visits. */
+    /** A window without visits. */
     public ArmWindow(long arrivals, long requests, long errors, List<LatencyCount> latencies, LabelCounts labels,
             List<Measured> values, Outcomes outcomes, Returned returned, long refusedLabels) {
         this(arrivals, requests, errors, latencies, labels, values, outcomes, returned, refusedLabels,
@@ -64,30 +62,30 @@ public record ArmWindow(long arrivals, long requests, long errors, List<LatencyC
                 came);
     }
 
-    /** One in which no label was refused. */
+    /** A window in which no label was refused. */
     public ArmWindow(long arrivals, long requests, long errors, List<LatencyCount> latencies, LabelCounts labels,
             List<Measured> values, Outcomes outcomes, Returned returned) {
         this(arrivals, requests, errors, latencies, labels, values, outcomes, returned, 0);
     }
 
-    /** One in which nobody came back. */
+    /** A window in which nobody came back. */
     public ArmWindow(long arrivals, long requests, long errors, List<LatencyCount> latencies, LabelCounts labels,
             List<Measured> values, Outcomes outcomes) {
         this(arrivals, requests, errors, latencies, labels, values, outcomes, Returned.NONE);
     }
 
-    /** One in which every request arrived by itself. */
+    /** A window in which every request arrived by itself. */
     public ArmWindow(long requests, long errors, List<LatencyCount> latencies, LabelCounts labels,
             List<Measured> values, Outcomes outcomes) {
         this(requests, requests, errors, latencies, labels, values, outcomes);
     }
 
-    /** One without business metrics. */
+    /** A window without business metrics. */
     public ArmWindow(long requests, long errors, List<LatencyCount> latencies, LabelCounts labels) {
         this(requests, errors, latencies, labels, List.of(), Outcomes.NONE);
     }
 
-    /** The same with requests, errors and latencies as another counted them. */
+    /** A copy with the requests, errors and latencies of the other window. */
     public ArmWindow measured(ArmWindow by) {
         return new ArmWindow(arrivals, by.requests, by.errors, by.latencies, labels, values, outcomes,
                 new Returned(0, returned.labelled(), returned.entered()), refusedLabels, visits);
@@ -103,7 +101,6 @@ public record ArmWindow(long arrivals, long requests, long errors, List<LatencyC
                 returned.plus(new Returned(0, 0, outcomes.entered())), refusedLabels, visits);
     }
 
-    /** Both together. */
     public ArmWindow plus(ArmWindow other) {
         TreeMap<Long, Long> counts = new TreeMap<>();
         latencies.forEach(latency -> counts.merge(latency.micros(), latency.count(), Long::sum));

@@ -128,7 +128,7 @@ record CounterGrowth(Map<JsonNode, Double> growth, Map<JsonNode, Standing> stand
         return new CounterGrowth(growth, standing, restarted, behind, appeared);
     }
 
-    /** The same with the growth of these series alone. */
+    /** A copy with the growth of only these series. */
     CounterGrowth only(Predicate<JsonNode> counted) {
         return new CounterGrowth(growth.entrySet().stream().filter(series -> counted.test(series.getKey()))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)), standing, restarted, behind,

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Keeps the feedback for one model's requests whose callers have their answers while the candidate still works or an earlier request of their unit is open,
- * until these requests are counted. There are no more of them than the candidate and {@link ArrivalOrder} take at a time. Safe for use by several threads.
+ * Keeps the feedback for one model's requests whose callers have their answers while the canary still works or an earlier request of their unit is open,
+ * until these requests are counted. There are no more of them than the canary and {@link ArrivalOrder} take at a time. Safe for use by several threads.
  */
 final class EarlyFeedback {
     /** Of one request. */

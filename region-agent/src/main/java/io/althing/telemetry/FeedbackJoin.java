@@ -62,7 +62,7 @@ public final class FeedbackJoin {
      */
     public record Prediction(String requestId, String unit, Optional<RolloutId> rollout, Arm arm,
             Optional<String> value, Optional<String> name, Map<String, Double> known, boolean answered) {
-        /** One with a value. */
+        /** A prediction with a value. */
         public Prediction(String requestId, String unit, Optional<RolloutId> rollout, Arm arm, String value) {
             this(requestId, unit, rollout, arm, Optional.of(value), Optional.empty(), Map.of(), true);
         }
@@ -72,9 +72,12 @@ public final class FeedbackJoin {
     enum Part {
         /** Its unit is judged by it. */
         EVIDENCE,
-        /** The same in place of a request that a restart lost or that did not count, by its label alone: who comes back, and what they do then, depends on what they did before. */
+        /**
+         * Its unit is judged by its label alone, in place of a request that a restart lost or that did not count: who comes back, and what
+         * they do then, depends on what they did before.
+         */
         RESUMED,
-        /** The same by its label alone: users of both arms got stable's answers, so what they did then says nothing. */
+        /** Its unit is judged by its label alone: users of both arms got stable's answers, so what they did then says nothing. */
         MIRRORED,
         /** The first of a unit in this step that proves nothing new; the step counts it. */
         RETURNED,

@@ -9,7 +9,6 @@ package io.althing.telemetry;
  * @param incomparable how many had nothing but labels that cannot be compared with their prediction; they are not among the labelled
  */
 public record LabelCounts(long entered, long labelled, long correct, long incomparable) {
-    /** None. */
     public static final LabelCounts NONE = new LabelCounts(0, 0, 0);
 
     /** @throws IllegalArgumentException unless 0 ≤ correct ≤ labelled and labelled + incomparable ≤ entered */
@@ -26,7 +25,6 @@ public record LabelCounts(long entered, long labelled, long correct, long incomp
         this(entered, labelled, correct, 0);
     }
 
-    /** Both together. */
     public LabelCounts plus(LabelCounts other) {
         return new LabelCounts(entered + other.entered, labelled + other.labelled, correct + other.correct,
                 incomparable + other.incomparable);

@@ -9,7 +9,6 @@ import java.util.List;
  * @param values by name, ascending
  */
 public record Outcomes(long entered, List<Measured> values) {
-    /** None. */
     public static final Outcomes NONE = new Outcomes(0, List.of());
 
     public Outcomes {

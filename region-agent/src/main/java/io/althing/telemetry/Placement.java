@@ -40,7 +40,7 @@ final class Placement {
         return news;
     }
 
-    /** Whether users get the candidate's answers from now on, and only copies of their requests reached it before. */
+    /** Whether users get the canary's answers from now on, and only copies of their requests reached it before. */
     boolean goesLive(CanaryShare share) {
         return mirrored && !share.mirrored();
     }
@@ -66,7 +66,7 @@ final class Placement {
         return mirrored;
     }
 
-    /** Whether users are known to get the candidate's answers. */
+    /** Whether users are known to get the canary's answers. */
     boolean live() {
         return weight != NONE && !mirrored;
     }

@@ -91,7 +91,7 @@ final class PrometheusAnswer {
         return labels.path("job").asText();
     }
 
-    /** The same of a histogram's buckets; each series must say up to which latency it counts. */
+    /** The values of a histogram's buckets; each series must say up to which latency it counts. */
     static Map<JsonNode, Double> buckets(JsonNode answer) {
         Map<JsonNode, Double> values = counters(answer);
         for (JsonNode series : values.keySet()) {

@@ -118,7 +118,7 @@ public final class PrometheusSource implements MetricSource {
         }
     }
 
-    /** One that asks for no credentials, and without a delay. */
+    /** A source without credentials and without a delay. */
     public PrometheusSource(Settings settings, HttpClient http, InstantSource clock) {
         this(settings, http, clock, Duration.ZERO, Optional.empty());
     }

@@ -13,7 +13,6 @@ public record RequestHeaders(SharedSecret lines) {
     private static final Pattern HEADER = Pattern
             .compile("([A-Za-z0-9!#$%&'*+.^_`|~-]+):[ \\t]*([\\x21-\\x7e]([\\x20-\\x7e\\t]*))");
 
-    /** One header. */
     record Header(String name, String value) {}
 
     /** @throws IllegalArgumentException naming the line that is no header */

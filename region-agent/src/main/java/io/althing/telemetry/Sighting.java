@@ -11,12 +11,12 @@ import java.util.Optional;
  */
 public record Sighting(String unit, Arm arm, RequestMetrics.Sight sight, Optional<String> prediction,
         boolean drawnAnew) {
-    /** One that is evidence only if its unit is new. */
+    /** A sighting that is evidence only if its unit is new. */
     public Sighting(String unit, Arm arm, RequestMetrics.Sight sight, Optional<String> prediction) {
         this(unit, arm, sight, prediction, false);
     }
 
-    /** One without a prediction. */
+    /** A sighting without a prediction. */
     public Sighting(String unit, Arm arm, RequestMetrics.Sight sight) {
         this(unit, arm, sight, Optional.empty());
     }

@@ -32,9 +32,9 @@ final class StepUnits {
         FURTHER,
         /** A further one of a unit whose label was awaited when the agent ended. */
         LABEL_LOST,
-        /** The same of a unit that proves nothing new. */
+        /** Like {@link #LABEL_LOST}, of a unit that proves nothing new. */
         RETURN_LOST,
-        /** One of a unit that is left out. */
+        /** A request of a unit that is left out. */
         LEFT_OUT
     }
 
@@ -208,7 +208,7 @@ final class StepUnits {
     }
 
     /**
-     * The traffic is split like this from now on; says whether that is news. What users do who had only stable's answers says nothing of the candidate,
+     * The traffic is split like this from now on; says whether that is news. What users do who had only stable's answers says nothing of the canary,
      * so after mirrored steps all are evidence anew.
      */
     synchronized boolean split(CanaryShare share) {
@@ -307,7 +307,7 @@ final class StepUnits {
     }
 
     /**
-     * Goes on from a snapshot; units met since the start are forgotten. One of a mirrored step says nothing once the candidate is live. Those of earlier
+     * Goes on from a snapshot; units met since the start are forgotten. One of a mirrored step says nothing once the canary is live. Those of earlier
      * builds end after the lost labels, the delayed units, the visits, the crossings, the valued users or the returning ones.
      *
      * @throws IllegalArgumentException if the bytes are not one

@@ -221,7 +221,6 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
      * @param labels of the model's users, how many have their labels joined
      */
     public record Shares(double users, double labels) {
-        /** Everybody. */
         public static final Shares ALL = new Shares(1, 1);
     }
 
@@ -345,7 +344,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
         return actual != null && actual.canary().filter(share -> share.rollout().equals(rollout)).isPresent();
     }
 
-    /** Whether the model's candidate gets copies only. */
+    /** Whether the model's canary gets copies only. */
     boolean mirrors(ModelName model) {
         ActualWeights actual = served.get(model);
         return actual != null && actual.canary().filter(CanaryShare::mirrored).isPresent();

@@ -41,15 +41,13 @@ public record Visits(Count stable, Count canary, Count canaryInStep, Count canar
      * @param excused how many of the unanswered their version failed while the other had trouble, too
      */
     public record Count(long arrivals, long unanswered, long replaced, long excused) {
-        /** Nobody. */
         public static final Count NONE = new Count(0, 0);
 
-        /** One in which no answer was late or failed. */
+        /** A count in which no answer was late or failed. */
         public Count(long arrivals, long unanswered) {
             this(arrivals, unanswered, 0, 0);
         }
 
-        /** Both together. */
         public Count plus(Count other) {
             return new Count(arrivals + other.arrivals, Math.max(0, unanswered + other.unanswered),
                     replaced + other.replaced, excused + other.excused);

@@ -18,7 +18,6 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** Which entries. */
 final class FilterOptions {
     @Option(names = "--since", paramLabel = "TIME", description = "not before this time or day in UTC, like 2026-01-31 or 2026-01-31T12:00:00Z")
     private Optional<String> since = Optional.empty();

@@ -34,7 +34,7 @@ record Log(String name, TileSource tiles, boolean local, Optional<TrustPolicy> p
         this(name, tiles, local, policy, true);
     }
 
-    /** The same, its own policy believed. */
+    /** This log, with its own trust policy believed. */
     Log asItSays() {
         return new Log(name, tiles, local, policy);
     }
@@ -87,7 +87,7 @@ record Log(String name, TileSource tiles, boolean local, Optional<TrustPolicy> p
         return Failing.at(name, tiles::checkpoint).orElseThrow(this::noCheckpoint);
     }
 
-    /** The same under the checkpoint that it has now; fails if there is none. */
+    /** This log under the checkpoint that it has now; fails if there is none. */
     Log asOfNow() {
         return new Log(name, SeenTiles.under(checkpoint(), tiles), local, policy, vouched);
     }

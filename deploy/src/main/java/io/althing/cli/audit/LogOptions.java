@@ -78,7 +78,7 @@ final class LogOptions {
         return regions(cluster.reader(), active(cluster));
     }
 
-    /** The same for a command that stays while regions come, go and move. */
+    /** Like {@link #logs}, for a command that keeps running while regions come, go and move. */
     Supplier<List<Log>> followed(ClusterOptions cluster) {
         if (elsewhere()) {
             List<Log> named = logs(cluster);
@@ -117,7 +117,7 @@ final class LogOptions {
         warnOfUncovered(cluster, client -> client.first(log.name()), size, until);
     }
 
-    /** The same where every region's log is looked at: what one lacks may well be under another's checkpoint. */
+    /** Like {@link #warnOfUncovered} where every region's log is read: what one lacks may be under another's checkpoint. */
     void warnOfItsUncovered(ClusterOptions cluster, Log log, long size) {
         warnOfUncovered(cluster, client -> client.only(log.name()), size, Optional.empty());
     }

@@ -48,7 +48,7 @@ final class TrustPolicies {
         return believing(versions, checkpoint, version -> true);
     }
 
-    /** The same, but those that fit go first. */
+    /** The newest version that believes the checkpoint, with those that fit tried first. */
     static TrustPolicy believing(List<TrustPolicy> versions, byte[] checkpoint, Predicate<TrustPolicy> fits) {
         Predicate<TrustPolicy> believes = version -> new TrustCheck(version)
                 .evaluate(checkpoint) instanceof Trust.Trusted;

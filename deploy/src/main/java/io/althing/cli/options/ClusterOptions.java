@@ -38,7 +38,7 @@ public final class ClusterOptions {
             return this == yaml ? JsonNodes.yaml(value) : JsonNodes.pretty(value);
         }
 
-        /** One of many values: a line of JSON, or a document of YAML. */
+        /** A value in a stream of many: a line of JSON, or a document of YAML. */
         String next(JsonNode value) {
             return this == yaml ? "---\n" + JsonNodes.yaml(value) : value.toString();
         }

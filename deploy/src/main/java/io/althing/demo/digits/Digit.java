@@ -38,7 +38,7 @@ public record Digit(int index, int label, List<Integer> pixels) {
         return features;
     }
 
-    /** The same digit with rows and columns exchanged. */
+    /** This digit with rows and columns exchanged. */
     public Digit transposed() {
         Integer[] turned = new Integer[PIXELS];
         for (int pixel = 0; pixel < PIXELS; pixel++) {

@@ -57,7 +57,7 @@ record Pipeline(String description, Map<String, String> parameters, UnaryOperato
         return Map.of("learning_rate", "" + learningRate, "epochs", "" + epochs, "seed", "" + seed);
     }
 
-    /** The same pipeline with a mistake: it reads every image by columns instead of rows. */
+    /** This pipeline with a mistake: it reads every image by columns instead of rows. */
     Pipeline withImagesTransposed() {
         return new Pipeline(description, parameters, Digit::transposed, trainer);
     }

@@ -20,7 +20,6 @@ public final class Console {
         out.flush();
     }
 
-    /** Something happened. */
     public synchronized void say(String line) {
         out.printf("%s     %s%n", elapsed(), line);
         out.flush();

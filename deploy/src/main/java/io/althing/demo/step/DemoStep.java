@@ -2,7 +2,6 @@ package io.althing.demo.step;
 
 /** One step of the story. */
 public interface DemoStep {
-    /** Its title. */
     String name();
 
     /**

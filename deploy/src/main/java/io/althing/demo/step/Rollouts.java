@@ -26,7 +26,7 @@ public final class Rollouts {
         return start(context.as("operator"), context.as("approver-1"), version, reason);
     }
 
-    /** The same with the given people. */
+    /** Requests a rollout as the operator and has the approver approve it, if it needs that. */
     public static String start(ApiClient operator, ApiClient approver, String version, String reason) {
         JsonNode rollout = operator.need(ApiRequest.post("/v1/rollouts",
                 JsonNodes.object().put("model", DemoContext.MODEL).put("version", version).put("reason", reason))

@@ -55,7 +55,6 @@ public enum EntryField {
         return label;
     }
 
-    /** The field of this label. */
     public static Optional<EntryField> ofLabel(String label) {
         for (EntryField field : values()) {
             if (field.label.equals(label)) {
@@ -82,7 +81,7 @@ public enum EntryField {
         return found;
     }
 
-    /** The same, with the rollouts that its rollback votes, and the models and versions that its rollouts are about. */
+    /** The values of an entry's fields, with the rollouts that its rollback votes are about, and the models and versions that its rollouts are about. */
     public static Map<EntryField, Set<String>> valuesIn(Json entry, RolloutSubjects subjects) {
         Map<EntryField, Set<String>> found = valuesIn(entry);
         rollbackVotes(entry, rollbackVote -> subjects.rolloutOf(rollbackVote)

@@ -22,7 +22,6 @@ import java.util.stream.Collectors;
  */
 public record EntryFilter(Optional<Instant> from, Optional<Instant> until,
         Map<EntryField, String> fields) implements Predicate<EntryRecord> {
-    /** Every entry. */
     public static final EntryFilter ALL = new EntryFilter(Optional.empty(), Optional.empty(), Map.of());
 
     public EntryFilter {
@@ -31,7 +30,7 @@ public record EntryFilter(Optional<Instant> from, Optional<Instant> until,
         fields = Collections.unmodifiableMap(copy);
     }
 
-    /** The same, also demanding this value. */
+    /** A filter that also demands this value. */
     public EntryFilter with(EntryField field, String value) {
         var more = new EnumMap<EntryField, String>(EntryField.class);
         more.putAll(fields);
@@ -39,7 +38,7 @@ public record EntryFilter(Optional<Instant> from, Optional<Instant> until,
         return new EntryFilter(from, until, more);
     }
 
-    /** The same, of another period; an empty end is open. */
+    /** A filter for another period; an empty end is open. */
     public EntryFilter between(Optional<Instant> start, Optional<Instant> end) {
         return new EntryFilter(start, end, fields);
     }
@@ -55,12 +54,12 @@ public record EntryFilter(Optional<Instant> from, Optional<Instant> until,
         return inPeriod(entry) && hasFields(entry, subjects);
     }
 
-    /** The same for one walk over a whole log from its first entry on: what a rollout is about is learned on the way. */
+    /** This filter for one walk over a whole log from its first entry on: what a rollout is about is learned on the way. */
     public Predicate<EntryRecord> alongTheLog() {
         return alongTheLog(new LearnedSubjects());
     }
 
-    /** The same, for a caller that asks what was learned so far. */
+    /** Like {@link #alongTheLog()}, for a caller that asks what was learned so far. */
     public Predicate<EntryRecord> alongTheLog(LearnedSubjects learned) {
         return entry -> {
             learned.learn(entry);

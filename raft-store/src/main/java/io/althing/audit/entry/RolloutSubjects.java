@@ -19,6 +19,5 @@ public interface RolloutSubjects {
         return Optional.empty();
     }
 
-    /** A version of a model. */
     record Subject(String model, String version) {}
 }

@@ -20,7 +20,6 @@ public sealed interface Json {
         }
     }
 
-    /** An array. */
     record JArray(List<Json> items) implements Json {
         public JArray {
             items = List.copyOf(items);
@@ -57,17 +56,14 @@ public sealed interface Json {
         return new JArray(List.copyOf(items));
     }
 
-    /** A string. */
     static JString string(String value) {
         return new JString(value);
     }
 
-    /** A number. */
     static JNumber number(long value) {
         return new JNumber(value);
     }
 
-    /** A boolean. */
     static JBool bool(boolean value) {
         return new JBool(value);
     }

@@ -20,7 +20,6 @@ public final class JsonTree implements JsonOutput {
         private Optional<String> name = Optional.empty();
     }
 
-    /** The value. */
     public Json json() {
         return whole.orElseThrow(() -> new IllegalStateException("the value is not complete"));
     }

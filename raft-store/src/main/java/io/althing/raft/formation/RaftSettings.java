@@ -9,7 +9,7 @@ import java.time.Duration;
 public record RaftSettings(Timing timing, Snapshots snapshots, Limits limits) {
 
     /**
-     * The same on all members. Election timeout: at least ten round trips between the farthest voters.
+     * Must be equal on all members. Election timeout: at least ten round trips between the farthest voters.
      *
      * @param election a follower that hears no leader for this long stands for election; heartbeats are a quarter of it
      * @param electionSpread the most that is added at random
@@ -73,17 +73,14 @@ public record RaftSettings(Timing timing, Snapshots snapshots, Limits limits) {
         return new RaftSettings(Timing.regional(), Snapshots.standard(), Limits.standard());
     }
 
-    /** The same with another timing. */
     public RaftSettings with(Timing other) {
         return new RaftSettings(other, snapshots, limits);
     }
 
-    /** The same with another snapshot rhythm. */
     public RaftSettings with(Snapshots other) {
         return new RaftSettings(timing, other, limits);
     }
 
-    /** The same with other limits. */
     public RaftSettings with(Limits other) {
         return new RaftSettings(timing, snapshots, other);
     }

@@ -67,7 +67,7 @@ public final class JraftStore implements RegistryStore {
     }
 
     /**
-     * The same, with a place for the oldest audit entries.
+     * A store with a place for the oldest audit entries.
      *
      * @param cold where {@link #archive} moves them and where they are read from
      */

@@ -106,7 +106,7 @@ public final class NodeCertificates {
         }
     }
 
-    /** The same authority, whose nodes trust others too. */
+    /** This authority, with nodes that trust the others too. */
     public NodeCertificates trusting(Collection<X509Certificate> others) {
         List<X509Certificate> all = new ArrayList<>(List.of(certificate));
         others.stream().filter(other -> !other.equals(certificate)).forEach(all::add);

@@ -55,7 +55,7 @@ public final class Approvals {
         return missing;
     }
 
-    /** The same for a rollout that still waits: if those who wanted more have left it, one more person lets the others begin. */
+    /** Like {@link #missing}, for a rollout that still waits: if those who wanted more have left it, one more person lets the others begin. */
     private static SortedMap<Actor.Role, Integer> awaited(RegistryState state, Rollout rollout) {
         SortedMap<Actor.Role, Integer> missing = missing(state, rollout);
         return missing.isEmpty() ? new TreeMap<>(Map.of(role(gates(state, rollout)), 1)) : missing;

@@ -23,7 +23,7 @@ import java.util.Optional;
 /** One proposal before the registry: what was asked, by whom, when, and the state to judge it by. */
 record DecisionContext(RegistryState state, Proposal proposal, Applied at, SignatureCheck signatures) {
 
-    /** The same proposal before a later state. */
+    /** This proposal before a later state. */
     DecisionContext in(RegistryState later) {
         return new DecisionContext(later, proposal, at, signatures);
     }
@@ -111,7 +111,7 @@ record DecisionContext(RegistryState state, Proposal proposal, Applied at, Signa
                                 + "; read it again and repeat with If-Match: \"" + actual + "\"")));
     }
 
-    /** The same, for acts that could do harm if they took effect late: a revision must be given. */
+    /** Like {@link #stale}, for acts that could do harm if they took effect late: a revision must be given. */
     Optional<Outcome> staleOrBlind(String noun, Object id, long actual) {
         if (proposal.expectedRevision().isEmpty()) {
             return Optional.of(refuse(new Rejection.RevisionRequired(noun, id.toString(),

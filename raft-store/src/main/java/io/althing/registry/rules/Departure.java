@@ -24,7 +24,7 @@ final class Departure {
     private static final int MOST_READY = 100;
     /** A region leaves so many rollouts in one audit entry. */
     private static final int MOST_ROLLOUTS = 25;
-    /** The same counted in events: one for each region of a rollout, since all may leave with it, and {@value #OWN_EVENTS} more. */
+    /** Like {@link #MOST_ROLLOUTS}, in events: one for each region of a rollout, since all may leave with it, and {@value #OWN_EVENTS} more. */
     private static final int MOST_EVENTS = 125;
     private static final int OWN_EVENTS = 2;
 

@@ -224,7 +224,7 @@ final class EmergencyRollback {
                 .toList();
     }
 
-    /** The same while the newer version's rollout is paused or it still loads, or a person names the way back: the holdback goes back alone. */
+    /** Whether the holdback goes back alone: while the newer version's rollout is paused or it still loads, or if a person names the way back. */
     private static boolean holdback(RegistryState state, Command.RollbackModel command, VersionId version,
             ServingTarget target, Optional<VersionId> goal) {
         return goal.isPresent() && !target.canary().map(CanaryShare::version).equals(goal)

@@ -88,7 +88,7 @@ final class LateVerdict {
         }
     }
 
-    /** The same for a region that had left the rollout by then. If that still runs elsewhere, a person decides. */
+    /** Takes in a late verdict of a region that had left the rollout by then. If that still runs elsewhere, a person decides. */
     static void afterLeaving(PendingEvents story, Rollout rollout, String why) {
         story.add(new Event.VersionQuarantined(rollout.model(), rollout.version(), why));
         Succession.condemned(story, rollout.model(), rollout.version(), why);

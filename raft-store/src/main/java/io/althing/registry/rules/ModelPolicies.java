@@ -23,7 +23,6 @@ public final class ModelPolicies {
 
     private ModelPolicies() {}
 
-    /** The region's policy for the model in the policy set. */
     public static RegionPolicy of(RegistryState state, long policySet, Region region, ModelName model) {
         RegionPolicy all = Policies.region(state, policySet, region);
         return at(all, choice(state, all, model));

@@ -35,7 +35,7 @@ public final class PolicyRules {
         return faults(file, FeatureLevel.RULES);
     }
 
-    /** The same as a cluster at this {@link FeatureLevel} judges it. */
+    /** What is wrong with a region's file, as a cluster at this {@link FeatureLevel} judges it. */
     static List<FieldFault> faults(RegionPolicy file, int level) {
         List<FieldFault> faults = new ArrayList<>(ownFaults(file, level));
         notForAll(file).filter(fault -> level >= FeatureLevel.RULES).ifPresent(faults::add);

@@ -32,7 +32,7 @@ final class Reasons {
         return repeated(context.state(), reason, FeatureLevel.KEEP_SERVING);
     }
 
-    /** The same for a reason that stays whole below the {@link FeatureLevel}. */
+    /** As much of the reason as every region's events can repeat; below the {@link FeatureLevel} it stays whole. */
     static String repeated(RegistryState state, String reason, int level) {
         return FeatureLevel.agreed(state) < level
                 ? reason

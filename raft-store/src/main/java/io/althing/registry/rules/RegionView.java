@@ -54,7 +54,7 @@ public record RegionView(Region region, String clusterId, long index, long agree
         back = Collections.unmodifiableSortedMap(new TreeMap<>(back));
     }
 
-    /** One of a cluster that takes no heartbeats. */
+    /** A view of a cluster that takes no heartbeats. */
     public RegionView(Region region, String clusterId, long index, long agreedMillis, long policySet,
             List<ServingTarget> targets, List<Part> rollouts, List<RollbackVoteView> rollbackVotes,
             Optional<PolicySet> candidate, List<RegionPolicy> proposed, Optional<RegionPolicyFile> file,
@@ -80,7 +80,7 @@ public record RegionView(Region region, String clusterId, long index, long agree
      * @param again a finding that was reported at an earlier step, and counts once more in this one
      */
     public record Part(Rollout rollout, RegionRollout part, RegionPolicy policy, Optional<Finding> again) {
-        /** One in which no finding counts twice. */
+        /** A part in which no finding counts twice. */
         public Part(Rollout rollout, RegionRollout part, RegionPolicy policy) {
             this(rollout, part, policy, Optional.empty());
         }

@@ -223,7 +223,7 @@ final class Rollbacks {
         in(story, rollout, region -> true, harm, why);
     }
 
-    /** The same for harm that one region reports of an earlier rollout. Regions that did not get the version by this one keep it. */
+    /** Like {@link #everywhere}, for harm that one region reports of an earlier rollout. Regions that did not get the version by this one keep it. */
     static void withoutVote(PendingEvents story, Rollout rollout, String why) {
         Predicate<Region> earlier = region -> FeatureLevel.agreed(story.state()) >= FeatureLevel.SERVED_BEFORE
                 && hasFromEarlier(story.state(), rollout, region);

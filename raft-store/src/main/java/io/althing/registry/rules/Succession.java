@@ -45,7 +45,7 @@ final class Succession {
                 .filter(rollout -> isBeside(state, rollout));
     }
 
-    /** The same if it is one of that version. */
+    /** The rollout of this version that waits for approvals beside the model's latest one. */
     static Optional<Rollout> beside(RegistryState state, ModelName model, VersionId version) {
         return beside(state, model).filter(rollout -> rollout.version().equals(version));
     }
@@ -55,7 +55,7 @@ final class Succession {
         leave(story, beside, which, why, why);
     }
 
-    /** The same where each region repeats only a part of the whole reason. */
+    /** Some regions leave a rollout that waits for approvals; each repeats only a part of the whole reason. */
     static void leave(PendingEvents story, Rollout beside, Predicate<Region> which, String why, String whole) {
         Rollbacks.parts(story.state(), beside).stream()
                 .filter(p -> which.test(p.region()) && p.phase() != RegionRollout.Phase.ROLLED_BACK)

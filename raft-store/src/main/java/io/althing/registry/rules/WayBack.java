@@ -100,8 +100,8 @@ final class WayBack {
     }
 
     /**
-     * The same for a region that may give up its canary for it: if that served everybody well before, it is as good a way back as any. While
-     * regions vote on it, it is the last.
+     * The way back of a region that may give up its canary for it: if that served everybody well before, it is as good a way back as any.
+     * While regions vote on it, it is the last.
      */
     static Optional<VersionId> orCanary(RegistryState state, ServingTarget target, VersionId condemned) {
         boolean doubted = target.canary().flatMap(c -> state.get(Table.ROLLOUTS, c.rollout().value()))
@@ -168,7 +168,7 @@ final class WayBack {
         return events;
     }
 
-    /** The same for a version that the region cannot serve. Without a way back, its users stay on the version that they have not left yet. */
+    /** Like {@link #leave}, for a version that the region cannot serve. Without a way back, its users stay on the version that they have not left yet. */
     static List<Event> unloaded(RegistryState state, RegionRollout part, ModelName model, VersionId version,
             String why) {
         return state.get(Table.TARGETS, Table.key(model, part.region()))

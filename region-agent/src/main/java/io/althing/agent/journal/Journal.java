@@ -75,7 +75,7 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * The same on any file, written by anyone. Both are closed with the journal.
+     * Like {@link #open}, on any file and with any writer. Both are closed with the journal.
      *
      * @throws JournalDamagedException if a line does not follow the one before it
      * @throws IOException if the file cannot be read or written

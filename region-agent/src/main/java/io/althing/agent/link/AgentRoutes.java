@@ -14,7 +14,6 @@ import java.util.TreeMap;
 final class AgentRoutes {
     private AgentRoutes() {}
 
-    /** One request. */
     record Route(String method, String path, Blob body) {}
 
     /** @throws IllegalArgumentException if an agent has no business giving the command */

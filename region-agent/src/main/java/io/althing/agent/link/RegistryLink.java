@@ -37,7 +37,7 @@ public interface RegistryLink extends AutoCloseable {
      */
     CompletableFuture<RegistryAnswer<Long>> tell(String requestId, Command command);
 
-    /** The same for a passed step or a finding of a named agent: refused as {@code lease-lost} unless the region's agents are still in this term. */
+    /** Reports a passed step or a finding of a named agent; refused as {@code lease-lost} unless the region's agents are still in this term. */
     default CompletableFuture<RegistryAnswer<Long>> tell(String requestId, Command command, long term) {
         throw new UnsupportedOperationException("this link serves only an agent without a name");
     }

@@ -30,7 +30,6 @@ public record AgentPlan(List<AgentAction> actions, Map<String, RuntimeException>
         faults = Map.copyOf(faults);
     }
 
-    /** The plan. */
     public static AgentPlan plan(RegionView view, LocalState local, AgentTime now) {
         var actions = new ArrayList<AgentAction>();
         var situation = new Situation(view, local, now, new TreeMap<>());

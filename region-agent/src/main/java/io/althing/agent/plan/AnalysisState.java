@@ -37,7 +37,7 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
     /** Characters; an audit entry repeats a region's reason several times. */
     private static final int LONGEST_BASIS = 1_000;
 
-    /** One that says nothing beyond its checks. */
+    /** A state that holds only what its checks say. */
     public AnalysisState(ModelName model, RolloutId rollout, int step, int weightBasisPoints, long since,
             RegionEvidence evidence, AnalysisResult finding, String words, long stepCanary, long stepStable) {
         this(model, rollout, step, weightBasisPoints, since, evidence, finding, words, stepCanary, stepStable, false,
@@ -67,7 +67,7 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
                 : whole.substring(0, Math.max(words.length(), whole.lastIndexOf("; ", LONGEST_BASIS)));
     }
 
-    /** The same with more time. */
+    /** A copy with more time. */
     AnalysisState extended() {
         return new AnalysisState(model, rollout, step, weightBasisPoints, since, evidence, early, words, stepCanary,
                 stepStable, minor, figures, chosen, signals, signalsDue, early, lasted, stepLasted, watchedEarlier,

@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The counts of one region's checks at one rollout, as they are kept beside a failed analysis: canonical JSON from which anyone can
+ * The counts of one region's checks of one rollout, as they are kept beside a failed analysis: canonical JSON from which anyone can
  * recompute the evidence under any policy. Those of a long analysis are joined ({@link JoinedChecks}).
  *
  * @param scales how each metric was counted ({@link AnalysisSettings#scaleText}); earlier builds do not say

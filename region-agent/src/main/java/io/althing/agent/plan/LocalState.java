@@ -41,7 +41,7 @@ public record LocalState(Region region, Optional<PolicyFile.Result.ForRegion> po
         Set<Hosted> unproven, Map<RolloutId, AnalysisState> analyses, Outbox outbox,
         Map<RolloutId, Recovery> recovering, Map<Sha256, Blob> blobs, Asked asked,
         Map<RolloutId, Rehearsed> rehearsed, Map<ModelName, List<RegionPolicy.Tester>> testers, RollCall rollCall) {
-    /** One that has tried no version before its traffic and placed no testers. */
+    /** A state that has tried no version before its traffic and placed no testers. */
     public LocalState(Region region, Optional<PolicyFile.Result.ForRegion> policy, Contact contact,
             Map<ModelName, Placed> placed, Set<Hosted> hosted, Map<Hosted, String> unservable,
             Map<RolloutId, AnalysisState> analyses, Outbox outbox, Map<RolloutId, Recovery> recovering,
@@ -175,7 +175,7 @@ public record LocalState(Region region, Optional<PolicyFile.Result.ForRegion> po
         return outbox.waiting().stream().anyMatch(letter -> letter.act().model().equals(model));
     }
 
-    /** The same for an act against that version. */
+    /** Whether an act of the region against that version still waits to be taken in by the registry. */
     boolean actWaits(ModelName model, VersionId version) {
         return outbox.waiting().stream().map(Outbox.Letter::act)
                 .anyMatch(act -> act.model().equals(model) && act.version().equals(version));

@@ -53,7 +53,7 @@ final class OutboxPlan {
                 .findFirst();
     }
 
-    /** The same for a version that could not be compared here, while its rollout can still take the region back. */
+    /** Like {@link #served}, for a version that could not be compared here, while its rollout can still take the region back. */
     private static Optional<ServingTarget> promotedUncompared(AgentPlan.Situation now, Optional<RegionView.Part> part,
             JournalAct.WentBack act) {
         boolean open = act.cause() == JournalAct.Cause.BROKEN_COMPARISON

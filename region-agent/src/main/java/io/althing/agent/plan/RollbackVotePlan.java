@@ -23,7 +23,6 @@ import java.util.Optional;
 final class RollbackVotePlan {
     private RollbackVotePlan() {}
 
-    /** The region's vote, unsigned. */
     static Command.CastVote unsigned(AgentPlan.Situation now, RollbackVote rollbackVote, Vote.Choice choice,
             RegionEvidence evidence, String basis) {
         return new Command.CastVote(rollbackVote.id(), now.view().region(), choice, evidence, basis,

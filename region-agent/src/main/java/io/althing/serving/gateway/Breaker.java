@@ -6,12 +6,12 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps requests away from a candidate that fails where stable answers: after some such failures in a row it is not asked for a while, then one
- * request tries it again. While stable fails by itself, and for a cool-down afterwards, a failure says nothing of the candidate. Safe for use by several threads.
+ * Keeps requests away from a canary that fails where stable answers: after some such failures in a row it is not asked for a while, then one
+ * request tries it again. While stable fails by itself, and for a cool-down afterwards, a failure says nothing of the canary. Safe for use by several threads.
  */
 public final class Breaker {
     /**
-     * When a candidate is left alone.
+     * When a canary is left alone.
      *
      * @param failuresInARow how many failures eject it
      * @param coolDown for how long
@@ -61,7 +61,7 @@ public final class Breaker {
         this.hungAt = troubledAt;
     }
 
-    /** Whether the candidate may be asked now. After the cool-down the first caller may; others wait for its result. */
+    /** Whether the canary may be asked now. After the cool-down the first caller may; others wait for its result. */
     synchronized boolean allows() {
         if (failures < settings.failuresInARow()) {
             return true;
@@ -79,7 +79,7 @@ public final class Breaker {
         run.clear();
     }
 
-    /** A request that was allowed tells nothing of the candidate. If it was to try it again, the next one does. */
+    /** A request that was allowed tells nothing of the canary. If it was to try it again, the next one does. */
     synchronized void undecided() {
         if (failures == settings.failuresInARow()) {
             ejectedUntil = nanoClock.getAsLong();
@@ -87,13 +87,13 @@ public final class Breaker {
     }
 
     /**
-     * The candidate failed a request that stable answered. Requests that were under way together may have met one outage of both versions, so only one that came
+     * The canary failed a request that stable answered. Requests that were under way together may have met one outage of both versions, so only one that came
      * after stable's answer to the first of the run ejects it.
      *
      * @param since when the request came
      * @param replacedAt when stable answered it
      * @param unit whom it was for; the requests of one user fare alike, and are one failure of a run
-     * @return whether this failure ejected the candidate; not again until it has succeeded once
+     * @return whether this failure ejected the canary; not again until it has succeeded once
      */
     synchronized boolean failed(long since, long replacedAt, String unit) {
         if (since - troubledAt <= settings.coolDown().toNanos()) {

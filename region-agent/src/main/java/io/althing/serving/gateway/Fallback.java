@@ -2,9 +2,9 @@ package io.althing.serving.gateway;
 
 import java.util.Locale;
 
-/** Why stable answers for a candidate. */
+/** Why stable answers for a canary. */
 enum Fallback {
-    /** The candidate failed, or refused what stable takes. */
+    /** The canary failed, or refused what stable takes. */
     FAILED,
     /** It gave no answer in time. */
     TIMEOUT,
@@ -15,7 +15,7 @@ enum Fallback {
     /** Its process ended after it had run well, and starts again. */
     RESTARTING;
 
-    /** Whether that says nothing of the candidate. */
+    /** Whether that says nothing of the canary. */
     boolean excused() {
         return this == OVERLOADED || this == RESTARTING;
     }

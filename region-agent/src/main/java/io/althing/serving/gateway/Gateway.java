@@ -302,7 +302,7 @@ public final class Gateway implements TrafficRouter {
         return result;
     }
 
-    /** Another stable version alone, if it is loaded; else what is served, with no more of the candidate than both it and the unreachable state want. */
+    /** Another stable version alone, if it is loaded; else what is served, with no more of the canary than both it and the unreachable state want. */
     private ActualWeights safest(ActualWeights wanted, String why) {
         ModelRoute now = routes.get(wanted.model().value());
         if (now == null) {

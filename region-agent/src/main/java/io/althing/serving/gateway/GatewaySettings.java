@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param region the region it serves, sent in header {@code Althing-Region}
  * @param address where it listens
  * @param patience how long requests may take
- * @param breaker when a failing candidate is left alone
+ * @param breaker when a failing canary is left alone
  * @param limits how much it takes on
  * @param operations a second listener for what is no user's business; empty if there is none
  * @param namers who may say whom a request is for
@@ -68,7 +68,7 @@ public record GatewaySettings(Region region, Address address, Patience patience,
         /** What a version may take if nobody says otherwise. */
         public static final Duration USUAL = Loading.USUAL_DEADLINE;
 
-        /** A candidate gets as long as stable; whoever waits for it longer than a second is given to stable, too. */
+        /** A canary gets as long as stable; whoever waits for it longer than a second is given to stable, too. */
         public static Patience of(Duration deadline) {
             Duration second = Duration.ofSeconds(1);
             Duration half = deadline.dividedBy(2);
@@ -109,7 +109,7 @@ public record GatewaySettings(Region region, Address address, Patience patience,
             this(eventLoops, threadsPerVersion, queuePerVersion, bodyBytes, AT_AN_UPSTREAM);
         }
 
-        /** The same for a server that works on so many requests at a time. */
+        /** A copy for a server that works on so many requests at a time. */
         public Limits withUpstreamRequests(int other) {
             return new Limits(eventLoops, threadsPerVersion, queuePerVersion, bodyBytes, other);
         }
@@ -123,22 +123,19 @@ public record GatewaySettings(Region region, Address address, Patience patience,
                 Optional.empty(), new Namers.Nobody());
     }
 
-    /** The same with a listener for operations. */
     public GatewaySettings with(Operations other) {
         return new GatewaySettings(region, address, patience, breaker, limits, Optional.of(other), namers);
     }
 
-    /** The same with another patience. */
     public GatewaySettings with(Patience other) {
         return new GatewaySettings(region, address, other, breaker, limits, operations, namers);
     }
 
-    /** The same with other limits. */
     public GatewaySettings with(Limits other) {
         return new GatewaySettings(region, address, patience, breaker, other, operations, namers);
     }
 
-    /** The same believing others on whom a request is for. */
+    /** A copy that believes others on whom a request is for. */
     public GatewaySettings with(Namers other) {
         return new GatewaySettings(region, address, patience, breaker, limits, operations, other);
     }

@@ -18,7 +18,7 @@ public final class Headers {
     public static final CharSequence ROLLOUT = HttpHeaders.createOptimized("althing-rollout");
     /** Answered: the side the request was placed on, {@code stable} or {@code canary}. */
     public static final CharSequence ARM = HttpHeaders.createOptimized("althing-arm");
-    /** Answered when stable answered for a candidate: why, see {@link Fallback}. */
+    /** Answered when stable answered for a canary: why, see {@link Fallback}. */
     public static final CharSequence FALLBACK = HttpHeaders.createOptimized("althing-fallback");
 
     private Headers() {}

@@ -23,7 +23,7 @@ import java.util.Optional;
  * One inference request from its body to its answer. Everything happens on the request's event loop, except that versions are asked
  * in their own threads; so nothing here needs a lock.
  *
- * <p>A candidate that is late may still answer, while stable is asked as well: the caller gets the first answer. Like stable, the candidate has failed only if it is
+ * <p>A canary that is late may still answer, while stable is asked as well: the caller gets the first answer. Like stable, the canary has failed only if it is
  * silent until the deadline.
  */
 final class InferCall {
@@ -41,10 +41,10 @@ final class InferCall {
     private Optional<Fallback> fallback = Optional.empty();
     private Optional<Turn> asked = Optional.empty();
     private boolean refused;
-    /** The candidate, if its time is over and it may still answer; and what the caller gets if stable did not and it does not either. */
+    /** The canary, if its time is over and it may still answer; and what the caller gets if stable did not and it does not either. */
     private Optional<Turn> late = Optional.empty();
     private Optional<Runnable> otherwise = Optional.empty();
-    /** The version whose answer the caller got while the candidate was late. */
+    /** The version whose answer the caller got while the canary was late. */
     private Optional<VersionId> replied = Optional.empty();
 
     InferCall(GatewayServer.Shared shared, ContextInternal context, HttpServerRequest request, OipPath path,
@@ -223,7 +223,7 @@ final class InferCall {
         lateEnded(turn, Optional.empty());
     }
 
-    /** One caller's request can hold stable up, and would hide the candidate's failures. Where both hung, either may be the last to come back. */
+    /** One caller's request can hold stable up, and would hide the canary's failures. Where both hung, either may be the last to come back. */
     private void stuck(boolean candidate) {
         if (!candidate) {
             report.ifPresent(RequestReport::stableHung);
@@ -257,7 +257,7 @@ final class InferCall {
         });
     }
 
-    /** What the candidate failed before still counts, as its answers do. */
+    /** What the canary failed before still counts, as its answers do. */
     private void withoutRoom(int status, String message) {
         boolean failed = !refused && fallback.filter(why -> !why.excused()).isPresent();
         report.ifPresent(failed ? RequestReport::failedWithoutRoom : RequestReport::turnedAway);
@@ -265,7 +265,7 @@ final class InferCall {
     }
 
     /**
-     * In a rollout stable is no more to blame for being away than the candidate. What the candidate failed before still counts, unless it refused the
+     * In a rollout stable is no more to blame for being away than the canary. What the canary failed before still counts, unless it refused the
      * request: only stable could tell whose mistake that was.
      */
     private void stableAway(int status, String message) {
@@ -357,7 +357,7 @@ final class InferCall {
         Reply.message(request, answer.message(), shared.room);
     }
 
-    /** The late candidate answered after all, or failed, or gets no more time. */
+    /** The late canary answered after all, or failed, or gets no more time. */
     private void lateEnded(Turn turn, Optional<Outcome.Answer> answer) {
         late = Optional.empty();
         if (replied.isPresent()) {
@@ -385,7 +385,7 @@ final class InferCall {
         });
     }
 
-    /** Stable gave no answer: the caller is told so, unless the late candidate answers after all. */
+    /** Stable gave no answer: the caller is told so, unless the late canary answers after all. */
     private void settle(Runnable reply) {
         if (late.isPresent()) {
             otherwise = Optional.of(reply);

@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The copy of a caller's request that the candidate gets. Its answer goes to nobody; how the candidate did counts once it is known that the
+ * The copy of a caller's request that the canary gets. Its answer goes to nobody; how the canary did counts once it is known that the
  * caller made no mistake, which only the stable version's answer tells. Everything happens on the request's event loop.
  */
 final class MirroredRequest {
@@ -32,7 +32,7 @@ final class MirroredRequest {
     private @Nullable Optional<String> stable;
     private Optional<VersionId> servedBy = Optional.empty();
     private long allowed;
-    /** The candidate's usual time is over, and stable has not answered either. */
+    /** The canary's usual time is over, and stable has not answered either. */
     private boolean bothLate;
     private boolean stableQueued;
     private boolean refused;
@@ -131,7 +131,7 @@ final class MirroredRequest {
         done(true, Optional.empty(), RequestMetrics.NONE, true);
     }
 
-    /** The candidate was not asked for no fault of its own; who is left out would be missing in the declared split. */
+    /** The canary was not asked for no fault of its own; who is left out would be missing in the declared split. */
     private void arrived() {
         done(false, Optional.empty(), RequestMetrics.NONE, false);
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** A model's traffic as the gateway holds it: the split, the loaded versions it speaks of, and who listens. Immutable. */
 record ModelRoute(ActualWeights actual, TrafficSplit split, Side stable, Optional<Side> canary) {
-    /** One side: the version, who counts it, and for a candidate what keeps it away when it fails. */
+    /** One side: the version, who counts it, and for a canary what keeps it away when it fails. */
     record Side(HostedVersion hosted, ArmObserver observer, Optional<Breaker> breaker) {}
 
     Side side(Arm arm) {

@@ -30,7 +30,7 @@ public record RequestOutcome(String requestId, String unit, TrafficSplit.Cause c
      *
      * @param counts whether the request says anything of the version it was meant for; else too many were waiting for that version or it was
      * restarting, and only the arrival counts
-     * @param waited nanoseconds that it waited for the requests of others, or for stable's answer in the candidate's place: neither says how fast the version is
+     * @param waited nanoseconds that it waited for the requests of others, or for stable's answer in the canary's place: neither says how fast the version is
      * @param share by which it was placed; the traffic may be split otherwise by now
      * @param refused whether it does not count because stable refused it
      * @param left whether its caller gave up while it waited for others: its failure and time count, but seldom what its user does
@@ -53,13 +53,13 @@ public record RequestOutcome(String requestId, String unit, TrafficSplit.Cause c
         }
     }
 
-    /** One that counts. */
+    /** An outcome that counts. */
     public RequestOutcome(String requestId, String unit, TrafficSplit.Cause cause, boolean failed, long nanos,
             Optional<VersionId> servedBy, Optional<String> prediction, Optional<String> name, RequestMetrics measures) {
         this(requestId, unit, cause, failed, nanos, servedBy, prediction, name, measures, Part.NONE);
     }
 
-    /** One that says nothing beyond. */
+    /** An outcome without the optional details. */
     public RequestOutcome(String requestId, String unit, TrafficSplit.Cause cause, boolean failed, long nanos,
             Optional<VersionId> servedBy, Optional<String> prediction, Optional<String> name) {
         this(requestId, unit, cause, failed, nanos, servedBy, prediction, name, RequestMetrics.NONE);

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the observer and the circuit breaker what a request says of the version it was meant for. One that stable answered in the candidate's place
- * never says anything good of the candidate. On the request's event loop.
+ * Tells the observer and the circuit breaker what a request says of the version it was meant for. One that stable answered in the canary's place
+ * never says anything good of the canary. On the request's event loop.
  */
 final class RequestReport {
     private static final Logger LOG = LoggerFactory.getLogger(RequestReport.class);
@@ -31,19 +31,19 @@ final class RequestReport {
     private boolean refused;
     private boolean gone;
     private boolean left;
-    /** Whether the caller was still there for stable's answer in a late candidate's place. */
+    /** Whether the caller was still there for stable's answer in a late canary's place. */
     private boolean servedMeanwhile;
     private long waited;
-    /** Whether stable's answer in a late candidate's place came only after a queue. */
+    /** Whether stable's answer in a late canary's place came only after a queue. */
     private boolean replacedAfterQueue;
-    /** When stable answered in a late candidate's place. */
+    /** When stable answered in a late canary's place. */
     private Optional<Long> replacedAt = Optional.empty();
     private Optional<Long> candidateTook = Optional.empty();
 
     /**
      * Where the request belongs.
      *
-     * @param breaker the candidate's, where the request may say something of it: not where a tester's header placed it
+     * @param breaker the canary's, where the request may say something of it: not where a tester's header placed it
      * @param share by which it was placed
      */
     record Placement(String model, TrafficSplit.Cause cause, TrafficObserver.ArmObserver observer,
@@ -61,7 +61,7 @@ final class RequestReport {
                 : placement.observer();
     }
 
-    /** The candidate gets a copy of the request. */
+    /** The canary gets a copy of the request. */
     void mirrored(MirroredRequest copy) {
         mirrored = Optional.of(copy);
     }
@@ -71,7 +71,7 @@ final class RequestReport {
         return placement.breaker().isPresent();
     }
 
-    /** Whether the candidate may be asked now. */
+    /** Whether the canary may be asked now. */
     boolean allowed() {
         tried = placement.breaker().map(Breaker::allows).orElse(true);
         return tried;
@@ -113,17 +113,17 @@ final class RequestReport {
         return placement.breaker().filter(Breaker::stableHangs).isPresent();
     }
 
-    /** The candidate's own time until its outcome, in nanoseconds. */
+    /** The canary's own time until its outcome, in nanoseconds. */
     void candidateTook(long nanos) {
         candidateTook = Optional.of(nanos);
     }
 
-    /** The candidate answered after the caller had stable's answer. */
+    /** The canary answered after the caller had stable's answer. */
     void answeredLate(VersionId stable, Outcome.Answer answer) {
         answered(true, stable, answer);
     }
 
-    /** Stable answered in the candidate's place. */
+    /** Stable answered in the canary's place. */
     void answeredFor(Fallback why, VersionId stable) {
         placement.breaker().ifPresent(own -> own.stable(false));
         boolean outage = (why == Fallback.FAILED || why == Fallback.TIMEOUT) && waitedOutAnOutage();
@@ -146,7 +146,7 @@ final class RequestReport {
         tell(true, Optional.of(stable), Optional.empty(), RequestMetrics.NONE, true, nanos);
     }
 
-    /** Stable failed too when the candidate did, and answered only after a queue; so did it for its own users of that moment. */
+    /** Stable failed too when the canary did, and answered only after a queue; so did it for its own users of that moment. */
     private boolean waitedOutAnOutage() {
         return (replacedAfterQueue || queued())
                 && placement.breaker().filter(own -> own.stableTroubled(receivedAt)).isPresent();
@@ -160,7 +160,7 @@ final class RequestReport {
     /**
      * Nobody answered.
      *
-     * @param nanos how long stable took; the candidate's users waited for the candidate before that, and are no worse off for it
+     * @param nanos how long stable took; the canary's users waited for the canary before that, and are no worse off for it
      */
     void failed(Optional<Fallback> fallback, long nanos) {
         noteCaller();
@@ -170,7 +170,7 @@ final class RequestReport {
         tell(counts, Optional.empty(), Optional.empty(), RequestMetrics.NONE, counts, nanos);
     }
 
-    /** The candidate failed, and stable had no room to answer in its place. While stable fails or hangs too, its own users who find no room count for nothing. */
+    /** The canary failed, and stable had no room to answer in its place. While stable fails or hangs too, its own users who find no room count for nothing. */
     void failedWithoutRoom() {
         undecided();
         if (placement.breaker().filter(own -> own.stableWell(receivedAt)).isEmpty()) {
@@ -182,7 +182,7 @@ final class RequestReport {
         tell(true, Optional.empty(), Optional.empty(), RequestMetrics.NONE, true, nanos);
     }
 
-    /** The caller gets stable's answer while the candidate is late. */
+    /** The caller gets stable's answer while the canary is late. */
     void answeredMeanwhile() {
         replacedAfterQueue = queued();
         servedMeanwhile = !callerGone.getAsBoolean();
@@ -220,12 +220,12 @@ final class RequestReport {
         placement.breaker().ifPresent(own -> own.stable(true));
     }
 
-    /** The request says nothing of the candidate. */
+    /** The request says nothing of the canary. */
     void undecided() {
         placement.breaker().filter(own -> tried).ifPresent(Breaker::undecided);
     }
 
-    /** The candidate begins anew. */
+    /** The canary begins anew. */
     void restarted() {
         placement.breaker().ifPresent(Breaker::succeeded);
     }

@@ -14,7 +14,7 @@ import java.util.Optional;
 final class RouteBuilder {
     private RouteBuilder() {}
 
-    /** Why a state cannot be served: a version is not loaded, or the candidate does not fit stable. */
+    /** Why a state cannot be served: a version is not loaded, or the canary does not fit stable. */
     static Optional<String> fault(ActualWeights wanted, Hosting hosting) {
         if (wanted.stable().isEmpty()) {
             return Optional.empty();

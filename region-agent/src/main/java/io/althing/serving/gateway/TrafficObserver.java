@@ -40,10 +40,10 @@ public interface TrafficObserver {
 
     /** Listens to the requests of one arm. */
     interface ArmObserver {
-        /** A request was answered, just before its answer is sent; or soon after, where stable answered before a late candidate. */
+        /** A request was answered, just before its answer is sent; or soon after, where stable answered before a late canary. */
         void answered(RequestOutcome request);
 
-        /** A caller gets stable's answer now; {@link #answered} follows when the candidate is done with the request. */
+        /** A caller gets stable's answer now; {@link #answered} follows when the canary is done with the request. */
         default void expected(Expected request) {}
 
         /** A request of a rollout came; gives the listener for this request alone, which must be told {@link #answered} or {@link #dropped}. */
@@ -87,7 +87,7 @@ public interface TrafficObserver {
     /**
      * A request whose caller may send feedback before it is counted.
      *
-     * @param predicts whether it will be counted with a prediction, if the candidate answers
+     * @param predicts whether it will be counted with a prediction, if the canary answers
      */
     record Expected(String requestId, String unit, Optional<String> name, boolean predicts) {}
 

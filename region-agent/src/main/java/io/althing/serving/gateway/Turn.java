@@ -60,7 +60,7 @@ final class Turn implements HostedVersion.Caller {
         return question.waited() + waited;
     }
 
-    /** The same in this turn alone. */
+    /** How many nanoseconds the request waited for others in this turn alone. */
     long waitedHere() {
         return waited;
     }
@@ -71,7 +71,7 @@ final class Turn implements HostedVersion.Caller {
     }
 
     /**
-     * Stable has answered, so the candidate does not begin it after a wait that excuses: with a queue that never empties, it would work on no other
+     * Stable has answered, so the canary does not begin it after a wait that excuses: with a queue that never empties, it would work on no other
      * requests and never be judged.
      */
     void replaced() {

@@ -10,7 +10,7 @@ public final class BodyRoom {
     /** What answers leave to requests: those of small models need little, and cannot come without. */
     private final long forRequests;
     private final long longestAnswer;
-    /** Mirrored copies may have a third of the room, so that a slow candidate turns no caller away. */
+    /** Mirrored copies may have a third of the room, so that a slow canary turns no caller away. */
     private final AtomicLong leftForCopies;
     /** What is read from the bodies has a room of its own, a third larger. */
     private final long forTensors;

@@ -26,8 +26,8 @@ public record ModelSchema(List<TensorSpec> inputs, List<TensorSpec> outputs) {
     }
 
     /**
-     * Why a candidate cannot stand in for this, the stable version: every request that stable answers the candidate must answer
-     * with the same outputs. The order of tensors does not matter, and the candidate may leave open a length of an input that stable fixes,
+     * Why a canary cannot stand in for this, the stable version: every request that stable answers the canary must answer
+     * with the same outputs. The order of tensors does not matter, and the canary may leave open a length of an input that stable fixes,
      * and fix one of an output that stable leaves open. Where one of them does not tell what it reads, or writes, there is nothing to compare.
      *
      * @return one sentence a fault, in the order inputs then outputs; empty if the two are compatible

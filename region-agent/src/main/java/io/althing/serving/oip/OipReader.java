@@ -28,7 +28,7 @@ public final class OipReader {
         return request(message, TensorRoom.unlimited());
     }
 
-    /** The same with a limit of memory, which fails as {@link TensorRoom#take} does. */
+    /** Reads an inference request within a limit of memory, and fails as {@link TensorRoom#take} does. */
     public static OipRequest request(OipMessage message, TensorRoom room) throws InferenceException {
         var binary = new BinaryTensors(message);
         try (JsonParser parser = BoundedFieldsParser.of(message);

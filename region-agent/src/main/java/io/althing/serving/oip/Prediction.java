@@ -24,7 +24,7 @@ public final class Prediction {
         return ofShapes(inputs.stream().map(Tensor::shape).toList(), outputs, schema);
     }
 
-    /** The same where only the shapes of the inputs are known. */
+    /** The prediction where only the shapes of the inputs are known. */
     static Optional<String> ofShapes(List<long[]> inputs, List<Tensor> outputs, ModelSchema schema) {
         List<TensorSpec> known = schema.outputs().isEmpty()
                 ? outputs.stream()

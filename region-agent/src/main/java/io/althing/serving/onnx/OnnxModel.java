@@ -62,7 +62,7 @@ final class OnnxModel implements LoadedModel {
         });
     }
 
-    /** The same session, about which more is known. */
+    /** This session, with what the trial and the declared schema tell about it. */
     OnnxModel with(Trial.Answered trial, ModelSchema declared) throws OrtException {
         return new OnnxModel(shared, session, trial.seen(schema, declared, tables()), Optional.of(trial.request()));
     }

@@ -6,7 +6,7 @@ import io.netty.channel.EventLoop;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 
-/** The same for a process that event loops can ask. */
+/** A restarted model in a process that event loops can ask without blocking. */
 final class RestartedProcess extends RestartedModel<NonBlockingModel> implements NonBlockingModel {
     RestartedProcess(Start<NonBlockingModel> start, String name, ScheduledExecutorService clock)
             throws ModelLoadException {

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param index the highest index ever seen for the model, -1 for none
  * @param stable the version for everyone not in the canary; empty if nothing is served
- * @param canary the candidate and the weight that really applies
+ * @param canary the new version and the weight that really applies
  * @param refusal why the target just given is not, or not wholly, what is served; empty when it is
  */
 public record ActualWeights(ModelName model, long index, Optional<VersionId> stable, Optional<CanaryShare> canary,

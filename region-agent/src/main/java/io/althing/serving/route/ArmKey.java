@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * What requests are counted by.
  *
- * @param version the version the requests were meant for; where a candidate fails, stable may have answered
+ * @param version the version the requests were meant for; where a canary fails, stable may have answered
  * @param rollout the rollout on trial, if any
  * @param arm the side; empty where the caller named the version, which bypasses any trial
  */

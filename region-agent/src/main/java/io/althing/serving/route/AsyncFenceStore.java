@@ -60,7 +60,7 @@ public final class AsyncFenceStore implements FenceStore, AutoCloseable {
         return disk.all();
     }
 
-    /** One that the disk has yet to take counts already. */
+    /** Also finds a fence that is not on disk yet. */
     @Override
     public Optional<Fence> find(ModelName model) {
         return Optional.ofNullable(latest.get(model)).map(Write::fence).or(() -> disk.find(model));

@@ -31,7 +31,7 @@ public interface FenceStore {
     void remember(Fence fence) throws IOException;
 
     /**
-     * The same for several models, in one write if the store can.
+     * Like {@link #remember} for several models, in one write if the store can.
      *
      * @throws IOException if not all could be made durable
      */

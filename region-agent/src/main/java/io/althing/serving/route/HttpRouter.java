@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
  * Divides traffic by asking the user's own service.
  *
  * <p>A target is sent as {@code POST url} with {@code {"model", "index", "stable"?, "canary"?: {"rollout", "version",
- * "weightBasisPoints", "salt", "mirroredBasisPoints"?}}}. {@code mirroredBasisPoints} is the share of requests of which the candidate gets a
- * copy, while callers get stable's answer; the weight is 0 then, so that a service which does not know the field gives the candidate nobody.
+ * "weightBasisPoints", "salt", "mirroredBasisPoints"?}}}. {@code mirroredBasisPoints} is the share of requests of which the canary gets a
+ * copy, while callers get stable's answer; the weight is 0 then, so that a service which does not know the field gives the canary nobody.
  * The service answers 200 with what is now served, in the same form; it may apply less than asked, never more. {@code GET url?model=NAME} answers with what is served. This adapter keeps the fence; the service need not.
  */
 public final class HttpRouter implements TrafficRouter {
@@ -208,7 +208,7 @@ public final class HttpRouter implements TrafficRouter {
                 .orElse(share);
     }
 
-    /** Empty if nobody gets the candidate. */
+    /** Empty if nobody gets the canary. */
     private static Optional<CanaryShare> share(JsonNode json) {
         int copies = json.path("mirroredBasisPoints").asInt(0);
         int live = json.path("weightBasisPoints").asInt(copies > 0 ? 0 : -1);

@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param index the log index this was decided at; orders forward moves
  * @param stable the version for everyone not in the canary; empty to serve nothing
- * @param canary the candidate and its share, if one is on trial
+ * @param canary the new version and its share, if one is on trial
  */
 public record RouteTarget(ModelName model, long index, Optional<VersionId> stable, Optional<CanaryShare> canary) {
     /** @throws IllegalArgumentException if the index is negative, the weight is not within 0…10000, or a canary has no stable version to be compared with */

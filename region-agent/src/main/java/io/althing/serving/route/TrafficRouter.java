@@ -9,8 +9,8 @@ import java.util.Set;
  * Whatever divides a region's traffic between versions. Called by the region's agent, from any thread; calls may block.
  *
  * <p>The contract, the same for every adapter: a target that moves forward (raises the canary's weight, brings in another
- * candidate, changes the stable version) is taken only with an index at or above the highest ever seen for the model; that index is
- * on disk before a canary grows. A target that only makes things safer (a lower weight for the same candidate, no canary, nothing served) is
+ * canary, changes the stable version) is taken only with an index at or above the highest ever seen for the model; that index is
+ * on disk before a canary grows. A target that only makes things safer (a lower weight for the same canary, no canary, nothing served) is
  * taken at once whatever its index. Repeating a target changes nothing. A router that lost its memory of what it served serves
  * no canary until told.
  */

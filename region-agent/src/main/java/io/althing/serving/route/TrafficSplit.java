@@ -9,7 +9,7 @@ import java.util.Optional;
  * Who is served what: pure, immutable, and the same answer for the same unit everywhere.
  *
  * @param stable the version for everyone not in the canary
- * @param canary the candidate and its share
+ * @param canary the new version and its share
  */
 public record TrafficSplit(VersionId stable, Optional<CanaryShare> canary) {
     /** How a request was placed. */
@@ -18,7 +18,7 @@ public record TrafficSplit(VersionId stable, Optional<CanaryShare> canary) {
         BUCKET,
         /** By a tester's header; never compared. */
         OVERRIDE,
-        /** By its unit's bucket, with a copy to the candidate, which is compared in its place. */
+        /** By its unit's bucket, with a copy to the canary, which is compared in its place. */
         MIRRORED
     }
 
@@ -26,7 +26,7 @@ public record TrafficSplit(VersionId stable, Optional<CanaryShare> canary) {
     public record Choice(Arm arm, VersionId version, Cause cause) {}
 
     /**
-     * The arm of a unit. A tester's wish is heard while the candidate has any weight at all; weight 0 beats it.
+     * The arm of a unit. A tester's wish is heard while the canary has any weight at all; weight 0 beats it.
      *
      * @param override the arm a tester asked for
      */

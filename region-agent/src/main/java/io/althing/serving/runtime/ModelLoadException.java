@@ -29,7 +29,7 @@ public final class ModelLoadException extends Exception {
         this.lasting = lasting;
     }
 
-    /** One that may pass by itself, as where a server does not answer or the machine is busy. */
+    /** A failure that may pass by itself, as where a server does not answer or the machine is busy. */
     public static ModelLoadException forNow(ModelName model, VersionId version, String why, @Nullable Throwable cause) {
         return new ModelLoadException(model, version, why, false, cause);
     }

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Asks a version what anybody might ask, before anybody does. */
+/** Sends test requests to a version before it gets traffic. */
 public final class Trial {
     private static final Duration SHORTEST = Duration.ofSeconds(10);
 

@@ -144,7 +144,7 @@ public final class ModelCommand implements ModelRuntime {
         }).toList();
     }
 
-    /** One that no other of its servers has been given. */
+    /** A port that none of this command's other servers has been given. */
     int freePort() throws IOException {
         try (var probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return given.add(probe.getLocalPort()) ? probe.getLocalPort() : freePort();

@@ -9,7 +9,7 @@ import io.althing.serving.runtime.UpstreamRelay;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 
-/** The same for a server that speaks the protocol itself. */
+/** A restarted model whose server speaks the Open Inference Protocol. */
 final class RestartedRelay extends RestartedModel<UpstreamRelay> implements UpstreamRelay {
     RestartedRelay(Start<UpstreamRelay> start, String name, ScheduledExecutorService clock) throws ModelLoadException {
         super(start, name, clock);
