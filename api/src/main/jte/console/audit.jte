@@ -1,6 +1,6 @@
 @import io.althing.console.AuditPage
 @param AuditPage page
-@template.console.layout(frame = page.frame(), content = @`
+@template.console.layout(layout = page.layout(), content = @`
 <h1>Audit log</h1>
 <form class="search" role="search" action="/console/audit">
 @for(String field : page.fields())

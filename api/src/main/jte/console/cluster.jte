@@ -1,7 +1,7 @@
 @import io.althing.console.ClusterPage
 @import io.althing.page.Words
 @param ClusterPage page
-@template.console.layout(frame = page.frame(), content = @`
+@template.console.layout(layout = page.layout(), content = @`
 <h1>Cluster ${page.clusterId()}</h1>
 <section aria-labelledby="nodes"><h2 id="nodes">Nodes</h2>
 <div class="wide"><table><thead><tr><th scope="col">Node</th><th scope="col">Region</th><th scope="col">Part</th><th scope="col">Address</th></tr></thead><tbody>

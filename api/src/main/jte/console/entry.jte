@@ -2,7 +2,7 @@
 @import io.althing.console.EntryPage
 @import io.althing.page.Words
 @param EntryPage page
-@template.console.layout(frame = page.frame(), content = @`
+@template.console.layout(layout = page.layout(), content = @`
 <h1>Audit entry ${page.entry().auditIndex()}</h1>
 @for(String words : page.entry().what())<p class="lead">${words}</p>@endfor
 <p>${page.entry().who()}, ${Words.time(page.entry().time())} UTC</p>

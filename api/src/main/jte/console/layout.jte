@@ -2,36 +2,36 @@
 @import io.althing.console.Assets
 @import io.althing.console.PageLayout
 @import io.althing.page.Words
-@param PageLayout frame
+@param PageLayout layout
 @param Content content
-@if(frame.whole())
+@if(layout.whole())
 <!doctype html>
 <html lang="en">
 <head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${frame.title()} · Althing ${frame.region().value()}</title>
+<title>${layout.title()} · Althing ${layout.region().value()}</title>
 <link rel="icon" href="data:,"><link rel="stylesheet" href="${Assets.address("console.css")}">
 <script type="module" src="${Assets.address("console.js")}"></script></head>
 <body>
 <a class="skip" href="#content">To the content</a>
 <header>
-<a class="brand" href="/">Althing</a> <span class="place" title="the region whose node shows this">${frame.region().value()}</span>
+<a class="brand" href="/">Althing</a> <span class="place" title="the region whose node shows this">${layout.region().value()}</span>
 <nav aria-label="Pages">
 @for(var entry : java.util.List.of(java.util.Map.entry("overview", "/"), java.util.Map.entry("policies", "/console/policies"), java.util.Map.entry("audit", "/console/audit"), java.util.Map.entry("cluster", "/console/cluster")))
-<a href="${entry.getValue()}" aria-current="${entry.getKey().equals(frame.section()) ? "page" : null}">${entry.getKey()}</a>
+<a href="${entry.getValue()}" aria-current="${entry.getKey().equals(layout.section()) ? "page" : null}">${entry.getKey()}</a>
 @endfor
 </nav>
-<span class="who">${frame.actor().id()} <small>${frame.roles()}</small></span>
+<span class="who">${layout.actor().id()} <small>${layout.roles()}</small></span>
 <button type="button" class="quiet" data-sign-out>Sign out</button>
 </header>
 <p class="band" id="silence" role="alert" hidden></p>
 @endif
 <main id="content" tabindex="-1">
-@if(frame.silent().isPresent())
-<p class="band" role="alert">This region has not heard the others for ${Words.duration(frame.silent().get())}. What you see may be old. For a rollback or another change, open the console of another region.</p>
+@if(layout.silent().isPresent())
+<p class="band" role="alert">This region has not heard the others for ${Words.duration(layout.silent().get())}. What you see may be old. For a rollback or another change, open the console of another region.</p>
 @endif
 ${content}
 </main>
-@if(frame.whole())
+@if(layout.whole())
 <dialog id="ask" aria-labelledby="ask-title"><form method="dialog"><h2 id="ask-title"></h2><p id="ask-what"></p>
 <label for="ask-words">Why</label><input id="ask-words" autocomplete="off" maxlength="1000">
 <p id="ask-fault" class="bad" role="alert"></p>

@@ -1,7 +1,7 @@
 @import io.althing.console.ModelPage
 @import io.althing.page.Words
 @param ModelPage page
-@template.console.layout(frame = page.frame(), content = @`
+@template.console.layout(layout = page.layout(), content = @`
 <h1>${page.model().name().value()}</h1>
 <p class="lead">${page.model().description()}</p>
 <p>Owner ${page.model().owner()}, since ${Words.time(page.model().createdAt())} UTC.</p>
@@ -28,7 +28,7 @@
 @for(var version : page.versions())
 <tr><td><b>${version.version().value()}</b><div class="note">${version.description()}</div><div class="note">since ${Words.time(version.createdAt())}</div></td>
 <td>@if(version.quarantine().isPresent())<span class="bad">quarantined</span><div class="note">${version.quarantine().get()}</div>@elseif(version.ready())<span class="good">ready</span>@else<span class="doubtful">not in enough regions yet</span>@endif
-<div><button type="button" data-post="/v1/rollouts" data-field="reason" data-body="${page.request(version)}" data-what="${page.trial(version)}" disabled="${!page.frame().operates() || !version.ready()}">Roll out</button>
+<div><button type="button" data-post="/v1/rollouts" data-field="reason" data-body="${page.request(version)}" data-what="${page.trial(version)}" disabled="${!page.layout().operates() || !version.ready()}">Roll out</button>
 @if(!page.where(version.version()).isEmpty())<button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/rollback" data-field="reason" data-required data-body="${page.recall().body(version.version())}" data-what="${page.recall().words(version.version())}" disabled="${!page.recall().allowed()}">Roll back</button>@endif</div></td>
 <td>@for(String region : page.where(version.version()))<div class="number">${region}</div>@endfor</td>
 @for(String metric : page.metrics())<td class="number">${version.metrics().getOrDefault(metric, "–")}</td>@endfor

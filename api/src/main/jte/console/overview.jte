@@ -1,7 +1,7 @@
 @import io.althing.console.Overview
 @import io.althing.page.Words
 @param Overview page
-@template.console.layout(frame = page.frame(), content = @`
+@template.console.layout(layout = page.layout(), content = @`
 <h1>Overview</h1>
 @if(!page.needs().isEmpty())
 <section class="needs" aria-labelledby="needs"><h2 id="needs">Needs a person</h2>

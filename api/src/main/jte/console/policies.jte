@@ -1,7 +1,7 @@
 @import io.althing.console.PoliciesPage
 @import io.althing.page.Words
 @param PoliciesPage page
-@template.console.layout(frame = page.frame(), content = @`
+@template.console.layout(layout = page.layout(), content = @`
 <h1>Policies</h1>
 <p class="lead">@if(page.active() == 0)The regions have not agreed on policies yet; those built in hold.@else Set ${page.active()} is active: the regions agreed on all of these files together.@endif</p>
 @if(page.candidate().isPresent())

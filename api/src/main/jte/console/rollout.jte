@@ -2,7 +2,7 @@
 @import io.althing.page.Words
 @param RolloutPage page
 !{var rollout = page.journey().rollout();}
-@template.console.layout(frame = page.frame(), content = @`
+@template.console.layout(layout = page.layout(), content = @`
 <h1><a href="/console/models/${rollout.model().value()}">${rollout.model().value()}</a> ${rollout.version().value()} <span class="state">${Words.of(rollout.state())}</span></h1>
 <p class="lead">${rollout.why()}</p>
 <p>Requested by ${rollout.requestedBy()} at ${Words.time(rollout.requestedAt())} UTC@if(rollout.commit().isPresent()) by commit <code>${rollout.commit().get().brief()}</code>@endif@if(!rollout.reason().isEmpty()): ${rollout.reason()}@endif.

@@ -87,12 +87,12 @@ public final class ArtifactReplicator implements AutoCloseable {
     private record Span(long from, long to) {}
 
     /** Begins at once. */
-    public ArtifactReplicator(RegistryStore registry, ArtifactStore store, Confirmation.Reporter voice, Plan plan) {
+    public ArtifactReplicator(RegistryStore registry, ArtifactStore store, Confirmation.Reporter reporter, Plan plan) {
         this.registry = registry;
-        this.region = Json.string(voice.region().value());
+        this.region = Json.string(reporter.region().value());
         this.plan = plan;
         HttpClient client = plan.sources().client(CONNECTING);
-        this.confirmation = new Confirmation(registry, store, voice,
+        this.confirmation = new Confirmation(registry, store, reporter,
                 new ArtifactSources(client, plan.sources(), plan.timeout()));
         store.onStored(digest -> arrivals.signal());
         this.told = registry.audit().size();

@@ -37,13 +37,13 @@ public final class ArtifactSweep implements Runnable {
     private final RegistryStore registry;
     private final ArtifactStore artifacts;
     private final InstantSource clock;
-    private final Confirmation.Reporter voice;
+    private final Confirmation.Reporter reporter;
 
     /** Does nothing until it is run. */
-    public ArtifactSweep(RegistryStore registry, ArtifactStore artifacts, Confirmation.Reporter voice,
+    public ArtifactSweep(RegistryStore registry, ArtifactStore artifacts, Confirmation.Reporter reporter,
             InstantSource clock) {
         this.registry = registry;
-        this.voice = voice;
+        this.reporter = reporter;
         this.artifacts = artifacts;
         this.clock = clock;
     }
@@ -71,21 +71,23 @@ public final class ArtifactSweep implements Runnable {
 
     private List<ModelVersion> forgettable(RegistryState state) {
         return state.all(Table.MODELS, "").stream()
-                .flatMap(model -> Retention.forgettable(state, voice.region(), model.name(), clock.instant()).stream())
+                .flatMap(model -> Retention.forgettable(state, reporter.region(), model.name(), clock.instant())
+                        .stream())
                 .toList();
     }
 
     private void forget(ModelVersion version) {
-        if (version.verifiedIn().contains(voice.region())) {
-            registry.propose(voice.says("forget", version,
-                    new Command.ForgetArtifacts(version.model(), version.version(), voice.region())), PATIENCE).join();
+        if (version.verifiedIn().contains(reporter.region())) {
+            registry.propose(reporter.says("forget", version,
+                    new Command.ForgetArtifacts(version.model(), version.version(), reporter.region())), PATIENCE)
+                    .join();
         }
     }
 
     /** What versions that the region keeps consist of, and what policies have versions tried with. */
     private Set<Sha256> kept(RegistryState state) {
         Set<ModelVersion> gone = forgettable(state).stream()
-                .filter(version -> !version.verifiedIn().contains(voice.region())).collect(Collectors.toSet());
+                .filter(version -> !version.verifiedIn().contains(reporter.region())).collect(Collectors.toSet());
         Stream<Sha256> versions = state.all(Table.VERSIONS, "").stream().filter(version -> !gone.contains(version))
                 .flatMap(version -> version.artifacts().stream()).map(Artifact::digest);
         return Stream.concat(versions, Datasets.named(state)).collect(Collectors.toSet());

@@ -36,7 +36,7 @@ public final class Confirmation {
 
     private final RegistryStore registry;
     private final ArtifactStore store;
-    private final Reporter voice;
+    private final Reporter reporter;
     private final ArtifactSources sources;
     /** Losses that were reported, with the members of that time: another node of the region may hold the files and confirm them again. */
     private final Map<ArtifactReplicator.Key, List<StoreStatus.MemberStatus>> reported = new ConcurrentHashMap<>();
@@ -55,10 +55,10 @@ public final class Confirmation {
         }
     }
 
-    Confirmation(RegistryStore registry, ArtifactStore store, Reporter voice, ArtifactSources sources) {
+    Confirmation(RegistryStore registry, ArtifactStore store, Reporter reporter, ArtifactSources sources) {
         this.registry = registry;
         this.store = store;
-        this.voice = voice;
+        this.reporter = reporter;
         this.sources = sources;
     }
 
@@ -67,14 +67,15 @@ public final class Confirmation {
         Set<Sha256> held = store.held();
         return registry
                 .read(new Consistency.Local(),
-                        state -> KeptVersions.unfinished(state, voice.region(), InstantSource.system().instant(), held))
+                        state -> KeptVersions.unfinished(state, reporter.region(), InstantSource.system().instant(),
+                                held))
                 .join().value().stream().map(version -> new ArtifactReplicator.Key(version.model(), version.version()))
                 .toList();
     }
 
     /** The model's versions that the region's policy has it keep no more. */
     private List<ModelVersion> forgotten(RegistryState state, ModelName model) {
-        return Retention.forgettable(state, voice.region(), model, InstantSource.system().instant());
+        return Retention.forgettable(state, reporter.region(), model, InstantSource.system().instant());
     }
 
     /** One try; true if there is nothing left to do. Blocks. */
@@ -93,7 +94,7 @@ public final class Confirmation {
                 return false;
             }
             reported.remove(key);
-            return version.get().verifiedIn().contains(voice.region()) || confirm(version.get(), timeout);
+            return version.get().verifiedIn().contains(reporter.region()) || confirm(version.get(), timeout);
         } catch (CompletionException e) {
             LOG.warn("cannot confirm version {} of model {} now ({}); trying again", key.version(), key.model(),
                     String.valueOf(e.getCause()));
@@ -116,13 +117,14 @@ public final class Confirmation {
     private void reportLoss(ArtifactReplicator.Key key, ModelVersion version, Duration timeout) {
         StoreStatus status = registry.status();
         boolean joined = status.members().stream().anyMatch(member -> member.node().equals(status.node()));
-        if (joined && version.verifiedIn().contains(voice.region()) && status.levels().agreed() >= FeatureLevel.REGIONS
+        if (joined && version.verifiedIn().contains(reporter.region())
+                && status.levels().agreed() >= FeatureLevel.REGIONS
                 && !status.members().equals(reported.get(key))) {
             LOG.error(
                     "this node lacks files of {} {}, and no other node gives them; if none has them: althing artifact put FILE",
                     key.model(), key.version());
-            registry.propose(voice.says("lose", version,
-                    new Command.ReportArtifactsLost(key.model(), key.version(), voice.region())), timeout).join();
+            registry.propose(reporter.says("lose", version,
+                    new Command.ReportArtifactsLost(key.model(), key.version(), reporter.region())), timeout).join();
             reported.put(key, status.members());
         }
     }
@@ -133,8 +135,8 @@ public final class Confirmation {
     }
 
     private boolean confirm(ModelVersion version, Duration timeout) {
-        var command = new Command.ConfirmArtifacts(version.model(), version.version(), voice.region());
-        Receipt receipt = registry.propose(voice.says("confirm", version, command), timeout).join();
+        var command = new Command.ConfirmArtifacts(version.model(), version.version(), reporter.region());
+        Receipt receipt = registry.propose(reporter.says("confirm", version, command), timeout).join();
         if (receipt.accepted()) {
             LOG.info("Confirmed the artifacts of version {} of {}", version.version(), version.model());
         }

@@ -28,7 +28,7 @@ final class CheckpointLoop {
     /** Turns without anything new after which those who did not cosign in time are asked again. */
     private static final int LATE_TRY = 10;
 
-    private volatile Dependencies around;
+    private volatile Dependencies dependencies;
     private int behind;
     private int idle;
     private boolean rests;
@@ -45,14 +45,14 @@ final class CheckpointLoop {
     record Dependencies(CheckpointSettings settings, RegistryStore store, PublishedCheckpoint published,
             Optional<RegionCosigner> cosigner, CosignRound round, List<PeerNode> peers, String originHash) {}
 
-    CheckpointLoop(Dependencies around) {
-        this.around = around;
-        this.beforeRestart = around.published().kept();
+    CheckpointLoop(Dependencies dependencies) {
+        this.dependencies = dependencies;
+        this.beforeRestart = dependencies.published().kept();
     }
 
     /** Works with these from the next turn on; on the loop's own thread. */
     void goOn(Dependencies next) {
-        around = next;
+        dependencies = next;
         completed = Optional.empty();
     }
 
@@ -62,15 +62,15 @@ final class CheckpointLoop {
     }
 
     void turn() throws InterruptedException, IOException {
-        StoreStatus status = around.store().status();
+        StoreStatus status = dependencies.store().status();
         if (status.fenced()) {
             return;
         }
-        if (around.cosigner().isPresent() && !around.cosigner().get().caughtUp() && mayCosign(status)) {
-            catchUp(around.cosigner().get());
+        if (dependencies.cosigner().isPresent() && !dependencies.cosigner().get().caughtUp() && mayCosign(status)) {
+            catchUp(dependencies.cosigner().get());
         }
-        beforeRestart = beforeRestart.filter(note -> around.published().offer(note) == Offer.NOT_APPLIED_YET);
-        if (status.auditSize() <= around.published().size()) {
+        beforeRestart = beforeRestart.filter(note -> dependencies.published().offer(note) == Offer.NOT_APPLIED_YET);
+        if (status.auditSize() <= dependencies.published().size()) {
             behind = 0;
             rests = false;
             quorumReached = true;
@@ -82,13 +82,13 @@ final class CheckpointLoop {
     }
 
     private boolean mayCosign(StoreStatus status) {
-        return around.settings().cosigning().orElseThrow().mayBegin(status.node(),
+        return dependencies.settings().cosigning().orElseThrow().mayBegin(status.node(),
                 status.members().stream().map(StoreStatus.MemberStatus::node).toList());
     }
 
     /** The APIs that it asks. */
     List<URI> peers() {
-        return around.peers().stream().map(PeerNode::base).toList();
+        return dependencies.peers().stream().map(PeerNode::base).toList();
     }
 
     /** Whether there is a newer checkpoint now. */
@@ -104,10 +104,10 @@ final class CheckpointLoop {
     }
 
     private boolean make() throws InterruptedException {
-        TreeReader tree = new TreeReader(around.store().audit());
-        var checkpoint = new Checkpoint(around.settings().trust().origin(), around.store().audit().head());
-        SignedNote note = around.round().gather(tree, SignedNote.of(checkpoint, around.settings().log()));
-        Offer offer = around.published().offer(note);
+        TreeReader tree = new TreeReader(dependencies.store().audit());
+        var checkpoint = new Checkpoint(dependencies.settings().trust().origin(), dependencies.store().audit().head());
+        SignedNote note = dependencies.round().gather(tree, SignedNote.of(checkpoint, dependencies.settings().log()));
+        Offer offer = dependencies.published().offer(note);
         quorumReached = offer != Offer.NOT_BELIEVED;
         LOG.debug("checkpoint of size {} with {} signatures: {}", checkpoint.head().size(), note.signatures().size(),
                 offer);
@@ -119,18 +119,18 @@ final class CheckpointLoop {
         if (++idle % LATE_TRY != 0) {
             return;
         }
-        Optional<SignedNote> served = around.published().now().map(PublishedCheckpoint.Standing::note);
+        Optional<SignedNote> served = dependencies.published().now().map(PublishedCheckpoint.Standing::note);
         if (served.equals(completed)) {
             return;
         }
-        Optional<SignedNote> note = served.filter(around.round()::incomplete);
+        Optional<SignedNote> note = served.filter(dependencies.round()::incomplete);
         if (note.isEmpty()) {
             completed = served;
             return;
         }
         if (leads) {
-            var unused = around.published()
-                    .offer(around.round().complete(new TreeReader(around.store().audit()), note.get()));
+            var unused = dependencies.published()
+                    .offer(dependencies.round().complete(new TreeReader(dependencies.store().audit()), note.get()));
         } else {
             var unused = fetched();
         }
@@ -139,8 +139,8 @@ final class CheckpointLoop {
     /** Whether another region had a newer checkpoint. */
     private boolean fetched() throws InterruptedException {
         boolean taken = false;
-        for (PeerNode peer : around.peers()) {
-            Optional<Offer> offer = peer.published().map(around.published()::offer);
+        for (PeerNode peer : dependencies.peers()) {
+            Optional<Offer> offer = peer.published().map(dependencies.published()::offer);
             taken |= offer.filter(Offer.TAKEN::equals).isPresent();
             if (offer.filter(Offer.OTHER_ROOT::equals).isPresent()) {
                 LOG.error("{} serves a checkpoint whose root is not the one computed here. Compare the regions with"
@@ -153,9 +153,9 @@ final class CheckpointLoop {
     private void catchUp(RegionCosigner cosigner) throws InterruptedException, IOException {
         Set<String> regions = new TreeSet<>();
         List<SignedNote> notes = new ArrayList<>();
-        for (PeerNode peer : around.peers()) {
+        for (PeerNode peer : dependencies.peers()) {
             peer.published().ifPresent(notes::add);
-            Optional<PeerNode.Cosigned> told = peer.cosigned(around.originHash());
+            Optional<PeerNode.Cosigned> told = peer.cosigned(dependencies.originHash());
             told.ifPresent(cosigned -> {
                 regions.add(cosigned.region());
                 cosigned.note().ifPresent(notes::add);

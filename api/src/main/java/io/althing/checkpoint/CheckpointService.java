@@ -43,12 +43,12 @@ public final class CheckpointService implements AutoCloseable {
         this.published = new PublishedCheckpoint(settings.kept(), audit, check);
         this.cosigner = settings.cosigning().map(cosigning -> new RegionCosigner(settings, cosigning, audit));
         this.originHash = settings.trust().originHash();
-        this.loop = new CheckpointLoop(surroundings(check));
+        this.loop = new CheckpointLoop(dependencies(check));
         this.thread = Executors
                 .newSingleThreadScheduledExecutor(Thread.ofPlatform().name("checkpoints").daemon(true).factory());
     }
 
-    private CheckpointLoop.Dependencies surroundings(TrustCheck check) {
+    private CheckpointLoop.Dependencies dependencies(TrustCheck check) {
         List<PeerNode> peers = settings.peers().addresses().stream()
                 .map(base -> new PeerNode(client, settings.peers(), base, settings.pace().answer())).toList();
         return new CheckpointLoop.Dependencies(settings, store, published, cosigner,
@@ -72,7 +72,7 @@ public final class CheckpointService implements AutoCloseable {
         cosigner.ifPresent(own -> before.filter(RegionCosigner::caughtUp).ifPresent(old -> own.goOn()));
         settings = next;
         published.judgeBy(check);
-        loop.goOn(surroundings(check));
+        loop.goOn(dependencies(check));
         LOG.info("trust policy {} of {} is active", next.trust().newest(), next.trust().origin());
     }
 
@@ -96,7 +96,7 @@ public final class CheckpointService implements AutoCloseable {
     private void turn() {
         try {
             if (!loop.peers().equals(settings.peers().addresses())) {
-                loop.goOn(surroundings(new TrustCheck(settings.trust().active())));
+                loop.goOn(dependencies(new TrustCheck(settings.trust().active())));
             }
             loop.turn();
         } catch (InterruptedException e) {

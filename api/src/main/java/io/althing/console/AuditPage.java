@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param wanted what is searched for, by field
  * @param next the address of the next page
  */
-public record AuditPage(PageLayout frame, Map<String, String> wanted, List<Happened> entries, Optional<String> next) {
+public record AuditPage(PageLayout layout, Map<String, String> wanted, List<Happened> entries, Optional<String> next) {
     /** What one can search by. */
     static final List<String> FIELDS = List.of("model", "version", "region", "rollout", "actor", "action");
 

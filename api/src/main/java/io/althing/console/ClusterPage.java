@@ -17,7 +17,7 @@ import java.util.Optional;
  *
  * @param own what this node's figures say of its disk and certificate
  */
-public record ClusterPage(PageLayout frame, String clusterId, StoreStatus status, List<Genesis.Member> members,
+public record ClusterPage(PageLayout layout, String clusterId, StoreStatus status, List<Genesis.Member> members,
         int level,
         Own own) {
     public ClusterPage {
@@ -28,7 +28,7 @@ public record ClusterPage(PageLayout frame, String clusterId, StoreStatus status
     public record Own(String disk, String certificate) {}
 
     ClusterPage with(MeterRegistry figures) {
-        return new ClusterPage(frame, clusterId, status, members, level, new Own(
+        return new ClusterPage(layout, clusterId, status, members, level, new Own(
                 figure(figures, "althing.disk.low").map(low -> low > 0 ? "nearly full" : "has room").orElse(""),
                 figure(figures, "althing.certificate.expiry")
                         .map(second -> Words.time(Instant.ofEpochSecond(second.longValue())) + " UTC").orElse("")));
@@ -38,8 +38,8 @@ public record ClusterPage(PageLayout frame, String clusterId, StoreStatus status
         return Optional.ofNullable(figures.find(name).gauge()).map(Gauge::value);
     }
 
-    static ClusterPage of(RegistryState state, StoreStatus status, PageLayout frame) {
-        return new ClusterPage(frame, state.get(Table.GENESIS, Table.ONLY).map(Genesis::clusterId).orElse(""), status,
+    static ClusterPage of(RegistryState state, StoreStatus status, PageLayout layout) {
+        return new ClusterPage(layout, state.get(Table.GENESIS, Table.ONLY).map(Genesis::clusterId).orElse(""), status,
                 state.all(Table.MEMBERS, ""), FeatureLevel.agreed(state), new Own("", ""));
     }
 

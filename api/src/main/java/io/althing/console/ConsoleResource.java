@@ -104,28 +104,29 @@ public final class ConsoleResource implements Resource {
     @Override
     public void bind(Routes routes) {
         page(routes, "/", context -> new Draft<>("overview", "Overview", "overview",
-                (state, frame) -> Optional.of(Overview.of(state, api.store().status().leader(), frame, past)),
+                (state, layout) -> Optional.of(Overview.of(state, api.store().status().leader(), layout, past)),
                 page -> page.with(agents.everywhere(), latest())));
         page(routes, "/console/rollouts/:rollout", context -> {
             RolloutId id = Problems.parse("rollout", context.pathParam("rollout"), RolloutId::new);
-            return new Draft<>("rollout", "Rollout", "overview", (state, frame) -> RolloutPage.of(state, id, frame),
+            return new Draft<>("rollout", "Rollout", "overview", (state, layout) -> RolloutPage.of(state, id, layout),
                     this::told);
         });
         page(routes, "/console/rollouts/:rollout/postmortem", context -> {
             RolloutId id = Problems.parse("rollout", context.pathParam("rollout"), RolloutId::new);
             return new Draft<>("postmortem", "Postmortem", "overview",
-                    (state, frame) -> RolloutRows.of(state, id).map(rows -> Map.entry(frame, rows)),
+                    (state, layout) -> RolloutRows.of(state, id).map(rows -> Map.entry(layout, rows)),
                     page -> new PostmortemPage(page.getKey(), history.postmortem(page.getValue())));
         });
         page(routes, "/console/models/:model", context -> {
             ModelName model = Problems.parse("model", context.pathParam("model"), ModelName::new);
-            return new Draft<>("model", model.value(), "overview", (state, frame) -> ModelPage.of(state, model, frame),
+            return new Draft<>("model", model.value(), "overview",
+                    (state, layout) -> ModelPage.of(state, model, layout),
                     this::withHistory);
         });
         page(routes, "/console/policies", context -> new Draft<>("policies", "Policies", "policies",
-                (state, frame) -> Optional.of(PoliciesPage.of(state, frame)), UnaryOperator.identity()));
+                (state, layout) -> Optional.of(PoliciesPage.of(state, layout)), UnaryOperator.identity()));
         page(routes, "/console/cluster", context -> new Draft<>("cluster", "Cluster", "cluster",
-                (state, frame) -> Optional.of(ClusterPage.of(state, api.store().status(), frame)),
+                (state, layout) -> Optional.of(ClusterPage.of(state, api.store().status(), layout)),
                 page -> page.with(api.meters())));
         page(routes, "/console/audit", this::audit);
         page(routes, "/console/audit/:index", this::entry);
@@ -220,9 +221,9 @@ public final class ConsoleResource implements Resource {
                 .map(text -> Problems.parse("from", text, Long::parseLong));
         var query = new AuditSearch.Query(filter, AuditSearch.Order.NEWEST_FIRST, from, 50);
         return new Draft<>("audit", "Audit log", "audit",
-                (state, frame) -> Optional.of(new AuditPage(frame, wanted, List.of(), Optional.empty())), page -> {
+                (state, layout) -> Optional.of(new AuditPage(layout, wanted, List.of(), Optional.empty())), page -> {
                     AuditSearch.Page found = search.find(query);
-                    return new AuditPage(page.frame(), wanted, withModels(found),
+                    return new AuditPage(page.layout(), wanted, withModels(found),
                             found.next().map(next -> address(wanted, next)));
                 });
     }
@@ -236,10 +237,10 @@ public final class ConsoleResource implements Resource {
 
     private Draft<EntryPage> entry(RoutingContext context) {
         long index = Problems.parse("index", context.pathParam("index"), Long::parseLong);
-        return new Draft<>("entry", "Audit entry " + index, "audit", (state, frame) -> {
+        return new Draft<>("entry", "Audit entry " + index, "audit", (state, layout) -> {
             List<byte[]> found = index < 0 ? List.of() : api.store().audit().entries(index, 1);
             return found.stream().findFirst()
-                    .map(bytes -> new EntryPage(frame, Happened.of(new LogEntry(index, codec.read(bytes))),
+                    .map(bytes -> new EntryPage(layout, Happened.of(new LogEntry(index, codec.read(bytes))),
                             new String(bytes, StandardCharsets.UTF_8)));
         }, UnaryOperator.identity());
     }
@@ -266,12 +267,12 @@ public final class ConsoleResource implements Resource {
                 show(routes, context, known.actor(), draft.apply(context))
                         .onFailure(failure -> routes.fail(context, failure));
             } catch (ProblemException e) {
-                send(context, 404, Page.of("console/nothing.jte", frame("Nothing", "", known.actor())));
+                send(context, 404, Page.of("console/nothing.jte", layout("Nothing", "", known.actor())));
             }
         });
     }
 
-    private PageLayout frame(String title, String section, Actor actor) {
+    private PageLayout layout(String title, String section, Actor actor) {
         return PageLayout.of(title, section, api.region(), actor, api.store().status());
     }
 
@@ -285,37 +286,37 @@ public final class ConsoleResource implements Resource {
      */
     private <T> Future<Void> show(Routes routes, RoutingContext context, Actor actor, Draft<T> draft) {
         boolean whole = context.request().getHeader("Althing-Part") == null;
-        PageLayout frame = frame(draft.title(), draft.section(), actor).with(whole);
+        PageLayout layout = layout(draft.title(), draft.section(), actor).with(whole);
         context.response().putHeader("Althing-Reader", URLEncoder.encode(actor.id(), StandardCharsets.UTF_8))
-                .putHeader("Althing-Reader-Roles", frame.roles());
+                .putHeader("Althing-Reader-Roles", layout.roles());
         Context loop = context.vertx().getOrCreateContext();
         // nobody approves their own request, or twice
-        boolean personal = draft.template().equals("rollout") && frame.has(Actor.Role.APPROVER);
+        boolean personal = draft.template().equals("rollout") && layout.has(Actor.Role.APPROVER);
         String key = context.request().uri() + " " + actor.roles() + actor.limits() + (personal ? actor.people() : "")
-                + frame.silent().map(Duration::toSeconds) + " " + api.store().audit().size() + " "
+                + layout.silent().map(Duration::toSeconds) + " " + api.store().audit().size() + " "
                 + api.clock().instant().getEpochSecond() / RENEWED;
         String tag = '"' + Sha256.of(key.getBytes(StandardCharsets.UTF_8)).value().substring(0, 32) + '"';
         if (!whole && tag.equals(context.request().getHeader("If-None-Match"))) {
             return context.response().setStatusCode(304).putHeader("ETag", tag).end();
         }
         Callable<Future<Optional<String>>> making = () -> whole
-                ? Future.succeededFuture(made(draft, frame))
-                : shared.get(key + " " + agents.at(), () -> made(draft, frame));
+                ? Future.succeededFuture(made(draft, layout))
+                : shared.get(key + " " + agents.at(), () -> made(draft, layout));
         Future<Optional<String>> page = routes.workers()
                 .page(context, actor, draft.template(), api.settings().deadline(), making).compose(made -> made);
         return page.map(text -> {
             loop.runOnContext(now -> {
                 context.response().putHeader("ETag", tag);
                 send(context, text.isPresent() ? 200 : 404,
-                        text.orElseGet(() -> Page.of("console/nothing.jte", frame)));
+                        text.orElseGet(() -> Page.of("console/nothing.jte", layout)));
             });
             return null;
         });
     }
 
     /** A local read runs on the thread that asks, and the event loop also carries rollbacks and their confirmations. */
-    private <T> Optional<String> made(Draft<T> draft, PageLayout frame) {
-        return api.store().read(new Consistency.Local(), state -> draft.state().apply(state, frame)).join().value()
+    private <T> Optional<String> made(Draft<T> draft, PageLayout layout) {
+        return api.store().read(new Consistency.Local(), state -> draft.state().apply(state, layout)).join().value()
                 .map(draft.rest()).map(page -> Page.of("console/" + draft.template() + ".jte", page));
     }
 

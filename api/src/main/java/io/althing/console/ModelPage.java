@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * @param rates how often its rollouts and rollbacks succeeded lately
  * @param unread why the audit log could not be read, so that only the versions that are served are known; empty if it could
  */
-public record ModelPage(PageLayout frame, Recall recall, Model model, List<ModelVersion> versions, boolean more,
+public record ModelPage(PageLayout layout, Recall recall, Model model, List<ModelVersion> versions, boolean more,
         List<Place> serving, String history, List<SuccessRate> rates, String unread) {
     private static final int HALF = 5_000;
     /** The width of a digit in the chart's labels, in pixels. */
@@ -48,9 +48,9 @@ public record ModelPage(PageLayout frame, Recall recall, Model model, List<Model
         rates = List.copyOf(rates);
     }
 
-    static Optional<ModelPage> of(RegistryState state, ModelName name, PageLayout frame) {
+    static Optional<ModelPage> of(RegistryState state, ModelName name, PageLayout layout) {
         return state.get(Table.MODELS, name.value())
-                .map(model -> new ModelPage(frame.about(name), Recall.of(state, name, frame), model,
+                .map(model -> new ModelPage(layout.about(name), Recall.of(state, name, layout), model,
                         List.of(), false,
                         state.all(Table.TARGETS, name + "/").stream()
                                 .map(target -> new Place(target, CanaryWords.share(state, target),
@@ -133,15 +133,15 @@ public record ModelPage(PageLayout frame, Recall recall, Model model, List<Model
     private record Span(Instant from, Optional<VersionId> version) {}
 
     ModelPage with(List<ModelVersion> newest, boolean olderOnes) {
-        return new ModelPage(frame, recall, model, newest, olderOnes, serving, history, rates, unread);
+        return new ModelPage(layout, recall, model, newest, olderOnes, serving, history, rates, unread);
     }
 
     ModelPage with(List<SuccessRate> lately) {
-        return new ModelPage(frame, recall, model, versions, more, serving, history, lately, unread);
+        return new ModelPage(layout, recall, model, versions, more, serving, history, lately, unread);
     }
 
     ModelPage withoutLog(String why) {
-        return new ModelPage(frame, recall, model, versions, more, serving, history, rates, why);
+        return new ModelPage(layout, recall, model, versions, more, serving, history, rates, why);
     }
 
     /** With a band for each region, from what its agent reported until it was removed, oldest first. */
@@ -160,7 +160,7 @@ public record ModelPage(PageLayout frame, Recall recall, Model model, List<Model
                         .ifPresent(spans -> spans.add(new Span(dated.at(), Optional.empty())));
             }
         }
-        return new ModelPage(frame, recall, model, versions, more, serving,
+        return new ModelPage(layout, recall, model, versions, more, serving,
                 regions.isEmpty() ? "" : bands(regions, now),
                 rates, unread);
     }

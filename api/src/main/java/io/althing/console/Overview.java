@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The first page: what needs a person, what each region serves, and what is under way. */
-public record Overview(PageLayout frame, List<Need> needs, List<Lane> lanes, List<Journey> rollouts, boolean models,
+public record Overview(PageLayout layout, List<Need> needs, List<Lane> lanes, List<Journey> rollouts, boolean models,
         List<Happened> latest) {
     public Overview {
         needs = List.copyOf(needs);
@@ -69,7 +69,7 @@ public record Overview(PageLayout frame, List<Need> needs, List<Lane> lanes, Lis
     public record Serving(String model, String stable, String canary, int share, String trouble) {}
 
     /** What the state says; the frame and what happened last come from elsewhere. */
-    static Overview of(RegistryState state, Optional<NodeId> leader, PageLayout frame, PastRollouts past) {
+    static Overview of(RegistryState state, Optional<NodeId> leader, PageLayout layout, PastRollouts past) {
         List<Model> models = state.all(Table.MODELS, "");
         List<Lane> lanes = state.all(Table.REGIONS, "").stream()
                 .map(region -> lane(state, models, region, leader, past))
@@ -98,11 +98,11 @@ public record Overview(PageLayout frame, List<Need> needs, List<Lane> lanes, Lis
         state.all(Table.AGENTS, "")
                 .forEach(agents -> agents.advice().forEach(advice -> needs.add(new Need(advice, "/console/cluster"))));
         PoliciesPage.troubles(state).forEach(words -> needs.add(new Need(words, "/console/policies")));
-        return new Overview(frame, needs.stream().distinct().toList(), lanes, journeys, !models.isEmpty(), List.of());
+        return new Overview(layout, needs.stream().distinct().toList(), lanes, journeys, !models.isEmpty(), List.of());
     }
 
     Overview with(List<JsonNode> agents, List<Happened> happened) {
-        return new Overview(frame, needs, lanes.stream().map(lane -> new Lane(lane.region(), lane.leads(),
+        return new Overview(layout, needs, lanes.stream().map(lane -> new Lane(lane.region(), lane.leads(),
                 Stream.of(lane.health(), health(agents, lane.region())).filter(words -> !words.isEmpty())
                         .collect(Collectors.joining("; ")),
                 lane.agents(), lane.serving())).toList(),

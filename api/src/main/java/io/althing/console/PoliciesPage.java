@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What the regions agreed on, what is proposed, and who objects. */
-public record PoliciesPage(PageLayout frame, long active, Optional<PolicySet> candidate, List<File> files) {
+public record PoliciesPage(PageLayout layout, long active, Optional<PolicySet> candidate, List<File> files) {
     public PoliciesPage {
         files = List.copyOf(files);
     }
@@ -37,7 +37,7 @@ public record PoliciesPage(PageLayout frame, long active, Optional<PolicySet> ca
         }
     }
 
-    static PoliciesPage of(RegistryState state, PageLayout frame) {
+    static PoliciesPage of(RegistryState state, PageLayout layout) {
         PolicyState now = state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial);
         Optional<PolicySet> active = state.get(Table.POLICY_SETS, Table.ordinal(now.active()));
         var files = new ArrayList<File>();
@@ -56,7 +56,7 @@ public record PoliciesPage(PageLayout frame, long active, Optional<PolicySet> ca
                                 Policies.region(state, now.active(), file.policy().region()),
                                 file.policy()),
                 text(state, file.file()), PolicyChanges.fields(RegionPolicy.class, file.policy()))));
-        return new PoliciesPage(frame, now.active(), candidate(state), files);
+        return new PoliciesPage(layout, now.active(), candidate(state), files);
     }
 
     /** What keeps proposed files from becoming active. */

@@ -3,4 +3,4 @@ package io.althing.console;
 import io.althing.history.Postmortem;
 
 /** What is known of a rollout, for those who want to learn from it. */
-public record PostmortemPage(PageLayout frame, Postmortem known) {}
+public record PostmortemPage(PageLayout layout, Postmortem known) {}

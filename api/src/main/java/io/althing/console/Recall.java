@@ -21,13 +21,13 @@ public record Recall(boolean allowed, List<Region> regions) {
         regions = List.copyOf(regions);
     }
 
-    static Recall of(RegistryState state, ModelName model, PageLayout frame) {
-        Optional<Actor.Limits> limits = frame.actor().limits();
+    static Recall of(RegistryState state, ModelName model, PageLayout layout) {
+        Optional<Actor.Limits> limits = layout.actor().limits();
         List<Region> named = limits.map(Actor.Limits::regions).orElse(List.of());
         // a token outlives a region, and a rollback that names a removed one is refused
         List<Region> present = named.stream().filter(region -> state.get(Table.REGIONS, region.value()).isPresent())
                 .toList();
-        return new Recall(frame.has(Actor.Role.OPERATOR) && limits.stream().allMatch(own -> own.include(model))
+        return new Recall(layout.has(Actor.Role.OPERATOR) && limits.stream().allMatch(own -> own.include(model))
                 && (named.isEmpty() || !present.isEmpty()), present);
     }
 

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *
  * @param approvable whether it waits for the approval of people with the reader's roles, and the reader has neither requested nor approved it
  */
-public record RolloutPage(PageLayout frame, Recall recall, Journey journey, boolean approvable, Promotion promotion,
+public record RolloutPage(PageLayout layout, Recall recall, Journey journey, boolean approvable, Promotion promotion,
         List<Figures> figures, Optional<Ballot> ballot,
         Optional<Difference> difference, List<Shares> shares, List<Happened> story) {
     public RolloutPage {
@@ -40,12 +40,12 @@ public record RolloutPage(PageLayout frame, Recall recall, Journey journey, bool
     public List<Action> actions() {
         Rollout.State state = journey.rollout().state();
         String path = "/v1/rollouts/" + journey.rollout().id() + "/";
-        boolean operates = frame.operates(journey.rollout());
+        boolean operates = layout.operates(journey.rollout());
         return switch (state) {
             case AWAITING_APPROVAL -> List.of(
                     new Action("Approve", path + "approve", approvable, "comment", "{\"meaning\":\"approve\"}",
                             "go"),
-                    new Action("Reject", path + "approve", frame.approves(journey.rollout()), "comment",
+                    new Action("Reject", path + "approve", layout.approves(journey.rollout()), "comment",
                             "{\"meaning\":\"reject\"}", ""),
                     new Action("Abort", path + "abort", operates, "reason", "{}", ""));
             case RUNNING -> Stream.of(List.of(new Action("Pause", path + "pause", operates, "reason", "{}", "")),
@@ -80,16 +80,16 @@ public record RolloutPage(PageLayout frame, Recall recall, Journey journey, bool
      */
     public record Action(String name, String path, boolean allowed, String field, String body, String style) {}
 
-    static Optional<RolloutPage> of(RegistryState state, RolloutId id, PageLayout frame) {
+    static Optional<RolloutPage> of(RegistryState state, RolloutId id, PageLayout layout) {
         Clock now = StepGates.clock(state, Instant.now());
-        return state.get(Table.ROLLOUTS, id.value()).map(rollout -> new RolloutPage(frame.about(rollout.model()),
-                Recall.of(state, rollout.model(), frame),
+        return state.get(Table.ROLLOUTS, id.value()).map(rollout -> new RolloutPage(layout.about(rollout.model()),
+                Recall.of(state, rollout.model(), layout),
                 Journey.of(state, rollout, now), rollout.state() == Rollout.State.AWAITING_APPROVAL
-                        && frame.reaches(rollout)
-                        && Approvals.wanted(state, rollout).stream().anyMatch(frame.actor()::has)
+                        && layout.reaches(rollout)
+                        && Approvals.wanted(state, rollout).stream().anyMatch(layout.actor()::has)
                         && Stream.concat(rollout.requesters().stream(),
                                 rollout.approvals().stream().flatMap(approval -> approval.people().stream()))
-                                .noneMatch(frame.actor().people()::contains),
+                                .noneMatch(layout.actor().people()::contains),
                 Promotion.of(state, rollout, now.time()), List.of(), rollout.rollbackVote()
                         .flatMap(vote -> state.get(Table.ROLLBACK_VOTES, vote.value()))
                         .map(vote -> new Ballot(vote, state.all(Table.VOTES, vote.id() + "/"))),
@@ -97,7 +97,7 @@ public record RolloutPage(PageLayout frame, Recall recall, Journey journey, bool
     }
 
     RolloutPage with(List<Figures> live, List<Shares> traffic, List<Happened> happened) {
-        return new RolloutPage(frame, recall, journey, approvable, promotion, live, ballot, difference, traffic,
+        return new RolloutPage(layout, recall, journey, approvable, promotion, live, ballot, difference, traffic,
                 happened);
     }
 }

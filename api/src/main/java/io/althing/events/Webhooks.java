@@ -76,7 +76,7 @@ public final class Webhooks implements AutoCloseable {
     /** One webhook, told by a thread of its own. */
     private final class Receiver {
         private final Webhook webhook;
-        private final WebhookMessages letters;
+        private final WebhookMessages messages;
         private final Semaphore news = new Semaphore(0);
         /** It was told of all audit entries before this one, as far as this node knows. */
         private long told;
@@ -89,7 +89,7 @@ public final class Webhooks implements AutoCloseable {
 
         private Receiver(Webhook webhook, MeterRegistry meters) {
             this.webhook = webhook;
-            this.letters = new WebhookMessages(CloudEvents.cluster(store),
+            this.messages = new WebhookMessages(CloudEvents.cluster(store),
                     at -> store.audit().entries(at, 1).stream().findFirst(), codec,
                     new StateSubjects(store),
                     Present.of(store));
@@ -153,7 +153,7 @@ public final class Webhooks implements AutoCloseable {
             boolean sent = false;
             List<byte[]> entries = store.audit().entries(told, AT_ONCE);
             for (byte[] entry : entries) {
-                List<WebhookMessages.Letter> due = letters.of(webhook, told, entry);
+                List<WebhookMessages.Letter> due = messages.of(webhook, told, entry);
                 behind = due.isEmpty() ? Optional.empty() : Optional.of(codec.read(entry).at().time());
                 for (WebhookMessages.Letter letter : due) {
                     if (!settled(letter, term)) {

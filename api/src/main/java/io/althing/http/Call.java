@@ -32,7 +32,7 @@ import java.util.function.Function;
 /** One request on its way through a resource: what was sent, by whom, and the registry on that caller's behalf. One event loop. */
 public final class Call {
     /** Judges what no region signs. */
-    private static final Registry FORESIGHT = new Registry((key, statement, signature) -> false);
+    private static final Registry DRY_RUN = new Registry((key, statement, signature) -> false);
 
     private final RoutingContext context;
     private final ApiContext api;
@@ -231,7 +231,7 @@ public final class Call {
         Instant now = api.clock().instant();
         return RequestLedger.remembers(state, proposal)
                 ? Optional.empty()
-                : Optional.of(FORESIGHT.decide(state, proposal, new Applied(0, now, now)));
+                : Optional.of(DRY_RUN.decide(state, proposal, new Applied(0, now, now)));
     }
 
     /**

@@ -30,7 +30,7 @@ final class Gate {
 
     /** Whether the operation that this request reached compares revisions. */
     static boolean conditional(RoutingContext context) {
-        return context.get(DESCRIBED) instanceof OperationSpec described && described.conditional();
+        return context.get(DESCRIBED) instanceof OperationSpec spec && spec.conditional();
     }
 
     /** The other methods that are answered as GET is at this path. */
@@ -66,18 +66,18 @@ final class Gate {
             }
         }
         String method = request.method().name();
-        OperationSpec described = Optional.ofNullable(methods.get(method))
+        OperationSpec spec = Optional.ofNullable(methods.get(method))
                 .or(() -> Optional.ofNullable(likeGet(path).contains(request.method()) ? methods.get("GET") : null))
                 .orElseThrow(() -> Problems.noSuchMethod(method, request.path(), allowed(methods)).asException());
-        context.put(DESCRIBED, described);
-        requireKnownQueries(context, described);
-        requireSameForm(request, described);
+        context.put(DESCRIBED, spec);
+        requireKnownQueries(context, spec);
+        requireSameForm(request, spec);
         String expected = request.getHeader("Expect");
         if (expected != null && !expected.equalsIgnoreCase("100-continue")) {
             throw Problem.of("expectation-failed", 417, "only 100-continue can be expected, not " + expected)
                     .with("field", "Expect").asException();
         }
-        if (!described.conditional() && !SAFE.contains(method) && hasTags(request)) {
+        if (!spec.conditional() && !SAFE.contains(method) && hasTags(request)) {
             throw Problems.invalidField("If-Match",
                     "nothing here is compared with a revision; leave out If-Match").asException();
         }
@@ -98,14 +98,14 @@ final class Gate {
         return String.join(", ", all);
     }
 
-    private static void requireKnownQueries(RoutingContext context, OperationSpec described) {
+    private static void requireKnownQueries(RoutingContext context, OperationSpec spec) {
         if (context.request().query() == null) {
             return;
         }
         MultiMap queries = decodable(context::queryParams);
         for (String name : queries.names()) {
-            if (!described.queries().contains(name)) {
-                throw Problems.unknownQuery(name, described.queries()).asException();
+            if (!spec.queries().contains(name)) {
+                throw Problems.unknownQuery(name, spec.queries()).asException();
             }
             List<String> values = queries.getAll(name);
             if (values.size() > 1) {
@@ -125,13 +125,13 @@ final class Gate {
         }
     }
 
-    private static void requireSameForm(HttpServerRequest request, OperationSpec described) {
+    private static void requireSameForm(HttpServerRequest request, OperationSpec spec) {
         String accept = request.getHeader("Accept") == null ? "" : String.join(",", request.headers().getAll("Accept"));
-        if (!MediaTypes.any(accept, described.gives())) {
+        if (!MediaTypes.any(accept, spec.gives())) {
             throw Problem.of("not-acceptable", 406, "this is only to be had as " + String.join(" or ",
-                    described.gives()) + "; the request accepts " + accept).with("field", "Accept").asException();
+                    spec.gives()) + "; the request accepts " + accept).with("field", "Accept").asException();
         }
-        if (described.takes().contains("application/json") && hasBody(request)
+        if (spec.takes().contains("application/json") && hasBody(request)
                 && !MediaTypes.isJson(Optional.ofNullable(request.getHeader("Content-Type")).orElse(""))) {
             throw Problems.notJson().asException();
         }

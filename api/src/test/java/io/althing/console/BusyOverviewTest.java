@@ -54,10 +54,10 @@ class BusyOverviewTest {
                 return town.state().range(table, prefix, after, limit);
             }
         };
-        var frame = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
         var past = new PastRollouts();
         for (int look = 0; look < 3; look++) {
-            assertThat(Overview.of(counted, Optional.empty(), frame, past).rollouts()).hasSize(2);
+            assertThat(Overview.of(counted, Optional.empty(), layout, past).rollouts()).hasSize(2);
         }
         assertThat(passes).containsOnlyOnce(Table.ROLLOUTS);
     }

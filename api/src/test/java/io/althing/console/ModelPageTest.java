@@ -22,8 +22,8 @@ class ModelPageTest {
     private final Town town = Town.serving();
 
     private ModelPage page() {
-        var frame = new PageLayout("Model", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
-        return ModelPage.of(town.state(), Town.DIGITS, frame).orElseThrow();
+        var layout = new PageLayout("Model", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        return ModelPage.of(town.state(), Town.DIGITS, layout).orElseThrow();
     }
 
     private List<Happened.Dated> confirmed(long second) {

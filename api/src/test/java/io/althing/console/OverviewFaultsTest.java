@@ -20,8 +20,8 @@ class OverviewFaultsTest {
     private final PastRollouts past = new PastRollouts();
 
     private Overview overview() {
-        var frame = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
-        return Overview.of(town.state(), Optional.empty(), frame, past);
+        var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        return Overview.of(town.state(), Optional.empty(), layout, past);
     }
 
     private List<String> needs() {

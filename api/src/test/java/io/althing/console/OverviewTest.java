@@ -29,8 +29,8 @@ class OverviewTest {
     private final PastRollouts past = new PastRollouts();
 
     private Overview overview() {
-        var frame = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
-        return Overview.of(town.state(), Optional.empty(), frame, past);
+        var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        return Overview.of(town.state(), Optional.empty(), layout, past);
     }
 
     private List<String> needs() {
@@ -94,10 +94,10 @@ class OverviewTest {
 
     @Test
     void a_region_whose_policy_file_does_not_count_says_why() throws IOException {
-        var frame = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
         JsonNode agent = JsonMapper.builder().build().readTree("""
                 {"region": "eu-west", "link": {"up": true}, "policyFaults": ["p.yaml: too large", "another"]}""");
-        assertThat(Overview.of(town.state(), Optional.empty(), frame, past).with(List.of(agent), List.of()).lanes())
+        assertThat(Overview.of(town.state(), Optional.empty(), layout, past).with(List.of(agent), List.of()).lanes())
                 .extracting(Overview.Lane::health)
                 .contains("its policy file does not count: p.yaml: too large (and 1 more)");
     }
@@ -377,8 +377,8 @@ class OverviewTest {
     }
 
     private List<String> health(JsonNode... agents) {
-        var frame = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
-        return Overview.of(town.state(), Optional.empty(), frame, past).with(List.of(agents), List.of()).lanes()
+        var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        return Overview.of(town.state(), Optional.empty(), layout, past).with(List.of(agents), List.of()).lanes()
                 .stream()
                 .map(Overview.Lane::health).toList();
     }

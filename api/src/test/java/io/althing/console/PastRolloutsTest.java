@@ -20,8 +20,8 @@ class PastRolloutsTest {
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
         town.rollout(Town.V3);
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V3)));
-        var frame = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
-        assertThat(Overview.of(town.state(), Optional.empty(), frame, new PastRollouts()).needs())
+        var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        assertThat(Overview.of(town.state(), Optional.empty(), layout, new PastRollouts()).needs())
                 .extracting(Overview.Need::link).containsOnlyOnce("/console/rollouts/" + first);
     }
 }

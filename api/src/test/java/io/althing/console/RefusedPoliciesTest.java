@@ -25,11 +25,11 @@ import org.junit.jupiter.api.Test;
 class RefusedPoliciesTest {
     private final Town town = Town.serving();
     private final PastRollouts past = new PastRollouts();
-    private final PageLayout frame = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true,
+    private final PageLayout layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true,
             Optional.empty());
 
     private List<String> needs() {
-        return Overview.of(town.state(), Optional.empty(), frame, past).needs().stream().map(Overview.Need::words)
+        return Overview.of(town.state(), Optional.empty(), layout, past).needs().stream().map(Overview.Need::words)
                 .toList();
     }
 
@@ -43,12 +43,12 @@ class RefusedPoliciesTest {
                     Town.signed(region)));
         }
         assertThat(needs()).contains("the regions do not agree on their policies");
-        assertThat(PoliciesPage.of(town.state(), frame).candidate()).isPresent();
+        assertThat(PoliciesPage.of(town.state(), layout).candidate()).isPresent();
 
         town.proposes(Papers.regionPolicy(Town.AP));
 
         assertThat(needs()).isEmpty();
-        assertThat(PoliciesPage.of(town.state(), frame).candidate()).isEmpty();
+        assertThat(PoliciesPage.of(town.state(), layout).candidate()).isEmpty();
     }
 
     @Test
@@ -57,7 +57,7 @@ class RefusedPoliciesTest {
                 Papers.global(GlobalPolicy.OnSilence.ROLLBACK));
         town.does(Town.CONTROLLER, new Command.AssembleCandidate(2, 600_000));
 
-        assertThat(Page.of("console/policies.jte", PoliciesPage.of(town.state(), frame))).contains("Set 2")
+        assertThat(Page.of("console/policies.jte", PoliciesPage.of(town.state(), layout))).contains("Set 2")
                 .doesNotContain("Changes the files of");
     }
 
@@ -65,7 +65,7 @@ class RefusedPoliciesTest {
     void the_values_that_count_are_shown_whatever_text_came_with_them() {
         town.proposes(Papers.regionPolicy(Town.AP, RegionPolicy.Strategy.ALL_AT_ONCE));
 
-        PoliciesPage page = PoliciesPage.of(town.state(), frame);
+        PoliciesPage page = PoliciesPage.of(town.state(), layout);
         PoliciesPage.File file = page.files().stream().filter(each -> each.of().equals("ap-south")).findFirst()
                 .orElseThrow();
         assertThat(file.fields().lines()).contains("region: ap-south", "strategy: all-at-once");
@@ -78,7 +78,7 @@ class RefusedPoliciesTest {
                 new Command.ProposeGlobalPolicy(Papers.global().policy(),
                         Blob.of("\uFEFF# für alle".getBytes(StandardCharsets.UTF_16LE))));
 
-        assertThat(PoliciesPage.of(town.state(), frame).files().getFirst().text()).isEqualTo("# für alle");
+        assertThat(PoliciesPage.of(town.state(), layout).files().getFirst().text()).isEqualTo("# für alle");
     }
 
     @Test

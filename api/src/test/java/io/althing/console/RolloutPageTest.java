@@ -33,8 +33,8 @@ class RolloutPageTest {
     }
 
     private static List<String> buttons(Town town, RolloutId rollout, Actor reader) {
-        var frame = new PageLayout("Rollout", "overview", Town.AP, reader, Optional.empty(), true, Optional.empty());
-        return RolloutPage.of(town.state(), rollout, frame).orElseThrow().actions().stream()
+        var layout = new PageLayout("Rollout", "overview", Town.AP, reader, Optional.empty(), true, Optional.empty());
+        return RolloutPage.of(town.state(), rollout, layout).orElseThrow().actions().stream()
                 .filter(RolloutPage.Action::allowed).map(RolloutPage.Action::name).toList();
     }
 

@@ -34,8 +34,8 @@ class UnrecoveredUsersTest {
     }
 
     private List<String> unrecovered() {
-        var frame = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
-        return Overview.of(town.state(), Optional.empty(), frame, new PastRollouts()).needs().stream()
+        var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        return Overview.of(town.state(), Optional.empty(), layout, new PastRollouts()).needs().stream()
                 .map(Overview.Need::words).filter(words -> words.contains("did not recover")).toList();
     }
 

@@ -47,11 +47,11 @@ class ChatTest {
                 .entry(proposal, new Applied(index, Town.NOON, Town.NOON), new Outcome.Accepted(events),
                         () -> new AuditEntryCodec.Change(ANY, ANY, new EntryLinks(List.of(), List.of())))
                 .orElseThrow();
-        var letters = new WebhookMessages(() -> "town", at -> Optional.empty(), codec,
+        var messages = new WebhookMessages(() -> "town", at -> Optional.empty(), codec,
                 id -> Optional.of(new RolloutSubjects.Subject(id.equals(FRAUD.value()) ? "fraud" : "digits", "v3")),
                 new Present(id -> false, (model, at) -> false, (model, version) -> false, model -> targets,
                         id -> false));
-        return new JsonObject(Buffer.buffer(letters.of(CHAT, 0, entry).getFirst().body())).getString("text").lines()
+        return new JsonObject(Buffer.buffer(messages.of(CHAT, 0, entry).getFirst().body())).getString("text").lines()
                 .toList();
     }
 

@@ -46,7 +46,7 @@ class IncidentsTest {
     private final Town town = Town.serving();
     private final List<byte[]> log = new ArrayList<>();
     private final List<JsonObject> told = new ArrayList<>();
-    private WebhookMessages letters = leaderOf("town");
+    private WebhookMessages messages = leaderOf("town");
     private int away;
 
     private Optional<byte[]> entry(long at) {
@@ -85,7 +85,7 @@ class IncidentsTest {
                 new Outcome.Accepted(events),
                 () -> new AuditEntryCodec.Change(ANY, ANY, new EntryLinks(List.of(), List.of()))).ifPresent(entry -> {
                     log.add(entry);
-                    letters.of(PAGER, log.size() - 1, entry)
+                    messages.of(PAGER, log.size() - 1, entry)
                             .forEach(letter -> told.add(new JsonObject(Buffer.buffer(letter.body()))));
                 });
     }
@@ -117,7 +117,7 @@ class IncidentsTest {
 
         town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "enough"));
         town.confirm(Town.AP);
-        letters = elected ? leaderOf("town") : letters;
+        messages = elected ? leaderOf("town") : messages;
         town.confirmAll();
         assertThat(actions()).containsExactly("trigger town/digits/v2", "resolve town/digits/v2");
     }
@@ -139,7 +139,7 @@ class IncidentsTest {
         assertThat(actions()).containsExactly("resolve town/" + second, "trigger town/digits/v2");
         told.clear();
 
-        letters = elected ? leaderOf("town") : letters;
+        messages = elected ? leaderOf("town") : messages;
         town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "enough"));
         town.confirmAll();
         assertThat(actions()).containsExactly("resolve town/digits/v2");
@@ -164,7 +164,7 @@ class IncidentsTest {
         assertThat(actions()).contains("trigger town/digits/v2", "resolve town/digits/v3")
                 .doesNotContain("resolve town/digits/v2");
 
-        letters = elected ? leaderOf("town") : letters;
+        messages = elected ? leaderOf("town") : messages;
         town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "enough"));
         town.confirmAll();
         assertThat(actions()).contains("resolve town/digits/v2");
@@ -175,7 +175,7 @@ class IncidentsTest {
         listen();
         town.live(Town.V2);
         away = log.size();
-        letters = leaderOf("town");
+        messages = leaderOf("town");
         town.live(Town.V3);
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V3)));
         town.confirmAll();
@@ -214,7 +214,7 @@ class IncidentsTest {
         town.confirm(Town.US);
         assertThat(actions()).containsExactly("trigger town/digits/v2");
 
-        letters = elected ? leaderOf("town") : letters;
+        messages = elected ? leaderOf("town") : messages;
         town.confirm(Town.EU);
         assertThat(actions()).containsExactly("trigger town/digits/v2", "resolve town/digits/v2");
     }
@@ -303,7 +303,7 @@ class IncidentsTest {
 
     @Test
     void the_longest_names_give_keys_that_PagerDuty_takes_and_that_differ() {
-        letters = leaderOf("c".repeat(64));
+        messages = leaderOf("c".repeat(64));
         var model = new ModelName("m".repeat(128));
         for (String last : List.of("1", "2")) {
             tell(List.of(new Event.ModelRolledBack(model, new VersionId("v".repeat(63) + last), List.of(), "harm"),

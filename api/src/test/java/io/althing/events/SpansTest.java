@@ -32,13 +32,13 @@ class SpansTest {
         byte[] entry = codec.entry(town.asked().getLast(), new Applied(1, Town.NOON, Town.NOON),
                 new Outcome.Accepted(events),
                 () -> new AuditEntryCodec.Change(ANY, ANY, new EntryLinks(List.of(), List.of()))).orElseThrow();
-        var letters = new WebhookMessages(() -> "town", at -> Optional.empty(), codec, RolloutSubjects.NONE,
+        var messages = new WebhookMessages(() -> "town", at -> Optional.empty(), codec, RolloutSubjects.NONE,
                 new Present(rollout -> false, (model, index) -> false, (model, version) -> false, model -> List.of(),
                         rollout -> false));
         var collector = new Webhook("traces", URI.create("https://ops.example.com/x"), Format.OPENTELEMETRY,
                 List.of(), Optional.empty(), false);
 
-        assertThat(new String(letters.of(collector, 0, entry).getFirst().body(), StandardCharsets.UTF_8))
+        assertThat(new String(messages.of(collector, 0, entry).getFirst().body(), StandardCharsets.UTF_8))
                 .contains("\"digits v2\"");
     }
 }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class WebhookMessagesTest extends LettersSetUp {
+class WebhookMessagesTest extends MessagesSetUp {
     @Test
     void people_read_one_line_for_each_thing_that_matters() {
         var chat = webhook(Format.SLACK);
@@ -51,7 +51,7 @@ class WebhookMessagesTest extends LettersSetUp {
                 rollout -> Optional.empty(),
                 new Present(rollout -> false, (model, index) -> false, (model, version) -> false,
                         model -> List.of(), rollout -> false));
-        assertThat(letters.of(hook, 1, log.getLast()).getFirst().id()).isEqualTo("staging.1.0");
+        assertThat(messages.of(hook, 1, log.getLast()).getFirst().id()).isEqualTo("staging.1.0");
         assertThat(production.of(hook, 1, log.getLast()).getFirst().id()).isEqualTo("production.1.0");
     }
 

@@ -112,7 +112,7 @@ class ArtifactCopiesTest extends ArtifactSetUp {
                 return super.audit();
             }
         };
-        replicators.add(new ArtifactReplicator(troubled, region.artifacts(), voice(Town.EU), quick(List.of())));
+        replicators.add(new ArtifactReplicator(troubled, region.artifacts(), reporter(Town.EU), quick(List.of())));
         register("first");
         await("first", v -> v.verifiedIn().contains(Town.EU));
         away.set(true);
@@ -144,7 +144,7 @@ class ArtifactCopiesTest extends ArtifactSetUp {
                 }
             }
             keepOne(Town.US);
-            replicators.add(new ArtifactReplicator(region.store(), other.artifacts(), voice(Town.US), plan));
+            replicators.add(new ArtifactReplicator(region.store(), other.artifacts(), reporter(Town.US), plan));
             await("new", v -> v.verifiedIn().contains(Town.US));
             assertThat(version("old").verifiedIn()).doesNotContain(Town.US);
 
@@ -251,7 +251,7 @@ class ArtifactCopiesTest extends ArtifactSetUp {
         region.propose(Town.node(Town.EU), new Command.ConfirmArtifacts(Town.DIGITS, new VersionId("v"), Town.EU));
         register("found-by-the-first-look");
         Duration never = Duration.ofDays(1);
-        replicators.add(new ArtifactReplicator(region.store(), region.artifacts(), voice(Town.EU),
+        replicators.add(new ArtifactReplicator(region.store(), region.artifacts(), reporter(Town.EU),
                 new ArtifactReplicator.Plan(Peers.none(), Duration.ofMillis(10), never, Duration.ofSeconds(5))));
         await("found-by-the-first-look", v -> v.verifiedIn().contains(Town.EU));
 
@@ -286,7 +286,7 @@ class ArtifactCopiesTest extends ArtifactSetUp {
                     List.of(new RegionPolicy.Requirement("accuracy", true, new BigDecimal("0.9"))));
             region.propose(Town.agent(Town.US), Papers.policy(Papers.regionPolicy(Town.US).with(validation)));
             awaitFile(other);
-            new ArtifactSweep(region.store(), other.artifacts(), voice(Town.US),
+            new ArtifactSweep(region.store(), other.artifacts(), reporter(Town.US),
                     () -> Instant.now().plusSeconds(100_000))
                     .run();
             assertThat(other.artifacts().find(DIGEST)).as("a policy needs it").isPresent();
@@ -315,7 +315,7 @@ class ArtifactCopiesTest extends ArtifactSetUp {
 
     /** Replicates into that place's artifacts until the test is over. */
     private void replicate(TestRegion place, Region name, List<URI> sources) {
-        replicators.add(new ArtifactReplicator(region.store(), place.artifacts(), voice(name), quick(sources)));
+        replicators.add(new ArtifactReplicator(region.store(), place.artifacts(), reporter(name), quick(sources)));
     }
 
     private static ArtifactReplicator.Plan quick(List<URI> sources) {

@@ -51,7 +51,7 @@ abstract class ArtifactSetUp {
         return region.as(Town.OPERATOR).send("PUT", path, HttpRequest.BodyPublishers.ofByteArray(bytes));
     }
 
-    static Confirmation.Reporter voice(Region region) {
+    static Confirmation.Reporter reporter(Region region) {
         return new Confirmation.Reporter(region, new NodeId("node-" + region));
     }
 }

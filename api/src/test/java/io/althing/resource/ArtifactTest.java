@@ -77,7 +77,7 @@ class ArtifactTest extends ArtifactSetUp {
         Files.setLastModifiedTime(region.artifacts().find(DIGEST).orElseThrow(),
                 FileTime.from(Instant.now().minus(Duration.ofHours(25))));
         assertThat(put(PATH, BYTES).status()).isEqualTo(200);
-        new ArtifactSweep(region.store(), region.artifacts(), voice(Town.EU), Instant::now).run();
+        new ArtifactSweep(region.store(), region.artifacts(), reporter(Town.EU), Instant::now).run();
         assertThat(region.artifacts().find(DIGEST)).isPresent();
     }
 

@@ -73,7 +73,7 @@ public final class AgentMain implements AutoCloseable {
     /** Many model servers close idle connections after 5 s, and a request that is on its way then is lost. */
     private static final String IDLE_SECONDS = "4";
 
-    private final CloseStack stack = new CloseStack();
+    private final CloseStack closeStack = new CloseStack();
 
     private AgentMain(AgentConfig config)
             throws ConfigException, PortException, OtherBuildException, IOException, JournalDamagedException {
@@ -89,7 +89,7 @@ public final class AgentMain implements AutoCloseable {
             GatewaySettings.Address own = config.operations().get().address();
             StartupChecks.requirePort("the operations listener", own.host(), own.port());
         }
-        stack.push(DataLock.take(config.data()));
+        closeStack.push(DataLock.take(config.data()));
         StartupChecks.emptyTemporary(config.data());
         StartupChecks.requireLibraries();
         if (!config.withoutEffect().isEmpty()) {
@@ -102,7 +102,7 @@ public final class AgentMain implements AutoCloseable {
         Signer signer = signer(config.key());
         SharedSecret token = KeyFiles.token("the agent's token file ", config.token());
         Peers node = new Peers(List.of(config.api()), Optional.of(token), config.authorities().map(NodeTrust::context));
-        Journal journal = stack.push(Journal.open(data.resolve("journal"),
+        Journal journal = closeStack.push(Journal.open(data.resolve("journal"),
                 new Journal.Parts(region, UUID.randomUUID().toString(), json, Clock.systemUTC())));
         format.mark();
 
@@ -110,26 +110,26 @@ public final class AgentMain implements AutoCloseable {
         TrafficMeters.label(meters, new Region(config.region()));
         var telemetry = new Telemetry(LABELS, System::nanoTime);
         Vertx vertx = Vertx.vertx();
-        stack.push(() -> vertx.close().toCompletionStage().toCompletableFuture().get(PATIENCE.toMillis(),
+        closeStack.push(() -> vertx.close().toCompletionStage().toCompletableFuture().get(PATIENCE.toMillis(),
                 TimeUnit.MILLISECONDS));
-        var gateway = stack.push(new Gateway(
+        var gateway = closeStack.push(new Gateway(
                 gateway(config),
-                new GatewayParts(vertx, stack.push(runtime(config)),
+                new GatewayParts(vertx, closeStack.push(runtime(config)),
                         FileFenceStore.open(data.resolve("fences")),
                         telemetry.and(new TrafficMeters(meters)), telemetry, GatewayParts.Chance.system(),
                         Optional.of(meters::scrape))));
 
         var cache = ArtifactCache.open(data.resolve("artifacts"),
                 new RegionArtifacts(node));
-        var link = stack.push(new HttpRegistryLink(
+        var link = closeStack.push(new HttpRegistryLink(
                 new HttpRegistryLink.Settings(node, region, PATIENCE), json));
         Optional<TrafficRouter> router = router(config, data);
-        router.ifPresent(stack::push);
+        router.ifPresent(closeStack::push);
         ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
-        stack.push(background::shutdownNow);
+        closeStack.push(background::shutdownNow);
         CompletableFuture<String> cluster = cluster(link, background);
         var unused = cluster.thenAccept(id -> PrometheusCluster.show(meters, id));
-        var agent = stack.push(new RegionAgent(
+        var agent = closeStack.push(new RegionAgent(
                 AgentSettings.of(region, config.policy(), data.resolve("analyses")).named(config.name()),
                 new AgentParts(link, router.orElse(gateway),
                         router.isPresent() ? VersionHost.elsewhere() : VersionHost.gateway(gateway, cache),
@@ -214,7 +214,7 @@ public final class AgentMain implements AutoCloseable {
             return own;
         }
         HttpClient http = Http.client(PATIENCE);
-        stack.push(http::shutdownNow);
+        closeStack.push(http::shutdownNow);
         PrometheusSource.Settings settings = config.prometheus().get().settings().in(new Region(config.region()));
         LOG.info("canaries are analysed with the requests, errors and latencies of Prometheus at {}",
                 settings.server());
@@ -245,7 +245,7 @@ public final class AgentMain implements AutoCloseable {
 
     @Override
     public void close() {
-        stack.close();
+        closeStack.close();
     }
 
     /**

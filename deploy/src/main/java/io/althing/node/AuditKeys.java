@@ -141,12 +141,12 @@ record AuditKeys(NoteSigner log, TrustVersions trust, Optional<NoteSigner> cosig
      * What the node's cosigner signed so far, open as long as the stack is; empty if it has none. A cosigner that starts without a memory
      * first asks the other regions; see {@code RegionCosigner}.
      */
-    Optional<CosignStore> memory(NodeConfig config, CloseStack stack) throws IOException {
+    Optional<CosignStore> memory(NodeConfig config, CloseStack closeStack) throws IOException {
         if (cosigner.isEmpty()) {
             return Optional.empty();
         }
         Path directory = directory(config).resolve("cosigned");
-        FileCosignStore memory = stack.push(Files.exists(directory.resolve("cosigner.lock"))
+        FileCosignStore memory = closeStack.push(Files.exists(directory.resolve("cosigner.lock"))
                 ? FileCosignStore.open(directory)
                 : FileCosignStore.create(directory));
         return Optional.of(memory);

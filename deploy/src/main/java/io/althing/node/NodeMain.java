@@ -75,26 +75,26 @@ import org.slf4j.LoggerFactory;
 public final class NodeMain implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeMain.class);
 
-    private final CloseStack stack;
+    private final CloseStack closeStack;
     private final ApiServer server;
 
     static NodeMain start(NodeConfig config, NodeSeams seams, Consumer<FatalError> onFatal) throws Exception {
-        CloseStack stack = new CloseStack();
+        CloseStack closeStack = new CloseStack();
         try {
-            return new NodeMain(stack, config, seams, onFatal);
+            return new NodeMain(closeStack, config, seams, onFatal);
         } catch (Exception e) {
             // whoever interrupted the start wants it to end, not to break off what closing saves
             var unused = Thread.interrupted();
-            stack.close();
+            closeStack.close();
             throw e;
         }
     }
 
-    private NodeMain(CloseStack stack, NodeConfig config, NodeSeams seams, Consumer<FatalError> onFatal)
+    private NodeMain(CloseStack closeStack, NodeConfig config, NodeSeams seams, Consumer<FatalError> onFatal)
             throws ConfigException, PortException, WrongKeyException, DivergedException, OtherBuildException,
             IOException,
             StartRefused, InterruptedException {
-        this.stack = stack;
+        this.closeStack = closeStack;
         DataFormat format = DataFormat.of(config.data(), DataFormat.NODE);
         DataOwner.requireForNode(config.data());
         Clock clock = Clock.systemUTC();
@@ -113,7 +113,7 @@ public final class NodeMain implements AutoCloseable {
         format.requireState(codecs);
         if (!DataOwner.isAgent(config.data())) {
             // a directory that both have used stays the node's, even while an agent of an older build holds it
-            stack.push(DataLock.take(config.data()));
+            closeStack.push(DataLock.take(config.data()));
         }
         format.mark();
         RaftWiring wiring = RaftWiring.of(config, genesis);
@@ -124,53 +124,53 @@ public final class NodeMain implements AutoCloseable {
 
         var registry = new Registry(new Ed25519Check());
         var birth = new ClusterBootstrap(genesis, new NodeId(config.node()));
-        var raft = stack.push(new JraftStore(wiring.config(), registry, codecs,
+        var raft = closeStack.push(new JraftStore(wiring.config(), registry, codecs,
                 new RaftNode.Hooks(clock, new SecureRandom(), birth, divergence.before(onFatal), seams.links()),
                 ArchiveWatch.store(config)));
         birth.watch(raft);
         raft.start();
         var apis = new MemberApis(config, genesis);
         Peers peers = configured.at(() -> apis.of(raft.status().members()));
-        var checks = stack.push(new Checks());
+        var checks = closeStack.push(new Checks());
         DiskWatch disk = diskWatch(config, raft).start(checks);
         var replica = new RaftReplica(raft);
-        var check = stack.push(new ReplicaCheck(raft, replica, peers));
+        var check = closeStack.push(new ReplicaCheck(raft, replica, peers));
         check.start(ReplicaCheck.EVERY);
-        LevelWatch levels = stack.push(LevelWatch.start(raft, new NodeId(config.node())));
+        LevelWatch levels = closeStack.push(LevelWatch.start(raft, new NodeId(config.node())));
         var store = new Admission(raft, new Admission.Conditions(() -> raft.levels().agreed(), levels::because,
                 disk::full, check::doubt));
 
         var planner = new RolloutPlanner(new NodeId(config.node()), PlannerSettings.defaults());
-        var controller = stack.push(
+        var controller = closeStack.push(
                 new ControllerLoop(store, planner, ControllerSettings.defaults(clock, System::nanoTime)));
         controller.start();
 
         var region = new Region(config.region());
-        var voice = new Confirmation.Reporter(region, new NodeId(config.node()));
-        stack.push(new ArtifactReplicator(store, artifacts, voice, ArtifactReplicator.Plan.from(peers)));
+        var reporter = new Confirmation.Reporter(region, new NodeId(config.node()));
+        closeStack.push(new ArtifactReplicator(store, artifacts, reporter, ArtifactReplicator.Plan.from(peers)));
         checks.every(ArtifactSweep.EVERY, "artifacts that nobody needs",
-                new ArtifactSweep(store, artifacts, voice, clock));
+                new ArtifactSweep(store, artifacts, reporter, clock));
         var meters = ApiServer.newMeters();
         List<Webhook> webhooks = webhooks(config);
         if (!webhooks.isEmpty()) {
             HttpClient http = Http.client();
-            stack.push(http::shutdownNow);
-            stack.push(new Webhooks(webhooks, store, new NodeId(config.node()), http, clock, meters));
+            closeStack.push(http::shutdownNow);
+            closeStack.push(new Webhooks(webhooks, store, new NodeId(config.node()), http, clock, meters));
         }
-        var callers = new ArrayList<Authenticator>(List.of(tokens, stack.push(new ClusterTokens(store, clock))));
+        var callers = new ArrayList<Authenticator>(List.of(tokens, closeStack.push(new ClusterTokens(store, clock))));
         config.api().openId().ifPresent(provider -> {
             HttpClient http = Http.client();
-            stack.push(http::shutdownNow);
+            closeStack.push(http::shutdownNow);
             callers.add(new OpenId(provider.settings(), http, clock));
         });
 
-        ArchiveWatch archive = stack.push(ArchiveWatch.start(config, raft));
-        var search = stack.push(
+        ArchiveWatch archive = closeStack.push(ArchiveWatch.start(config, raft));
+        var search = closeStack.push(
                 new AuditIndex(store.audit(), new StateSubjects(store),
                         AuditIndexFiles.open(config.data().resolve("audit-index")),
                         ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime).start());
-        Optional<CosignStore> memory = keys.memory(config, stack);
-        var checkpoints = stack
+        Optional<CosignStore> memory = keys.memory(config, closeStack);
+        var checkpoints = closeStack
                 .push(new CheckpointService(seams.signing(keys.settings(config, peers, memory)), seams.signed(store)));
         TrustWatch.start(new TrustWatch.Source(config, genesis, keys),
                 renewed -> checkpoints.renew(seams.signing(renewed.settings(config, peers, memory))), checks);
@@ -186,7 +186,7 @@ public final class NodeMain implements AutoCloseable {
                 new Ulids(clock, new SecureRandom()), new Wire(codecs.json()),
                 settings(config),
                 meters);
-        server = stack.push(ApiServer.start(api,
+        server = closeStack.push(ApiServer.start(api,
                 Resources.of(api, artifacts, new ReplicationGroup(new RaftMembership(raft.raft()), replica),
                         checkpoints, new AuditServices(search, archive), new AgentPages(peers, clock))));
         CertificateWatch.start(raft.raft(), wiring.config().network().tls(), checks, meters,
@@ -257,7 +257,7 @@ public final class NodeMain implements AutoCloseable {
 
     @Override
     public void close() {
-        stack.close();
+        closeStack.close();
     }
 
     /**

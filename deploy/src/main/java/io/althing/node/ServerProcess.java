@@ -35,8 +35,8 @@ final class ServerProcess {
         Exit exit = new Exit();
         Runtime.getRuntime().addShutdownHook(new Thread(stopping::stopAndWait, "stop"));
         endWithLauncher(stopping);
-        try (CloseStack stack = new CloseStack()) {
-            stack.push(start.start(fatal -> fence(what, fatal, exit, stopping)));
+        try (CloseStack closeStack = new CloseStack()) {
+            closeStack.push(start.start(fatal -> fence(what, fatal, exit, stopping)));
             stopping.up();
             LOG.info("{} is up", what);
             stopping.awaitRequest();

@@ -15,14 +15,14 @@ final class Appender<R> {
     private final Node node;
     private final NodeView view;
     private final InstantSource clock;
-    private final GroupCommit<R> groups;
+    private final GroupCommit<R> groupCommit;
 
     /** @param afterMostWaited as {@link GroupCommit} needs it */
     Appender(Node node, NodeView view, InstantSource clock, Consumer<Runnable> afterMostWaited) {
         this.node = node;
         this.view = view;
         this.clock = clock;
-        this.groups = new GroupCommit<>(payload -> append(payload, ANY_TERM), afterMostWaited);
+        this.groupCommit = new GroupCommit<>(payload -> append(payload, ANY_TERM), afterMostWaited);
     }
 
     /** Whether this node leads, as far as it knows. */
@@ -32,12 +32,12 @@ final class Appender<R> {
 
     /** Appends it at once if it is urgent, else as {@link GroupCommit} do. */
     CompletableFuture<Outcome<R>> append(byte[] payload, boolean urgent) {
-        return urgent ? append(payload, ANY_TERM) : groups.append(payload);
+        return urgent ? append(payload, ANY_TERM) : groupCommit.append(payload);
     }
 
     /** Whether more entries follow as soon as those on their way have arrived. */
     boolean moreFollow() {
-        return groups.gather();
+        return groupCommit.gather();
     }
 
     CompletableFuture<Outcome<R>> append(byte[] payload, long expectedTerm) {

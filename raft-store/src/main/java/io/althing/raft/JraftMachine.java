@@ -23,7 +23,7 @@ final class JraftMachine<R> extends StateMachineAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(JraftMachine.class);
 
     private final ReplicatedStateMachine<R> machine;
-    private final Dependencies to;
+    private final Dependencies dependencies;
 
     /**
      * @param results completes proposals, one thread, in order
@@ -45,9 +45,9 @@ final class JraftMachine<R> extends StateMachineAdapter {
         void fatal(FatalError error);
     }
 
-    JraftMachine(ReplicatedStateMachine<R> machine, Dependencies to) {
+    JraftMachine(ReplicatedStateMachine<R> machine, Dependencies dependencies) {
         this.machine = machine;
-        this.to = to;
+        this.dependencies = dependencies;
     }
 
     @Override
@@ -73,11 +73,11 @@ final class JraftMachine<R> extends StateMachineAdapter {
             return true;
         }
         try {
-            to.events.committed(batch.lastIndex());
+            dependencies.events.committed(batch.lastIndex());
             Runnable completions = batch.writeTo(machine);
-            to.view.termSeen(batch.lastTerm());
-            to.applied.advance(batch.lastIndex());
-            to.results.execute(completions);
+            dependencies.view.termSeen(batch.lastTerm());
+            dependencies.applied.advance(batch.lastIndex());
+            dependencies.results.execute(completions);
             return true;
         } catch (IOException | RuntimeException | Error e) {
             fence(batch, e);
@@ -88,15 +88,16 @@ final class JraftMachine<R> extends StateMachineAdapter {
     }
 
     private void fence(ApplyBatch<R> batch, Throwable why) {
-        to.view.fence();
+        dependencies.view.fence();
         if (why instanceof BuildTooOld tooNew) {
             LOG.error("entries {} to {} were not applied; this node stops itself: {}", batch.firstIndex(),
                     batch.lastIndex(), tooNew.getMessage());
-            to.events.fatal(new FatalError(FatalError.Kind.BUILD_TOO_OLD, String.valueOf(tooNew.getMessage())));
+            dependencies.events
+                    .fatal(new FatalError(FatalError.Kind.BUILD_TOO_OLD, String.valueOf(tooNew.getMessage())));
         } else {
             LOG.error("entries {} to {} could not be applied; this node stops itself", batch.firstIndex(),
                     batch.lastIndex(), why);
-            to.events.fatal(new FatalError(FatalError.Kind.STATE_MACHINE, why instanceof KeyValueFault fault
+            dependencies.events.fatal(new FatalError(FatalError.Kind.STATE_MACHINE, why instanceof KeyValueFault fault
                     ? String.valueOf(fault.getMessage())
                     : "log entries " + batch.firstIndex() + " to " + batch.lastIndex() + " could not be applied: " + why
                             + ". The data is intact, and nothing of these entries was written. Start the node again; if it"
@@ -114,8 +115,8 @@ final class JraftMachine<R> extends StateMachineAdapter {
             failed(done, "the state could not be saved", e);
             return;
         }
-        long index = to.applied.get();
-        to.background.execute(() -> seal(writer, dir, done, index));
+        long index = dependencies.applied.get();
+        dependencies.background.execute(() -> seal(writer, dir, done, index));
     }
 
     private void seal(SnapshotWriter writer, Path dir, Closure done, long index) {
@@ -124,7 +125,7 @@ final class JraftMachine<R> extends StateMachineAdapter {
             manifest.digests().forEach(
                     (name, digest) -> writer.addFile(name, LocalFileMeta.newBuilder().setChecksum(digest).build()));
             writer.addFile(SnapshotManifest.FILE, LocalFileMeta.newBuilder().build());
-            to.view.snapshotAt(index);
+            dependencies.view.snapshotAt(index);
             done.run(com.alipay.sofa.jraft.Status.OK());
         } catch (IOException | RuntimeException e) {
             failed(done, "its files could not be digested", e);
@@ -139,11 +140,11 @@ final class JraftMachine<R> extends StateMachineAdapter {
     @Override
     public boolean onSnapshotLoad(SnapshotReader reader) {
         long index = reader.load().getLastIncludedIndex();
-        to.view.snapshotAt(index);
+        dependencies.view.snapshotAt(index);
         if (machine.ahead(index)) {
             LOG.info("the state at index {} is newer than the snapshot at index {} and is kept", machine.appliedIndex(),
                     index);
-            to.applied.advance(machine.appliedIndex());
+            dependencies.applied.advance(machine.appliedIndex());
             return true;
         }
         Path dir = Path.of(reader.getPath());
@@ -151,49 +152,50 @@ final class JraftMachine<R> extends StateMachineAdapter {
             SnapshotManifest.removeStrangers(dir);
             SnapshotManifest.verify(dir);
             machine.loadSnapshot(dir.resolve(SnapshotManifest.STATE_DIR));
-            to.applied.advance(index);
+            dependencies.applied.advance(index);
             return true;
         } catch (BuildTooOld tooNew) {
-            to.view.fence();
+            dependencies.view.fence();
             LOG.error("snapshot {} was not installed; this node stops itself: {}", dir, tooNew.getMessage());
-            to.events.fatal(new FatalError(FatalError.Kind.BUILD_TOO_OLD, String.valueOf(tooNew.getMessage())));
+            dependencies.events
+                    .fatal(new FatalError(FatalError.Kind.BUILD_TOO_OLD, String.valueOf(tooNew.getMessage())));
             return false;
         } catch (IOException | RuntimeException e) {
-            to.view.fence();
+            dependencies.view.fence();
             LOG.error("snapshot {} is damaged; remove this node and add an empty one under a new name"
                     + " (`althing cluster replace` leads through this)", dir, e);
-            to.events.fatal(new FatalError(FatalError.Kind.SNAPSHOT, String.valueOf(e.getMessage())));
+            dependencies.events.fatal(new FatalError(FatalError.Kind.SNAPSHOT, String.valueOf(e.getMessage())));
             return false;
         }
     }
 
     @Override
     public void onLeaderStart(long term) {
-        to.view.leading(term);
-        to.events.leading(term);
+        dependencies.view.leading(term);
+        dependencies.events.leading(term);
     }
 
     @Override
     public void onLeaderStop(com.alipay.sofa.jraft.Status status) {
         LOG.info("no longer leading: {}", status);
-        to.view.notLeading();
-        to.events.notLeading();
+        dependencies.view.notLeading();
+        dependencies.events.notLeading();
     }
 
     @Override
     public void onStartFollowing(LeaderChangeContext ctx) {
-        to.view.termSeen(ctx.getTerm());
-        to.events.leaderChanged();
+        dependencies.view.termSeen(ctx.getTerm());
+        dependencies.events.leaderChanged();
     }
 
     @Override
     public void onStopFollowing(LeaderChangeContext ctx) {
-        to.events.leaderChanged();
+        dependencies.events.leaderChanged();
     }
 
     @Override
     public void onError(RaftException e) {
-        to.view.fence();
+        dependencies.view.fence();
         FatalError.Kind kind = switch (e.getType()) {
             case ERROR_TYPE_STATE_MACHINE -> FatalError.Kind.STATE_MACHINE;
             case ERROR_TYPE_LOG, ERROR_TYPE_META, ERROR_TYPE_STABLE -> FatalError.Kind.LOG;
@@ -201,6 +203,6 @@ final class JraftMachine<R> extends StateMachineAdapter {
             case ERROR_TYPE_NONE -> FatalError.Kind.OTHER;
         };
         LOG.error("this node stops itself and must be restarted: {}", e.getStatus());
-        to.events.fatal(new FatalError(kind, e.getStatus().getErrorMsg()));
+        dependencies.events.fatal(new FatalError(kind, e.getStatus().getErrorMsg()));
     }
 }

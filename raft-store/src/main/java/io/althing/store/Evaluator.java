@@ -101,12 +101,14 @@ final class Evaluator {
             }
         }
 
-        private Evaluation inBytes(Registry.Decision verdict) {
-            List<EncodedRow<?>> rows = encoded(verdict.delta().changes());
-            List<Event> events = verdict.outcome() instanceof Outcome.Accepted accepted ? accepted.events() : List.of();
-            Optional<byte[]> entry = entries.entry(proposal, at, verdict.outcome(),
+        private Evaluation inBytes(Registry.Decision decision) {
+            List<EncodedRow<?>> rows = encoded(decision.delta().changes());
+            List<Event> events = decision.outcome() instanceof Outcome.Accepted accepted
+                    ? accepted.events()
+                    : List.of();
+            Optional<byte[]> entry = entries.entry(proposal, at, decision.outcome(),
                     () -> digests(rows, EntryLinks.of(batch, events)));
-            return new Evaluation(verdict.outcome(), rows, entry, memory(verdict.outcome(), entry.isPresent()));
+            return new Evaluation(decision.outcome(), rows, entry, memory(decision.outcome(), entry.isPresent()));
         }
 
         private Evaluation refused(Rejection why) {

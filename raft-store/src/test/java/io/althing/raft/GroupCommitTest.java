@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class GroupCommitTest {
     private final Map<String, CompletableFuture<Outcome<String>>> log = new LinkedHashMap<>();
     private final List<Runnable> later = new ArrayList<>();
-    private final GroupCommit<String> groups = new GroupCommit<>(payload -> {
+    private final GroupCommit<String> groupCommit = new GroupCommit<>(payload -> {
         CompletableFuture<Outcome<String>> outcome = new CompletableFuture<>();
         log.put(new String(payload, UTF_8), outcome);
         return outcome;
@@ -25,7 +25,7 @@ class GroupCommitTest {
     private final Map<String, CompletableFuture<Outcome<String>>> heard = new HashMap<>();
 
     private void append(String payload) {
-        heard.put(payload, groups.append(payload.getBytes(UTF_8)));
+        heard.put(payload, groupCommit.append(payload.getBytes(UTF_8)));
     }
 
     private void committed(String payload) {
@@ -52,7 +52,7 @@ class GroupCommitTest {
         append("b");
         append("c");
         assertThat(log).containsOnlyKeys("a");
-        assertThat(groups.gather()).isTrue();
+        assertThat(groupCommit.gather()).isTrue();
         committed("a");
         append("d");
         assertThat(log.keySet()).containsExactly("a", "b", "c");
@@ -60,7 +60,7 @@ class GroupCommitTest {
         assertThat(log).as("c is still on its way").doesNotContainKey("d");
         committed("c");
         assertThat(log).containsKey("d");
-        assertThat(groups.gather()).isFalse();
+        assertThat(groupCommit.gather()).isFalse();
     }
 
     @Test

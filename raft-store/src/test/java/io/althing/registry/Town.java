@@ -164,11 +164,11 @@ public final class Town {
         index++;
         var proposal = new Proposal("request-" + index, actor, new NodeId("node-a"), revision, command);
         asked.add(proposal);
-        Registry.Decision verdict = registry.apply(state, proposal, new Applied(index, now, now));
-        state.take(verdict.delta());
-        last = verdict.outcome() instanceof Outcome.Accepted accepted ? accepted.events() : List.of();
+        Registry.Decision decision = registry.apply(state, proposal, new Applied(index, now, now));
+        state.take(decision.delta());
+        last = decision.outcome() instanceof Outcome.Accepted accepted ? accepted.events() : List.of();
         WITNESS.get().accept(command, last);
-        return verdict.outcome();
+        return decision.outcome();
     }
 
     /** Does what must be accepted. */

@@ -169,7 +169,7 @@ final class ActionExecutor {
     private Optional<AgentAction.LocalRollback> harm(RolloutId rollout, ActualWeights actual) {
         boolean known = outbox.all().stream().anyMatch(letter -> letter.act().rollout().equals(rollout));
         return dependencies.analyses().find(rollout)
-                .flatMap(analysis -> SafetyPlan.rollback(analysis.state(), analysis.matter().policy(), actual))
+                .flatMap(analysis -> SafetyPlan.rollback(analysis.state(), analysis.subject().policy(), actual))
                 .filter(back -> !known && back.cause() == JournalAct.Cause.FAILED_ANALYSIS);
     }
 

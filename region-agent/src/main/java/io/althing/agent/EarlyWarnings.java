@@ -99,7 +99,7 @@ final class EarlyWarnings {
     void found(AnalysisState state) {
         var now = Optional.of(new Standing(state.step(),
                 Math.min(state.stepCanary(), state.stepStable()) >= subject.policy().analysis().minSampleSize(),
-                state.finding().sound(), state.finding() == AnalysisState.AnalysisResult.PROMOTE));
+                state.result().sound(), state.result() == AnalysisState.AnalysisResult.PROMOTE));
         if (!now.equals(standing)) {
             standing = now;
             awaited = checks;

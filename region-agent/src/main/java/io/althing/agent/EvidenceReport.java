@@ -73,7 +73,7 @@ final class EvidenceReport {
      * @param doubted whether a metric looks worse than allowed, and no proof of a margin covers that
      * @param late whether the policy's {@code maxDuration} is over
      */
-    static AnalysisState.AnalysisResult finding(Verdict verdict, boolean doubted, boolean late) {
+    static AnalysisState.AnalysisResult result(Verdict verdict, boolean doubted, boolean late) {
         if (verdict instanceof Verdict.Promote && doubted) {
             return late ? AnalysisState.AnalysisResult.INCONCLUSIVE : AnalysisState.AnalysisResult.CONTINUE;
         }

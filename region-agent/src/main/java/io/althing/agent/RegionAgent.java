@@ -286,9 +286,10 @@ public final class RegionAgent implements AutoCloseable {
         var link = new AgentStatus.Link(up, now.since(local.contact().freshAt()).toMillis(),
                 up ? Optional.empty() : session.trouble());
         List<AgentStatus.Analysis> shown = analyses.all().values().stream()
-                .map(analysis -> new AgentStatus.Analysis(analysis.state(), local.wentBack(analysis.matter().rollout()),
-                        analysis.path(), analysis.metrics(), analyses.outlook(analysis).shown(),
-                        parts.observations().shares(analysis.matter().model(), analysis.matter().rollout())))
+                .map(analysis -> new AgentStatus.Analysis(analysis.state(),
+                        local.wentBack(analysis.subject().rollout()),
+                        analysis.path(), analysis.metrics(), analyses.warnings(analysis).shown(),
+                        parts.observations().shares(analysis.subject().model(), analysis.subject().rollout())))
                 .sorted(Comparator.comparing(a -> a.state().rollout())).toList();
         return new AgentStatus(settings.region(), now.wall(), link, session.view().map(RegionView::index).orElse(0L),
                 journalState(local, now), serving(),

@@ -49,7 +49,7 @@ final class RolloutAnalyses {
     private final Executor beside;
     private final VersionHost host;
     private final Map<RolloutId, RolloutAnalysis> analyses = new HashMap<>();
-    private final Map<RolloutId, EarlyWarnings> outlooks = new HashMap<>();
+    private final Map<RolloutId, EarlyWarnings> warnings = new HashMap<>();
     private final Map<RolloutId, Telemetry.Shares> counted = new HashMap<>();
     /** What was stored at the last check, where the policy reacts to drift. */
     private final Map<RolloutId, Checked> stored = new HashMap<>();
@@ -95,12 +95,12 @@ final class RolloutAnalyses {
     }
 
     private AnalysisState state(RolloutAnalysis analysis) {
-        if (analysis.matter().policy().signals().isEmpty()) {
+        if (analysis.subject().policy().signals().isEmpty()) {
             return analysis.state();
         }
-        // asked first: the outlook may catch up between the two questions
-        boolean behind = outlook(analysis).behind();
-        return analysis.state(outlook(analysis).signals(analysis), behind);
+        // asked first: the early warnings may catch up between the two questions
+        boolean behind = warnings(analysis).behind();
+        return analysis.state(warnings(analysis).signals(analysis), behind);
     }
 
     Optional<RolloutAnalysis> find(RolloutId rollout) {
@@ -163,7 +163,7 @@ final class RolloutAnalyses {
             if (analysis.totals().stream().anyMatch(counts -> counts.canary().n() > 0)) {
                 observations.hadRequests(subject.rollout());
             }
-            memory.requests().ifPresent(seen -> outlook(analysis).resume(RequestWatch.restore(json, seen.bytes())));
+            memory.requests().ifPresent(seen -> warnings(analysis).resume(RequestWatch.restore(json, seen.bytes())));
             return Optional.of(analysis);
         } catch (IOException | RecordJson.Problem | IllegalArgumentException e) {
             LOG.warn("the stored analysis of rollout {} cannot be read ({}); the analysis starts again",
@@ -212,10 +212,10 @@ final class RolloutAnalyses {
     void checkIfDue(Function<ModelName, ActualWeights> actual, RetryingTasks retries, AgentTime now) {
         for (RolloutAnalysis analysis : analyses.values()) {
             retries.attempt(
-                    "checking rollout " + analysis.matter().rollout() + " of model " + analysis.matter().model(),
+                    "checking rollout " + analysis.subject().rollout() + " of model " + analysis.subject().model(),
                     now, () -> {
                         rememberRequests(analysis);
-                        ActualWeights weights = actual.apply(analysis.matter().model());
+                        ActualWeights weights = actual.apply(analysis.subject().model());
                         if (analysis.due(now) && runs(analysis, weights) && isAvailable(analysis)) {
                             check(analysis, observations::ofRollout, weights, now);
                         }
@@ -225,48 +225,49 @@ final class RolloutAnalyses {
 
     private static boolean runs(RolloutAnalysis analysis, ActualWeights actual) {
         return analysis.open()
-                && actual.canary().filter(share -> share.rollout().equals(analysis.matter().rollout())).isPresent();
+                && actual.canary().filter(share -> share.rollout().equals(analysis.subject().rollout())).isPresent();
     }
 
     private boolean isAvailable(RolloutAnalysis analysis) {
-        return observations.isAvailable(analysis.matter().model(), analysis.matter().rollout());
+        return observations.isAvailable(analysis.subject().model(), analysis.subject().rollout());
     }
 
     /** Takes a last check under the weight that is about to change, lest its arrivals be held against the next. */
     void checkBeforeChange(ModelName model, ActualWeights actual, AgentTime now) {
-        analyses.values().stream().filter(analysis -> analysis.matter().model().equals(model) && runs(analysis, actual))
+        analyses.values().stream()
+                .filter(analysis -> analysis.subject().model().equals(model) && runs(analysis, actual))
                 .forEach(analysis -> check(analysis, observations::atOnce, actual, now));
     }
 
     private void check(RolloutAnalysis analysis, BiFunction<ModelName, RolloutId, ArmWindows> numbers,
             ActualWeights actual, AgentTime now) {
-        ModelName model = analysis.matter().model();
+        ModelName model = analysis.subject().model();
         try {
-            ArmWindows seen = numbers.apply(model, analysis.matter().rollout());
+            ArmWindows seen = numbers.apply(model, analysis.subject().rollout());
             boolean lacked = analysis.lacking().isPresent();
             analysis.hindrances().unequal(observations.unequal(model));
-            analysis.hindrances().lastBucket(observations.lastBucket(analysis.matter().rollout()));
-            analysis.compared(observations.mirrored(model, analysis.matter().rollout()));
+            analysis.hindrances().lastBucket(observations.lastBucket(analysis.subject().rollout()));
+            analysis.compared(observations.mirrored(model, analysis.subject().rollout()));
             analysis.routed(actual.canaryWeight());
-            Visits visits = observations.visits(model, analysis.matter().rollout()).orElseGet(() -> Visits.of(seen));
-            analysis.check(seen, visits, observations.missing(analysis.matter().rollout()), now);
+            Visits visits = observations.visits(model, analysis.subject().rollout()).orElseGet(() -> Visits.of(seen));
+            analysis.check(seen, visits, observations.missing(analysis.subject().rollout()), now);
             analysis.lacking().filter(why -> !lacked).ifPresent(why -> LOG.warn(
-                    "rollout {} waits in {}: {}", analysis.matter().rollout(), region, why));
+                    "rollout {} waits in {}: {}", analysis.subject().rollout(), region, why));
             noteShares(analysis);
             remember(analysis);
-            outlook(analysis).check(analysis.trace(), observations.sightings(model, analysis.matter().rollout()),
+            warnings(analysis).check(analysis.trace(), observations.sightings(model, analysis.subject().rollout()),
                     () -> actual.canary().flatMap(share -> host.profile(model, share.version())), now.wall());
-            outlook(analysis).found(analysis.state());
+            warnings(analysis).found(analysis.state());
         } catch (UncheckedIOException e) {
             LOG.warn("the metrics of rollout {} cannot be read now ({}); the next check includes them",
-                    analysis.matter().rollout(), e.getMessage());
+                    analysis.subject().rollout(), e.getMessage());
         }
     }
 
     /** Tells when more or fewer of the users are counted than before. */
     private void noteShares(RolloutAnalysis analysis) {
-        RolloutId rollout = analysis.matter().rollout();
-        Telemetry.Shares now = observations.shares(analysis.matter().model(), rollout);
+        RolloutId rollout = analysis.subject().rollout();
+        Telemetry.Shares now = observations.shares(analysis.subject().model(), rollout);
         Telemetry.Shares before = Optional.ofNullable(counted.put(rollout, now)).orElse(Telemetry.Shares.ALL);
         if (!now.equals(before)) {
             LOG.warn(
@@ -282,37 +283,37 @@ final class RolloutAnalyses {
     }
 
     /** What else the rollout's checks and requests tell. */
-    EarlyWarnings outlook(RolloutAnalysis analysis) {
-        return outlooks.computeIfAbsent(analysis.matter().rollout(),
-                rollout -> new EarlyWarnings(analysis.matter(), history, beside));
+    EarlyWarnings warnings(RolloutAnalysis analysis) {
+        return warnings.computeIfAbsent(analysis.subject().rollout(),
+                rollout -> new EarlyWarnings(analysis.subject(), history, beside));
     }
 
     private void remember(RolloutAnalysis analysis) {
         var checked = new Checked(analysis.memory(),
-                observations.counted(analysis.matter().model(), analysis.matter().rollout()));
+                observations.counted(analysis.subject().model(), analysis.subject().rollout()));
         keep(analysis, checked);
-        if (analysis.matter().policy().signals().stream().anyMatch(rule -> rule.signal() == Finding.DRIFT)) {
-            stored.put(analysis.matter().rollout(), checked);
+        if (analysis.subject().policy().signals().stream().anyMatch(rule -> rule.signal() == Finding.DRIFT)) {
+            stored.put(analysis.subject().rollout(), checked);
         }
     }
 
     /** A check is stored before its requests are compared. Its users count only once, so a restart must not lose what they showed. */
     private void rememberRequests(RolloutAnalysis analysis) {
-        Checked last = stored.get(analysis.matter().rollout());
-        if (last != null && outlook(analysis).hasNews()) {
+        Checked last = stored.get(analysis.subject().rollout());
+        if (last != null && warnings(analysis).hasNews()) {
             keep(analysis, last);
         }
     }
 
     private void keep(RolloutAnalysis analysis, Checked checked) {
-        Optional<Blob> requests = outlook(analysis).remembered(json);
-        memories.keep(analysis.matter().rollout(),
+        Optional<Blob> requests = warnings(analysis).remembered(json);
+        memories.keep(analysis.subject().rollout(),
                 () -> json.write(RolloutAnalysis.Memory.class, checked.with(requests)));
     }
 
     void stop(AgentAction.StopAnalysis action) {
         RolloutAnalysis analysis = analyses.remove(action.rollout());
-        outlooks.remove(action.rollout());
+        warnings.remove(action.rollout());
         counted.remove(action.rollout());
         stored.remove(action.rollout());
         if (analysis != null) {

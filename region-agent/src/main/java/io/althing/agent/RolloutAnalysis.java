@@ -151,7 +151,7 @@ final class RolloutAnalysis {
                 time.keptUntil());
     }
 
-    Subject matter() {
+    Subject subject() {
         return subject;
     }
 
@@ -309,11 +309,11 @@ final class RolloutAnalysis {
 
     /** @param signals what else hints at harm, and why */
     AnalysisState state(Map<Finding, String> signals, boolean signalsDue) {
-        AnalysisState.AnalysisResult found = finding(false);
+        AnalysisState.AnalysisResult found = result(false);
         Optional<Check.Totals> ofStep = last.filter(check -> current).map(Check::totals);
         return new AnalysisState(subject.model(), subject.rollout(), step, weight, time.since(), evidence, found,
                 lacking()
-                        .or(() -> finding(true) == AnalysisState.AnalysisResult.DOUBTFUL
+                        .or(() -> result(true) == AnalysisState.AnalysisResult.DOUBTFUL
                                 ? Signals.doubt(differences())
                                 : Optional.empty())
                         .map(why -> why + "; ").orElse("")
@@ -324,14 +324,14 @@ final class RolloutAnalysis {
                 last.filter(check -> check.verdict() instanceof Verdict.Rollback back && !back.critical()).isPresent(),
                 MetricWords.figures(hindrances.lostFigures(), metrics(), mirrored),
                 step < 0 || explored().isPresent() ? chosen : weight,
-                signals, signalsDue, finding(true),
+                signals, signalsDue, result(true),
                 lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.visitors(),
                 ofStep.filter(hindrances::bypassed).isPresent());
     }
 
     /** @param extended whether there is more time than the policy's {@code maxDuration} */
-    private AnalysisState.AnalysisResult finding(boolean extended) {
-        AnalysisState.AnalysisResult found = last.map(this::finding)
+    private AnalysisState.AnalysisResult result(boolean extended) {
+        AnalysisState.AnalysisResult found = last.map(this::result)
                 .map(seen -> extended && seen == AnalysisState.AnalysisResult.INCONCLUSIVE
                         ? AnalysisState.AnalysisResult.CONTINUE
                         : seen)
@@ -353,9 +353,9 @@ final class RolloutAnalysis {
         };
     }
 
-    private AnalysisState.AnalysisResult finding(Check check) {
+    private AnalysisState.AnalysisResult result(Check check) {
         boolean late = lasted.compareTo(analysis.settings().maxDuration()) >= 0;
-        return EvidenceReport.finding(check.verdict(), Signals.doubtsUnproven(differences()), late);
+        return EvidenceReport.result(check.verdict(), Signals.doubtsUnproven(differences()), late);
     }
 
     /** Why nothing goes forward by what is known; empty if it may. */

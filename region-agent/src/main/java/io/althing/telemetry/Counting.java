@@ -187,7 +187,7 @@ final class Counting implements TrafficObserver.ArmObserver {
             if (key.rollout().map(rollout -> telemetry.units(key.model(), rollout).quick.timed(request)).orElse(true)) {
                 counters.took(request.worked());
             }
-            counters.count(request.failed(), mirrored ? Map.of() : request.measures().values(),
+            counters.count(request.failed(), mirrored ? Map.of() : request.metrics().values(),
                     telemetry.judged(key.model()));
             sighted(request);
         } else if (meeting == StepUnits.Meeting.RETURNED) {
@@ -210,7 +210,7 @@ final class Counting implements TrafficObserver.ArmObserver {
         boolean answered = request.counts() && !request.failed() && request.servedBy().isPresent();
         return new FeedbackJoin.Prediction(request.requestId(), request.unit(), key.rollout(),
                 key.arm().orElseThrow(), answered ? request.prediction() : Optional.empty(),
-                request.name(), request.measures().values(), answered);
+                request.name(), request.metrics().values(), answered);
     }
 
     private boolean mirrored() {
@@ -232,11 +232,11 @@ final class Counting implements TrafficObserver.ArmObserver {
     }
 
     private void sighted(RequestOutcome request) {
-        if (key.rollout().isPresent() && request.measures().sight().isPresent()) {
+        if (key.rollout().isPresent() && request.metrics().sight().isPresent()) {
             boolean drawnAnew = !request.unit().equals(request.requestId())
                     && telemetry.units(key.model(), key.rollout().get()).drawnAnew(request.unit());
             telemetry.seen(key.model(), key.rollout().get())
-                    .add(new Sighting(request.unit(), key.arm().orElseThrow(), request.measures().sight().get(),
+                    .add(new Sighting(request.unit(), key.arm().orElseThrow(), request.metrics().sight().get(),
                             request.prediction(), drawnAnew));
         }
     }

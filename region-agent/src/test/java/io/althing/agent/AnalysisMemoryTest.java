@@ -21,9 +21,9 @@ class AnalysisMemoryTest extends AnalysisSetUp {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void a_memory_goes_on_where_it_stopped_and_ends_the_same(boolean ofEarlierBuild) {
-        var whole = new RolloutAnalysis(MATTER, 0);
+        var whole = new RolloutAnalysis(SUBJECT, 0);
         whole.enter(0, 2_500, at(0));
-        var first = new RolloutAnalysis(MATTER, 0);
+        var first = new RolloutAnalysis(SUBJECT, 0);
         first.enter(0, 2_500, at(0));
         whole.check(HARM, at(500));
         first.check(HARM, at(500));
@@ -31,7 +31,7 @@ class AnalysisMemoryTest extends AnalysisSetUp {
         byte[] written = new String(today, StandardCharsets.UTF_8)
                 .replaceAll(ofEarlierBuild ? "\"watchedMillis\":\\d+," : "^", "").getBytes(StandardCharsets.UTF_8);
         assertThat(written.length < today.length).isEqualTo(ofEarlierBuild);
-        RolloutAnalysis second = RolloutAnalysis.resume(MATTER,
+        RolloutAnalysis second = RolloutAnalysis.resume(SUBJECT,
                 json.read(RolloutAnalysis.Memory.class, written, RecordJson.Reading.EXACT));
         second.check(HARM, at(1_000));
         whole.check(HARM, at(1_000));
@@ -43,13 +43,13 @@ class AnalysisMemoryTest extends AnalysisSetUp {
 
     @Test
     void an_analysis_of_days_takes_no_more_memory_than_one_of_hours_and_goes_on_after_a_restart() {
-        var whole = new RolloutAnalysis(MATTER, 0);
+        var whole = new RolloutAnalysis(SUBJECT, 0);
         whole.enter(0, 1_000, at(0));
         for (int check = 1; check <= 3_000; check++) {
             whole.check(WELL, at(500L * check));
         }
         byte[] written = json.write(RolloutAnalysis.Memory.class, whole.memory());
-        RolloutAnalysis second = RolloutAnalysis.resume(MATTER,
+        RolloutAnalysis second = RolloutAnalysis.resume(SUBJECT,
                 json.read(RolloutAnalysis.Memory.class, written, RecordJson.Reading.EXACT));
 
         assertThat(written).hasSizeLessThan(1 << 18);
@@ -67,7 +67,7 @@ class AnalysisMemoryTest extends AnalysisSetUp {
     @Test
     void a_memory_that_an_earlier_build_wrote_goes_on() throws IOException {
         byte[] written = Files.readAllBytes(Path.of("src", "test", "resources", "memories", "analysis-of-0.1.json"));
-        RolloutAnalysis second = RolloutAnalysis.resume(MATTER,
+        RolloutAnalysis second = RolloutAnalysis.resume(SUBJECT,
                 json.read(RolloutAnalysis.Memory.class, written, RecordJson.Reading.EXACT));
         second.check(HARM, at(1_000));
 
@@ -76,10 +76,10 @@ class AnalysisMemoryTest extends AnalysisSetUp {
 
     @Test
     void after_a_restart_the_step_still_knows_its_users() {
-        var first = new RolloutAnalysis(MATTER, 0);
+        var first = new RolloutAnalysis(SUBJECT, 0);
         first.enter(0, 1_000, at(0));
         first.check(WELL, at(500));
-        RolloutAnalysis second = RolloutAnalysis.resume(MATTER, first.memory());
+        RolloutAnalysis second = RolloutAnalysis.resume(SUBJECT, first.memory());
         assertThat(second.interruptedIn(0, 1_000)).isTrue();
         assertThat(second.interruptedIn(0, 2_500)).isFalse();
         second.enter(0, 1_000, at(700));
@@ -92,9 +92,9 @@ class AnalysisMemoryTest extends AnalysisSetUp {
     @Test
     void a_memory_of_another_rollout_is_refused() {
         var other = new RolloutAnalysis.Memory(1, new RolloutId("01JBBBBBBBBBBBBBBBBBBBBBBB"),
-                new RolloutAnalysis(MATTER, 0).memory().analysis(), List.of(), 0,
+                new RolloutAnalysis(SUBJECT, 0).memory().analysis(), List.of(), 0,
                 Optional.empty(),
                 LabelTrust.NONE, Optional.empty(), Optional.empty(), Optional.empty());
-        assertThatThrownBy(() -> RolloutAnalysis.resume(MATTER, other)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> RolloutAnalysis.resume(SUBJECT, other)).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.DisplayNameGenerator;
 abstract class AnalysisSetUp {
     static final RegionPolicy POLICY = ((PolicyFile.Result.ForRegion) PolicyFile
             .read(Path.of("src", "test", "resources", "policies", "ap-south.yaml"))).policy();
-    static final RolloutAnalysis.Subject MATTER = new RolloutAnalysis.Subject(new ModelName("digits"),
+    static final RolloutAnalysis.Subject SUBJECT = new RolloutAnalysis.Subject(new ModelName("digits"),
             new RolloutId("01JAAAAAAAAAAAAAAAAAAAAAAA"), new Region("ap-south"), POLICY);
 
     final RecordJson json = new RecordJson();

@@ -25,7 +25,7 @@ class AnomalyTest {
 
     private final Random random = new Random(1);
     private final RolloutAnalysis analysis = new RolloutAnalysis(
-            JudgedUsers.matter("{abTest: {}}", "{name: error_rate, kind: rate, bad: increase}", "30s"), 0);
+            JudgedUsers.subject("{abTest: {}}", "{name: error_rate, kind: rate, bad: increase}", "30s"), 0);
 
     @ParameterizedTest
     @CsvSource({"100, 0.01", "100, 0.0005", "3000, 0.0005"})

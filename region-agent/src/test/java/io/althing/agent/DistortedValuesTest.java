@@ -29,7 +29,7 @@ class DistortedValuesTest {
     }
 
     private RolloutAnalysis analysis(String metric) {
-        var analysis = new RolloutAnalysis(JudgedUsers.matter(STEPS, metric, "30s"), 0);
+        var analysis = new RolloutAnalysis(JudgedUsers.subject(STEPS, metric, "30s"), 0);
         analysis.counts(Observations.Counting.REQUESTS);
         analysis.enter(0, 5_000, time());
         return analysis;
@@ -40,7 +40,7 @@ class DistortedValuesTest {
             now += Duration.ofSeconds(30).toNanos();
             analysis.check(new ArmWindows(stable, canary), time());
         }
-        return analysis.state().finding();
+        return analysis.state().result();
     }
 
     private static ArmWindow taking(long millis) {

@@ -46,7 +46,7 @@ class DrawingRouterTest {
             }
             if (user % 500 == 0) {
                 AnalysisState state = users.check();
-                if (state.finding() != AnalysisResult.CONTINUE || user == 10_000) {
+                if (state.result() != AnalysisResult.CONTINUE || user == 10_000) {
                     return state;
                 }
             }
@@ -56,7 +56,7 @@ class DrawingRouterTest {
     @Test
     void purchases_of_users_who_got_both_versions_pass_no_step() {
         AnalysisState state = verdict("value", true, 0.5);
-        assertThat(state.finding()).isEqualTo(AnalysisResult.PARTIAL);
+        assertThat(state.result()).isEqualTo(AnalysisResult.PARTIAL);
         assertThat(state.words()).contains("the router gave both versions");
     }
 
@@ -65,7 +65,7 @@ class DrawingRouterTest {
         JudgedUsers users = users("value");
         verdict(users, "value", true, 0.5);
         users.restartBehindOwnRouter();
-        assertThat(users.check().finding()).isEqualTo(AnalysisResult.PARTIAL);
+        assertThat(users.check().result()).isEqualTo(AnalysisResult.PARTIAL);
     }
 
     private static void eachComesOnce(JudgedUsers users) {
@@ -112,13 +112,13 @@ class DrawingRouterTest {
 
     @Test
     void labels_of_the_other_version_do_not_hide_a_loss_of_accuracy() {
-        assertThat(verdict("accuracy", true, 0.5).finding()).isIn(AnalysisResult.ROLLBACK, AnalysisResult.INVALID);
+        assertThat(verdict("accuracy", true, 0.5).result()).isIn(AnalysisResult.ROLLBACK, AnalysisResult.INVALID);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"value", "accuracy"})
     void a_router_that_keeps_its_users_gets_both_verdicts(String metric) {
-        assertThat(verdict(metric, false, 0.9).finding()).isEqualTo(AnalysisResult.PROMOTE);
-        assertThat(verdict(metric, false, 0.5).finding()).isEqualTo(AnalysisResult.ROLLBACK);
+        assertThat(verdict(metric, false, 0.9).result()).isEqualTo(AnalysisResult.PROMOTE);
+        assertThat(verdict(metric, false, 0.5).result()).isEqualTo(AnalysisResult.ROLLBACK);
     }
 }

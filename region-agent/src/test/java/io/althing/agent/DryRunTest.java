@@ -50,7 +50,7 @@ class DryRunTest extends UsersStory {
         judged.passes(Duration.ofSeconds(20));
         values.forEach(judged::value);
 
-        assertThat(judged.check().finding()).isEqualTo(AnalysisState.AnalysisResult.ROLLBACK);
+        assertThat(judged.check().result()).isEqualTo(AnalysisState.AnalysisResult.ROLLBACK);
     }
 
     @Test

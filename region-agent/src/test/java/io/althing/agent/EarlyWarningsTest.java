@@ -30,26 +30,26 @@ import org.junit.jupiter.api.io.TempDir;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class EarlyWarningsTest {
-    private static final RolloutAnalysis.Subject MATTER = new RolloutAnalysis.Subject(World.DIGITS,
+    private static final RolloutAnalysis.Subject SUBJECT = new RolloutAnalysis.Subject(World.DIGITS,
             new RolloutId("01JDQY6M4T3V8Z5K2N7P9R1WXA"), World.AP, Policies.builtIn(World.AP));
 
     private final Queue<Runnable> beside = new ArrayDeque<>();
     private final List<CheckCounts> checks = new ArrayList<>();
     private final RecordJson json = new RecordJson();
     private final RolloutHistory history;
-    private EarlyWarnings outlook;
+    private EarlyWarnings warnings;
 
     EarlyWarningsTest(@TempDir Path directory) {
         AgentFiles files = AgentFiles.onDisk(directory.resolve("policy.yaml"), directory);
         history = new RolloutHistory(json, files, Runnable::run);
-        outlook = new EarlyWarnings(MATTER, history, beside::add);
+        warnings = new EarlyWarnings(SUBJECT, history, beside::add);
     }
 
     private void check(long bad, String... units) {
         checks.add(new CheckCounts(checks.size() + 1, 0, 500, List.of(
                 new MetricCounts("error_rate", ArmCounts.rate(100, bad), ArmCounts.rate(1_900, 19)))));
         var sight = new RequestMetrics.Sight("x", new double[]{1, 2}, OptionalDouble.of(0.5));
-        outlook.check(new Trace(checks, Collections.nCopies(checks.size(), LogWealth.ONE)),
+        warnings.check(new Trace(checks, Collections.nCopies(checks.size(), LogWealth.ONE)),
                 List.of(units).stream().map(unit -> new Sighting(unit, Arm.CANARY, sight)).toList(), Optional::empty,
                 Instant.EPOCH);
     }
@@ -60,10 +60,10 @@ class EarlyWarningsTest {
         beside.remove().run();
         check(1, "ben");
         check(1, "cid");
-        assertThat(outlook.shown().requests()).hasValueSatisfying(seen -> assertThat(seen.units()).isEqualTo(1));
+        assertThat(warnings.shown().requests()).hasValueSatisfying(seen -> assertThat(seen.units()).isEqualTo(1));
         assertThat(beside).hasSize(1);
         beside.remove().run();
-        assertThat(outlook.shown().requests()).hasValueSatisfying(seen -> assertThat(seen.units()).isEqualTo(2));
+        assertThat(warnings.shown().requests()).hasValueSatisfying(seen -> assertThat(seen.units()).isEqualTo(2));
     }
 
     @Test
@@ -74,19 +74,19 @@ class EarlyWarningsTest {
         beside.remove().run();
         check(60);
         beside.remove().run();
-        assertThat(outlook.shown().anomaly().checks()).isPositive();
-        assertThat(outlook.shown().anomaly().share()).isLessThan(0.1);
+        assertThat(warnings.shown().anomaly().checks()).isPositive();
+        assertThat(warnings.shown().anomaly().share()).isLessThan(0.1);
     }
 
     @Test
     void who_was_seen_is_remembered_across_a_restart() {
         check(1, "ann");
         beside.remove().run();
-        byte[] memory = outlook.remembered(json).orElseThrow().bytes();
-        outlook = new EarlyWarnings(MATTER, history, beside::add);
-        outlook.resume(RequestWatch.restore(json, memory));
+        byte[] memory = warnings.remembered(json).orElseThrow().bytes();
+        warnings = new EarlyWarnings(SUBJECT, history, beside::add);
+        warnings.resume(RequestWatch.restore(json, memory));
         check(1, "ann");
         beside.remove().run();
-        assertThat(outlook.shown().requests()).hasValueSatisfying(seen -> assertThat(seen.units()).isEqualTo(1));
+        assertThat(warnings.shown().requests()).hasValueSatisfying(seen -> assertThat(seen.units()).isEqualTo(1));
     }
 }

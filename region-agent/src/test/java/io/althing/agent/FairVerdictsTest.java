@@ -44,7 +44,7 @@ class FairVerdictsTest {
     private AnalysisState decided(JudgedUsers users, int checks, Consumer<String> visit) {
         newUsers(400).forEach(visit);
         AnalysisState state = users.check();
-        boolean decides = state.finding() == AnalysisResult.PROMOTE || state.finding() == AnalysisResult.ROLLBACK;
+        boolean decides = state.result() == AnalysisResult.PROMOTE || state.result() == AnalysisResult.ROLLBACK;
         return decides || checks == 1 ? state : decided(users, checks - 1, visit);
     }
 
@@ -57,7 +57,7 @@ class FairVerdictsTest {
         callers.subList(0, failing).forEach(caller -> users.askInVain(caller, true));
         callers.forEach(users::ask);
 
-        assertThat(users.check().finding()).isEqualTo(found);
+        assertThat(users.check().result()).isEqualTo(found);
     }
 
     @ParameterizedTest
@@ -67,10 +67,10 @@ class FairVerdictsTest {
         var users = new JudgedUsers(STEPS, ACCURACY);
         users.step(0, 2_500);
         newUsers(400).forEach(user -> users.label(users.ask(user), ofBoth || users.onCanary(user) ? "one" : "1"));
-        assertThat(users.check().finding()).isEqualTo(AnalysisResult.PARTIAL);
+        assertThat(users.check().result()).isEqualTo(AnalysisResult.PARTIAL);
 
         assertThat(decided(users, 4, user -> users.label(users.ask(user), random.nextDouble() < stillOdd ? "one" : "1"))
-                .finding()).isEqualTo(found);
+                .result()).isEqualTo(found);
     }
 
     @Test
@@ -78,11 +78,11 @@ class FairVerdictsTest {
         var users = new JudgedUsers(STEPS,
                 "{name: error_rate, kind: rate, bad: increase, rollbackBeyond: {ratio: 3}, promoteWithin: {absolute: 0.05}}");
         users.step(0, 2_500);
-        assertThat(decided(users, 50, failing(users, 0.2)).finding()).isEqualTo(AnalysisResult.PROMOTE);
+        assertThat(decided(users, 50, failing(users, 0.2)).result()).isEqualTo(AnalysisResult.PROMOTE);
         users.step(2, 7_500);
         newUsers(8_000).forEach(failing(users, 0.5));
 
-        assertThat(users.check().finding()).isEqualTo(AnalysisResult.DOUBTFUL);
+        assertThat(users.check().result()).isEqualTo(AnalysisResult.DOUBTFUL);
     }
 
     /** Stable fails for one user in five. */
@@ -178,7 +178,7 @@ class FairVerdictsTest {
             } else {
                 users.label(users.ask(user), random.nextDouble() < (users.onCanary(user) ? right : 0.9));
             }
-        }).finding()).isEqualTo(found);
+        }).result()).isEqualTo(found);
     }
 
     @ParameterizedTest
@@ -194,7 +194,7 @@ class FairVerdictsTest {
             } else {
                 users.value(users.ask(user), (users.onCanary(user) ? value : 10) * random.nextDouble());
             }
-        }).finding()).isEqualTo(found);
+        }).result()).isEqualTo(found);
     }
 
     @ParameterizedTest
@@ -210,7 +210,7 @@ class FairVerdictsTest {
             } else {
                 users.label(users.ask(user), random.nextDouble() < (users.onCanary(user) ? right : 0.9));
             }
-        }).finding()).isEqualTo(found);
+        }).result()).isEqualTo(found);
     }
 
     @ParameterizedTest
@@ -273,7 +273,7 @@ class FairVerdictsTest {
             if (random.nextDouble() < (users.onCanary(user) ? 0.08 : 0.2)) {
                 users.value(request, users.onCanary(user) ? 3.95 : 5);
             }
-        }).finding()).isNotEqualTo(AnalysisResult.PROMOTE);
+        }).result()).isNotEqualTo(AnalysisResult.PROMOTE);
     }
 
     @Test
@@ -292,7 +292,7 @@ class FairVerdictsTest {
     private AnalysisResult latency(JudgedUsers users, int weight, double canary, double stable) {
         users.route(weight);
         return decided(users, 1, user -> users.ask(user,
-                (users.onCanary(user) ? canary : stable) * Math.exp(0.1 * random.nextGaussian()), true)).finding();
+                (users.onCanary(user) ? canary : stable) * Math.exp(0.1 * random.nextGaussian()), true)).result();
     }
 
     @ParameterizedTest
@@ -315,7 +315,7 @@ class FairVerdictsTest {
         var served = new ActualWeights(state.model(), 1, Optional.of(new VersionId("v1")),
                 Optional.of(new CanaryShare(state.rollout(), new VersionId("v2"), 2_500, "salt")), Optional.empty());
 
-        assertThat(SafetyPlan.rollback(state, JudgedUsers.matter(STEPS, LATENCY, "30s").policy(), served).orElseThrow()
+        assertThat(SafetyPlan.rollback(state, JudgedUsers.subject(STEPS, LATENCY, "30s").policy(), served).orElseThrow()
                 .why()).startsWith("latency_p95 is worse than allowed").containsPattern("latency_p95 x(4\\.9|5\\.0)");
     }
 
@@ -342,7 +342,7 @@ class FairVerdictsTest {
         AnalysisState state = decided(users, 8, user -> users.value(users.ask(user),
                 (users.onCanary(user) ? canary : stable) * Math.exp(0.02 * random.nextGaussian())));
 
-        assertThat(state.finding()).isEqualTo(expected);
+        assertThat(state.result()).isEqualTo(expected);
         if (expected == AnalysisResult.PARTIAL) {
             assertThat(state.words()).contains("send them in another unit");
         }
@@ -357,9 +357,9 @@ class FairVerdictsTest {
         users.step(0, 2_500);
 
         AnalysisState without = decided(users, 8, users::ask);
-        assertThat(without.finding()).isEqualTo(AnalysisResult.CONTINUE);
+        assertThat(without.result()).isEqualTo(AnalysisResult.CONTINUE);
         assertThat(without.words()).contains("value (0 for all users of both versions");
-        assertThat(decided(users, 30, user -> users.value(users.ask(user), 10)).finding())
+        assertThat(decided(users, 30, user -> users.value(users.ask(user), 10)).result())
                 .isEqualTo(AnalysisResult.PROMOTE);
     }
 
@@ -368,7 +368,7 @@ class FairVerdictsTest {
         var users = new JudgedUsers(STEPS, "{name: accuracy, kind: rate, bad: decrease, slo: 0.9, labelWindow: 1m}");
         users.step(0, 9_800);
 
-        assertThat(decided(users, 1, user -> users.label(users.ask(user), random.nextBoolean())).finding())
+        assertThat(decided(users, 1, user -> users.label(users.ask(user), random.nextBoolean())).result())
                 .isEqualTo(AnalysisResult.ROLLBACK);
     }
 
@@ -380,10 +380,10 @@ class FairVerdictsTest {
         Consumer<String> visit = user -> users.label(users.ask(user),
                 random.nextDouble() < (users.onCanary(user) ? 0.82 : 0.9));
 
-        assertThat(IntStream.range(0, 20).mapToObj(check -> decided(users, 1, visit).finding())
-                .filter(finding -> finding != AnalysisResult.PROMOTE).findFirst()).contains(AnalysisResult.DOUBTFUL);
+        assertThat(IntStream.range(0, 20).mapToObj(check -> decided(users, 1, visit).result())
+                .filter(result -> result != AnalysisResult.PROMOTE).findFirst()).contains(AnalysisResult.DOUBTFUL);
         users.passes(Duration.ofDays(1));
-        assertThat(users.check().finding()).isEqualTo(AnalysisResult.INCONCLUSIVE);
+        assertThat(users.check().result()).isEqualTo(AnalysisResult.INCONCLUSIVE);
         assertThat(users.check().words()).contains("looks worse than allowed");
     }
 }

@@ -25,7 +25,7 @@ class FastModelTest {
         for (int user = 1; user <= 6_000; user++) {
             String name = "user-" + user;
             users.ask(name, (users.onCanary(name) ? canary : stable) * (1 + random.nextDouble() / 10), true);
-            found = user % 2_000 == 0 ? users.check().finding() : found;
+            found = user % 2_000 == 0 ? users.check().result() : found;
         }
 
         assertThat(found).isEqualTo(expected);
@@ -51,6 +51,6 @@ class FastModelTest {
             users.ask(name, users.onCanary(name) ? canary : stable, true);
         }
 
-        assertThat(users.check().finding()).isEqualTo(expected);
+        assertThat(users.check().result()).isEqualTo(expected);
     }
 }

@@ -58,7 +58,7 @@ class InterruptedUsersTest {
                     users.ask(each, millis, check > 0 || !canary || random.nextBoolean());
                 }
             }
-            found = users.check().finding();
+            found = users.check().result();
         }
         assertThat(found).isIn(
                 back ? List.of(AnalysisResult.ROLLBACK) : List.of(AnalysisResult.PARTIAL, AnalysisResult.CONTINUE));
@@ -82,7 +82,7 @@ class InterruptedUsersTest {
                     }
                 }
             }
-            found = users.check().finding();
+            found = users.check().result();
         }
         assertThat(found).isIn(
                 back ? List.of(AnalysisResult.ROLLBACK) : List.of(AnalysisResult.CONTINUE, AnalysisResult.PROMOTE));
@@ -103,7 +103,7 @@ class InterruptedUsersTest {
                     users.label(last, random.nextDouble() < 0.9);
                 }
             }
-            found = users.check().finding();
+            found = users.check().result();
         }
         assertThat(found).isEqualTo(uneven ? AnalysisResult.INVALID : AnalysisResult.CONTINUE);
     }
@@ -155,7 +155,7 @@ class InterruptedUsersTest {
                 users.ask(user, (10 + 5 * random.nextDouble()) * (step == 6 && users.onCanary(user) ? slower : 1),
                         true);
             }
-            found = users.check().finding();
+            found = users.check().result();
         }
 
         assertThat(found).isEqualTo(expected);
@@ -234,7 +234,7 @@ class InterruptedUsersTest {
         JudgedUsers users = atQuarter(ERRORS);
         for (int check = 0; check < 40; check++) {
             newUsers(20).forEach(user -> users.ask(user, 10, !users.onCanary(user) || random.nextDouble() > 0.3));
-            assertThat(users.check().finding() == AnalysisResult.PARTIAL || check < 15).as("check %d", check).isTrue();
+            assertThat(users.check().result() == AnalysisResult.PARTIAL || check < 15).as("check %d", check).isTrue();
         }
     }
 

@@ -40,7 +40,7 @@ final class JudgedUsers {
     private long requests;
 
     JudgedUsers(String strategy, String metric) {
-        var subject = matter(strategy, metric, "30s");
+        var subject = subject(strategy, metric, "30s");
         analysis = new RolloutAnalysis(subject, 0);
         telemetry = telemetry(subject);
     }
@@ -53,7 +53,7 @@ final class JudgedUsers {
     /** The telemetry starts again under a live split, with what it had stored. */
     void restart(int weight) {
         byte[] counted = telemetry.counted(MODEL, ROLLOUT).bytes();
-        telemetry = telemetry(analysis.matter());
+        telemetry = telemetry(analysis.subject());
         route(new CanaryShare(ROLLOUT, CANARY, weight, share.salt()));
         telemetry.resume(MODEL, ROLLOUT, counted);
     }
@@ -61,11 +61,11 @@ final class JudgedUsers {
     /** The analysis starts again in its step, too. */
     void goesOn() {
         AnalysisState before = analysis.state();
-        analysis = RolloutAnalysis.resume(analysis.matter(), analysis.memory());
+        analysis = RolloutAnalysis.resume(analysis.subject(), analysis.memory());
         analysis.enter(before.step(), before.weightBasisPoints(), time());
     }
 
-    static RolloutAnalysis.Subject matter(String strategy, String metric, String interval) {
+    static RolloutAnalysis.Subject subject(String strategy, String metric, String interval) {
         String file = """
                 apiVersion: althing.io/v1
                 kind: RegionPolicy
@@ -176,7 +176,7 @@ final class JudgedUsers {
     void restartBehindOwnRouter(int weight) {
         byte[] counted = telemetry.counted(MODEL, ROLLOUT).bytes();
         share = share.at(weight);
-        telemetry = telemetry(analysis.matter());
+        telemetry = telemetry(analysis.subject());
         servedByOwnRouter();
         telemetry.resume(MODEL, ROLLOUT, counted);
     }

@@ -39,11 +39,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LaggingScrapesTest {
     private static final Duration INTERVAL = Duration.ofSeconds(30);
     private static final VersionId VERSION = new VersionId("v2");
-    private static final RolloutAnalysis.Subject MATTER = JudgedUsers.matter(
+    private static final RolloutAnalysis.Subject SUBJECT = JudgedUsers.subject(
             "{canary: {steps: [{setWeight: 50}, {setWeight: 100}]}}",
             UsersStory.ERRORS + ", {name: latency_p95, kind: quantile, quantile: 0.95, bad: increase}", "30s");
-    private static final ActualWeights HALF = new ActualWeights(MATTER.model(), 1, Optional.of(new VersionId("v1")),
-            Optional.of(new CanaryShare(MATTER.rollout(), VERSION, 5_000, "salt")), Optional.empty());
+    private static final ActualWeights HALF = new ActualWeights(SUBJECT.model(), 1, Optional.of(new VersionId("v1")),
+            Optional.of(new CanaryShare(SUBJECT.rollout(), VERSION, 5_000, "salt")), Optional.empty());
 
     private final ScrapedGateways prometheus = new ScrapedGateways();
     private final AgentFiles files;
@@ -69,7 +69,8 @@ class LaggingScrapesTest {
 
     private RolloutAnalyses analyses() {
         var json = new RecordJson();
-        return new RolloutAnalyses(MATTER.region(), prometheus.beside(Observations.of(telemetry, 100), () -> now), json,
+        return new RolloutAnalyses(SUBJECT.region(), prometheus.beside(Observations.of(telemetry, 100), () -> now),
+                json,
                 files,
                 new RolloutAnalyses.Learned(new RolloutHistory(json, files, Runnable::run), VersionHost.elsewhere(),
                         Runnable::run));
@@ -81,7 +82,7 @@ class LaggingScrapesTest {
 
     private void step(int index) {
         analyses.start(
-                new AgentAction.StartAnalysis(MATTER.model(), MATTER.rollout(), MATTER.policy(), index, 5_000, 0),
+                new AgentAction.StartAnalysis(SUBJECT.model(), SUBJECT.rollout(), SUBJECT.policy(), index, 5_000, 0),
                 time());
     }
 
@@ -96,7 +97,7 @@ class LaggingScrapesTest {
         for (int user = 0; user < usersOfEach; user++) {
             for (Arm arm : Arm.values()) {
                 String id = "request-" + requests++;
-                telemetry.arm(new ArmKey(MATTER.model(), VERSION, Optional.of(MATTER.rollout()), Optional.of(arm)))
+                telemetry.arm(new ArmKey(SUBJECT.model(), VERSION, Optional.of(SUBJECT.rollout()), Optional.of(arm)))
                         .answered(new RequestOutcome(id, id, TrafficSplit.Cause.BUCKET, false, 1_000_000,
                                 Optional.of(VERSION), Optional.empty(), Optional.empty()));
                 prometheus.answered(arm, now);
@@ -107,7 +108,7 @@ class LaggingScrapesTest {
     private AnalysisState checkAfter(int usersOfEach) {
         come(usersOfEach);
         now += INTERVAL.toNanos();
-        RolloutAnalysis analysis = analyses.find(MATTER.rollout()).orElseThrow();
+        RolloutAnalysis analysis = analyses.find(SUBJECT.rollout()).orElseThrow();
         while (analysis.due(time())) {
             analyses.checkIfDue(model -> HALF, new RetryingTasks(), time());
         }
@@ -118,21 +119,21 @@ class LaggingScrapesTest {
     void no_step_passes_while_the_series_of_the_canary_are_gone() {
         checkAfter(30);
         prometheus.down = true;
-        assertThat(checkAfter(0).finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
+        assertThat(checkAfter(0).result()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
         prometheus.down = false;
-        assertThat(checkAfter(0).finding()).isEqualTo(AnalysisState.AnalysisResult.NO_DATA);
+        assertThat(checkAfter(0).result()).isEqualTo(AnalysisState.AnalysisResult.NO_DATA);
     }
 
     @Test
     void no_step_passes_while_samples_have_stopped_and_users_have_not() {
         checkAfter(30);
         prometheus.scrapeInterval = Duration.ofDays(1);
-        assertThat(IntStream.range(0, 4).mapToObj(check -> checkAfter(5).finding()).toList()).containsExactly(
+        assertThat(IntStream.range(0, 4).mapToObj(check -> checkAfter(5).result()).toList()).containsExactly(
                 AnalysisState.AnalysisResult.NO_DATA, AnalysisState.AnalysisResult.NO_DATA,
                 AnalysisState.AnalysisResult.NO_DATA,
                 AnalysisState.AnalysisResult.PARTIAL);
         prometheus.scrapeInterval = Duration.ZERO;
-        assertThat(checkAfter(5).finding()).isEqualTo(AnalysisState.AnalysisResult.CONTINUE);
+        assertThat(checkAfter(5).result()).isEqualTo(AnalysisState.AnalysisResult.CONTINUE);
     }
 
     @Test
@@ -140,12 +141,12 @@ class LaggingScrapesTest {
         checkAfter(30);
         prometheus.lastSample = OptionalLong.of(Duration.ofNanos(now).toSeconds());
         checkAfter(0);
-        assertThat(checkAfter(0).finding()).isEqualTo(AnalysisState.AnalysisResult.NO_DATA);
+        assertThat(checkAfter(0).result()).isEqualTo(AnalysisState.AnalysisResult.NO_DATA);
         AnalysisState blind = checkAfter(0);
-        assertThat(blind.finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
+        assertThat(blind.result()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
         assertThat(blind.words()).contains("no sample of the canary's requests from the last 90 s");
         prometheus.lastSample = OptionalLong.empty();
-        assertThat(checkAfter(0).finding()).isEqualTo(AnalysisState.AnalysisResult.NO_DATA);
+        assertThat(checkAfter(0).result()).isEqualTo(AnalysisState.AnalysisResult.NO_DATA);
     }
 
     @ParameterizedTest
@@ -160,9 +161,9 @@ class LaggingScrapesTest {
         checkAfter(0);
         prometheus.down = false;
         prometheus.lastSample = OptionalLong.of(stopped + 30);
-        assertThat(checkAfter(30).finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
+        assertThat(checkAfter(30).result()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
         prometheus.lastSample = OptionalLong.empty();
-        assertThat(checkAfter(30).finding()).isEqualTo(AnalysisState.AnalysisResult.CONTINUE);
+        assertThat(checkAfter(30).result()).isEqualTo(AnalysisState.AnalysisResult.CONTINUE);
     }
 
     @Test
@@ -173,11 +174,11 @@ class LaggingScrapesTest {
         prometheus.higherBucketLacks = OptionalLong.of(20);
         AnalysisState apart = checkAfter(30);
         assertThat(apart.stepCanary()).isEqualTo(30);
-        assertThat(apart.finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
+        assertThat(apart.result()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
         prometheus.higherBucketLacks = OptionalLong.of(0);
         AnalysisState whole = checkAfter(30);
         assertThat(whole.stepCanary()).isEqualTo(90);
-        assertThat(whole.finding()).isEqualTo(AnalysisState.AnalysisResult.CONTINUE);
+        assertThat(whole.result()).isEqualTo(AnalysisState.AnalysisResult.CONTINUE);
     }
 
     @Test
@@ -210,16 +211,16 @@ class LaggingScrapesTest {
         prometheus.countsStable = false;
         IntStream.range(0, 3).forEach(check -> checkAfter(5));
         AnalysisState blind = checkAfter(5);
-        assertThat(blind.finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
+        assertThat(blind.result()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
         assertThat(blind.words()).contains("has not counted the stable version's latest requests");
         prometheus.countsStable = true;
-        assertThat(checkAfter(5).finding()).isEqualTo(AnalysisState.AnalysisResult.CONTINUE);
+        assertThat(checkAfter(5).result()).isEqualTo(AnalysisState.AnalysisResult.CONTINUE);
     }
 
     @Test
     void a_lull_holds_up_no_step() {
         checkAfter(30);
-        assertThat(IntStream.range(0, 5).mapToObj(check -> checkAfter(0).finding()).toList())
+        assertThat(IntStream.range(0, 5).mapToObj(check -> checkAfter(0).result()).toList())
                 .containsOnly(AnalysisState.AnalysisResult.NO_DATA);
     }
 
@@ -231,7 +232,7 @@ class LaggingScrapesTest {
         checkAfter(30);
         prometheus.scrapeInterval = Duration.ofDays(1);
         checkAfter(1);
-        assertThat(IntStream.range(0, 5).mapToObj(check -> checkAfter(0).finding()).toList())
+        assertThat(IntStream.range(0, 5).mapToObj(check -> checkAfter(0).result()).toList())
                 .containsOnly(AnalysisState.AnalysisResult.NO_DATA);
     }
 
@@ -252,7 +253,7 @@ class LaggingScrapesTest {
         telemetry = telemetry();
         analyses = analyses();
         step(0);
-        assertThat(checkAfter(30).finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
+        assertThat(checkAfter(30).result()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
         assertThat(checkAfter(30).words()).contains("no latencies");
     }
 
@@ -277,7 +278,7 @@ class LaggingScrapesTest {
     void requests_of_the_step_before_do_not_count_in_the_next() {
         checkAfter(30);
         come(50);
-        analyses.checkBeforeChange(MATTER.model(), HALF, time());
+        analyses.checkBeforeChange(SUBJECT.model(), HALF, time());
         step(1);
         checkAfter(10);
         assertThat(checkAfter(20).stepStable()).isEqualTo(20);

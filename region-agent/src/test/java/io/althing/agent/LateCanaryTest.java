@@ -23,7 +23,7 @@ class LateCanaryTest {
     }
 
     private static Optional<String> hindrance(String metric, Visits visits) {
-        var analysis = new RolloutAnalysis(JudgedUsers.matter("{abTest: {}}", metric, "500ms"), 0);
+        var analysis = new RolloutAnalysis(JudgedUsers.subject("{abTest: {}}", metric, "500ms"), 0);
         var now = new AgentTime(0, Instant.EPOCH);
         analysis.enter(0, 5_000, now);
         analysis.check(new ArmWindows(ArmWindow.EMPTY, ArmWindow.EMPTY),

@@ -28,7 +28,7 @@ class MissingValuesTest {
         for (int user = 0; user < each; user++) {
             visit.accept("user-" + seen++);
         }
-        AnalysisResult found = users.check().finding();
+        AnalysisResult found = users.check().result();
         return checks == 1 ? found : after(users, checks - 1, each, visit);
     }
 

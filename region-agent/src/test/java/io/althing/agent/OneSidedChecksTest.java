@@ -26,7 +26,7 @@ class OneSidedChecksTest {
     }
 
     private RolloutAnalysis analysis(String metric) {
-        var analysis = new RolloutAnalysis(JudgedUsers.matter(STEPS, metric, "30s"), 0);
+        var analysis = new RolloutAnalysis(JudgedUsers.subject(STEPS, metric, "30s"), 0);
         analysis.counts(Observations.Counting.REQUESTS);
         analysis.enter(0, 5_000, time());
         return analysis;
@@ -37,7 +37,7 @@ class OneSidedChecksTest {
             now += Duration.ofSeconds(30).toNanos();
             analysis.check(new ArmWindows(stable, canary), time());
         }
-        return analysis.state().finding();
+        return analysis.state().result();
     }
 
     private static ArmWindow requests(int all, int failed) {
@@ -79,7 +79,7 @@ class OneSidedChecksTest {
     void a_restart_does_not_end_that_wait() {
         RolloutAnalysis before = proven();
         after(3, before, requests(300, 0), ArmWindow.EMPTY);
-        RolloutAnalysis analysis = RolloutAnalysis.resume(before.matter(),
+        RolloutAnalysis analysis = RolloutAnalysis.resume(before.subject(),
                 before.memory());
         analysis.counts(Observations.Counting.REQUESTS);
         analysis.enter(0, 5_000, time());

@@ -130,7 +130,7 @@ class PrometheusObservationsTest {
             lookUntil(analyses, state -> state.evidence().check() >= 1);
             AnalysisState end = state(analyses);
             int rounds = 0;
-            while (end.finding() != AnalysisState.AnalysisResult.ROLLBACK && rounds < 10) {
+            while (end.result() != AnalysisState.AnalysisResult.ROLLBACK && rounds < 10) {
                 rounds++;
                 server.shows(new Counters("stable", 70_000 + 2_100 * rounds, 700 + 21 * rounds),
                         new Counters("canary", 900 * rounds, 180 * rounds));
@@ -139,7 +139,7 @@ class PrometheusObservationsTest {
                 end = lookUntil(analyses, state -> totals(analyses).contains(counted));
             }
 
-            assertThat(end.finding()).isEqualTo(AnalysisState.AnalysisResult.ROLLBACK);
+            assertThat(end.result()).isEqualTo(AnalysisState.AnalysisResult.ROLLBACK);
             assertThat(end.words()).contains("error_rate");
         }
     }
@@ -150,10 +150,10 @@ class PrometheusObservationsTest {
         RolloutAnalyses analyses = judges(observations(URI.create("http://127.0.0.1:1"), questions::add));
         AgentTime late = later(60);
         analyses.checkIfDue(model -> FORCE, new RetryingTasks(), late);
-        assertThat(state(analyses).finding()).isEqualTo(AnalysisState.AnalysisResult.NONE);
+        assertThat(state(analyses).result()).isEqualTo(AnalysisState.AnalysisResult.NONE);
         analyses.checkBeforeChange(DIGITS, FORCE, late);
         assertThat(questions).hasSize(1);
-        assertThat(state(analyses).finding()).as("before a new weight").isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
+        assertThat(state(analyses).result()).as("before a new weight").isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
     }
 
     @ParameterizedTest
@@ -173,7 +173,7 @@ class PrometheusObservationsTest {
             analyses.checkIfDue(model -> FORCE, new RetryingTasks(), clock.now());
         }
         assertThat(state(analyses).evidence().check()).isPositive();
-        assertThat(state(analyses).finding()).isEqualTo(expected);
+        assertThat(state(analyses).result()).isEqualTo(expected);
     }
 
     /** Each check 300 labels of the canary, of which so many in a hundred are right, and 700 of stable, 99 in a hundred. */
@@ -333,7 +333,7 @@ class PrometheusObservationsTest {
                 analyses.checkIfDue(model -> FORCE, new RetryingTasks(), clock.now());
             }
 
-            assertThat(state(analyses).finding() == AnalysisState.AnalysisResult.PARTIAL).isEqualTo(held);
+            assertThat(state(analyses).result() == AnalysisState.AnalysisResult.PARTIAL).isEqualTo(held);
             assertThat(state(analyses).words().contains("last latency bucket, which ends at 10000 ms")).isEqualTo(held);
         } finally {
             server.close();

@@ -150,7 +150,7 @@ class PrometheusUsersTest extends UsersStory {
         world.passes(2_000);
         world.sleeps(PrometheusSource.LATEST);
         world.passes(2_000);
-        assertThat(world.station(AP).status().analyses().getFirst().state().finding())
+        assertThat(world.station(AP).status().analyses().getFirst().state().result())
                 .isEqualTo(AnalysisState.AnalysisResult.PROMOTE);
     }
 
@@ -165,7 +165,7 @@ class PrometheusUsersTest extends UsersStory {
         world.until("it monitors", () -> world.weight(AP) == 10_000);
         users.perTick = 100;
         world.passes(3_000);
-        assertThat(world.station(AP).status().analyses().getFirst().state().finding())
+        assertThat(world.station(AP).status().analyses().getFirst().state().result())
                 .isEqualTo(AnalysisState.AnalysisResult.PROMOTE);
     }
 }

@@ -51,7 +51,7 @@ class RecoveryTest {
     }
 
     private static Recovery.RecoveryResult finding(List<MetricCounts> baseline, ArmWindow seen) {
-        return new Recovery(0, baseline, ArmWindow.EMPTY).plus(seen).finding(POLICY).orElseThrow();
+        return new Recovery(0, baseline, ArmWindow.EMPTY).plus(seen).result(POLICY).orElseThrow();
     }
 
     private static ArmWindow window(long requests, long errors, long correct) {
@@ -60,10 +60,10 @@ class RecoveryTest {
 
     @Test
     void users_served_as_before_have_recovered() {
-        Recovery.RecoveryResult finding = finding(BASELINE, window(1_000, 0, 948));
+        Recovery.RecoveryResult result = finding(BASELINE, window(1_000, 0, 948));
 
-        assertThat(finding.recovered()).isTrue();
-        assertThat(finding.basis()).contains("accuracy: 5.20 % bad of 1000, 5.00 % before, at most 17.92 % is well");
+        assertThat(result.recovered()).isTrue();
+        assertThat(result.basis()).contains("accuracy: 5.20 % bad of 1000, 5.00 % before, at most 17.92 % is well");
     }
 
     @Test
@@ -124,31 +124,31 @@ class RecoveryTest {
     @CsvSource({"0, true", "300, false"})
     void errors_are_judged_where_the_labels_of_all_metrics_come_after_the_window(long errors, boolean recovered) {
         RegionPolicy policy = JudgedUsers
-                .matter("{abTest: {}}", "{name: accuracy, kind: rate, bad: decrease, labelWindow: 15m}", "30s")
+                .subject("{abTest: {}}", "{name: accuracy, kind: rate, bad: decrease, labelWindow: 15m}", "30s")
                 .policy();
         var recovery = new Recovery(0, List.of(counts("accuracy", 1_000, 50)),
                 new ArmWindow(1_000, errors, List.of(), LabelCounts.NONE));
 
-        assertThat(recovery.finding(policy)).hasValueSatisfying(finding -> {
-            assertThat(finding.recovered()).isEqualTo(recovered);
-            assertThat(finding.basis()).endsWith("too few values within the window to judge accuracy");
+        assertThat(recovery.result(policy)).hasValueSatisfying(result -> {
+            assertThat(result.recovered()).isEqualTo(recovered);
+            assertThat(result.basis()).endsWith("too few values within the window to judge accuracy");
         });
     }
 
     @ParameterizedTest
     @CsvSource({"0, false", "380, true"})
     void a_small_rate_is_held_to_its_relative_margin(long right, boolean recovered) {
-        RegionPolicy policy = JudgedUsers.matter("{abTest: {}}",
+        RegionPolicy policy = JudgedUsers.subject("{abTest: {}}",
                 "{name: accuracy, kind: rate, bad: decrease, promoteWithin: {relative: 0.1}, labelWindow: 1m}", "30s")
                 .policy();
         var recovery = new Recovery(0, List.of(counts("accuracy", 10_000, 9_600)), window(10_000, 0, right));
 
-        assertThat(recovery.finding(policy).orElseThrow().recovered()).isEqualTo(recovered);
+        assertThat(recovery.result(policy).orElseThrow().recovered()).isEqualTo(recovered);
     }
 
     @Test
     void without_any_request_nobody_knows_whether_users_recovered() {
-        assertThat(new Recovery(0, BASELINE, ArmWindow.EMPTY).finding(POLICY)).isEmpty();
+        assertThat(new Recovery(0, BASELINE, ArmWindow.EMPTY).result(POLICY)).isEmpty();
     }
 
     @Test
@@ -162,30 +162,30 @@ class RecoveryTest {
         analysis.record(Arm.CANARY, "latency_p95", 30.0, 100);
         List<MetricCounts> before = analysis.closeCheck(Instant.EPOCH).totals().cumulative();
 
-        assertThat(new Recovery(0, before, waited(25_000)).finding(standard).orElseThrow().recovered()).isTrue();
-        assertThat(new Recovery(0, before, waited(40_000)).finding(standard).orElseThrow()).satisfies(finding -> {
-            assertThat(finding.recovered()).isFalse();
-            assertThat(finding.basis()).contains("latency_p95: 40.00, 20.00 before, at most 30.00 is well");
+        assertThat(new Recovery(0, before, waited(25_000)).result(standard).orElseThrow().recovered()).isTrue();
+        assertThat(new Recovery(0, before, waited(40_000)).result(standard).orElseThrow()).satisfies(result -> {
+            assertThat(result.recovered()).isFalse();
+            assertThat(result.basis()).contains("latency_p95: 40.00, 20.00 before, at most 30.00 is well");
         });
     }
 
     @Test
     void a_millisecond_more_than_before_calls_no_person() {
-        RegionPolicy policy = JudgedUsers.matter("{abTest: {}}",
+        RegionPolicy policy = JudgedUsers.subject("{abTest: {}}",
                 "{name: latency_p95, kind: quantile, quantile: 0.95, bad: increase}", "30s").policy();
         var analysis = new CanaryAnalysis(AnalysisSettings.settings(policy));
         Feed.all(analysis, policy, new ArmWindows(waited(300), waited(300)));
         List<MetricCounts> before = analysis.closeCheck(Instant.EPOCH).totals().cumulative();
 
-        assertThat(new Recovery(0, before, waited(1_500)).finding(policy).orElseThrow().recovered()).isTrue();
-        assertThat(new Recovery(0, before, waited(7_000)).finding(policy).orElseThrow().recovered()).isFalse();
+        assertThat(new Recovery(0, before, waited(1_500)).result(policy).orElseThrow().recovered()).isTrue();
+        assertThat(new Recovery(0, before, waited(7_000)).result(policy).orElseThrow().recovered()).isFalse();
     }
 
     @ParameterizedTest
     @CsvSource({"'name: value, kind: mean, cap: 100, bad: decrease, promoteWithin: {relative: 0.02}', 0.5",
             "'name: value, kind: quantile, quantile: 0.99, bad: increase, promoteWithin: {ratio: 1.1}', 4"})
     void chance_alone_calls_no_person_but_a_clear_loss_does(String metric, double worse) {
-        RegionPolicy policy = JudgedUsers.matter("{abTest: {}}", "{" + metric + "}", "30s").policy();
+        RegionPolicy policy = JudgedUsers.subject("{abTest: {}}", "{" + metric + "}", "30s").policy();
         var random = new Random(1);
         for (int i = 0; i < 20; i++) {
             var analysis = new CanaryAnalysis(AnalysisSettings.settings(policy));
@@ -193,8 +193,8 @@ class RecoveryTest {
             Feed.all(analysis, policy, new ArmWindows(during, during));
             List<MetricCounts> before = analysis.closeCheck(Instant.EPOCH).totals().cumulative();
 
-            assertThat(new Recovery(0, before, values(random, 1)).finding(policy).orElseThrow().recovered()).isTrue();
-            assertThat(new Recovery(0, before, values(random, worse)).finding(policy).orElseThrow().recovered())
+            assertThat(new Recovery(0, before, values(random, 1)).result(policy).orElseThrow().recovered()).isTrue();
+            assertThat(new Recovery(0, before, values(random, worse)).result(policy).orElseThrow().recovered())
                     .isFalse();
         }
     }

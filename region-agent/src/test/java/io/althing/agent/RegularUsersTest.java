@@ -21,7 +21,7 @@ class RegularUsersTest {
     private static final String ERRORS = "{name: error_rate, kind: rate, bad: increase, slo: 0.2}";
 
     private final Random random = new Random(3);
-    private final RolloutAnalysis.Subject subject = JudgedUsers.matter("{abTest: {weight: 25, duration: 1h}}", ERRORS,
+    private final RolloutAnalysis.Subject subject = JudgedUsers.subject("{abTest: {weight: 25, duration: 1h}}", ERRORS,
             "30s");
 
     private boolean rolledBack(int weight, double canaryFails) {

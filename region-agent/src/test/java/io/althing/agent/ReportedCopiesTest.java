@@ -25,7 +25,7 @@ class ReportedCopiesTest {
             users.observed("request-" + request, "user-" + request, !copyFirst);
         }
         AnalysisState state = users.check();
-        assertThat(state.finding()).isEqualTo(AnalysisResult.PARTIAL);
+        assertThat(state.result()).isEqualTo(AnalysisResult.PARTIAL);
         assertThat(state.words()).contains("50 of 200", "report only the copy");
     }
 
@@ -35,6 +35,6 @@ class ReportedCopiesTest {
             users.observed("user-" + user, user % 2 == 0);
             users.observed("user-" + user, user % 2 != 0);
         }
-        assertThat(users.check().finding()).isEqualTo(AnalysisResult.CONTINUE);
+        assertThat(users.check().result()).isEqualTo(AnalysisResult.CONTINUE);
     }
 }

@@ -33,14 +33,14 @@ class ResumedStepTest {
     }
 
     private RolloutAnalysis started(String strategy) {
-        return entered(new RolloutAnalysis(JudgedUsers.matter(strategy, ERRORS, "2m"), 0));
+        return entered(new RolloutAnalysis(JudgedUsers.subject(strategy, ERRORS, "2m"), 0));
     }
 
     private RolloutAnalysis rebooted(RolloutAnalysis before) {
         var json = new RecordJson();
         byte[] stored = json.write(RolloutAnalysis.Memory.class, before.memory());
         uptime = Duration.ofSeconds(40);
-        return entered(RolloutAnalysis.resume(before.matter(),
+        return entered(RolloutAnalysis.resume(before.subject(),
                 json.read(RolloutAnalysis.Memory.class, stored, RecordJson.Reading.EXACT)));
     }
 
@@ -48,7 +48,7 @@ class ResumedStepTest {
         uptime = uptime.plusMinutes(2);
         analysis.check(new ArmWindows(new ArmWindow(stable, 0, List.of(), LabelCounts.NONE),
                 new ArmWindow(canary, failed, List.of(), LabelCounts.NONE)), now());
-        return analysis.state().finding();
+        return analysis.state().result();
     }
 
     @Test

@@ -103,18 +103,18 @@ class ReturningBuyersTest {
         users.step(0, 5_000);
 
         AnalysisState waiting = afterAnOutageOfStable(users, regular);
-        assertThat(waiting.finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
+        assertThat(waiting.result()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
         assertThat(waiting.words()).contains("the stable version turned users away", "start the rollout again");
 
         named("new", 400).forEach(user -> users.value(users.ask(user), 20));
-        assertThat(users.check().finding()).isEqualTo(AnalysisState.AnalysisResult.PROMOTE);
+        assertThat(users.check().result()).isEqualTo(AnalysisState.AnalysisResult.PROMOTE);
     }
 
     @Test
     void the_few_values_of_an_earlier_step_do_not_stand_in_for_those_that_an_outage_has_cost() {
         AnalysisState waiting = afterAnOutageOfStable(afterAFirstStep(REVENUE), regular);
 
-        assertThat(waiting.finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
+        assertThat(waiting.result()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
         assertThat(waiting.words()).contains("the stable version turned users away");
     }
 
@@ -135,11 +135,11 @@ class ReturningBuyersTest {
         regular.forEach(user -> users.value(users.ask(user), users.onCanary(user) ? 0 : 20));
 
         AnalysisState waiting = users.check();
-        assertThat(waiting.finding()).as(waiting.words()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
+        assertThat(waiting.result()).as(waiting.words()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
         assertThat(waiting.words()).contains("the stable version turned users away");
 
         named("new", 400).forEach(user -> users.value(users.ask(user), 20));
-        assertThat(users.check().finding()).isEqualTo(AnalysisState.AnalysisResult.PROMOTE);
+        assertThat(users.check().result()).isEqualTo(AnalysisState.AnalysisResult.PROMOTE);
     }
 
     @Test
@@ -161,7 +161,7 @@ class ReturningBuyersTest {
             users.check();
         }
 
-        assertThat(users.check().finding()).isEqualTo(AnalysisState.AnalysisResult.PROMOTE);
+        assertThat(users.check().result()).isEqualTo(AnalysisState.AnalysisResult.PROMOTE);
     }
 
     @Test
@@ -177,13 +177,13 @@ class ReturningBuyersTest {
         regular.forEach(users::ask);
 
         AnalysisState waiting = users.check();
-        assertThat(waiting.finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
+        assertThat(waiting.result()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
         assertThat(waiting.words()).startsWith("value is known of 0 of the canary's users, and needs 20");
 
         named("new", 200).forEach(user -> users.value(users.ask(user), 20));
         users.passes(Duration.ofHours(1));
         AnalysisState passed = users.check();
-        assertThat(passed.finding()).isEqualTo(AnalysisState.AnalysisResult.PROMOTE);
+        assertThat(passed.result()).isEqualTo(AnalysisState.AnalysisResult.PROMOTE);
         assertThat(passed.words()).contains("has restarted");
         assertThat(passed.figures()).contains("restart");
     }
@@ -203,7 +203,7 @@ class ReturningBuyersTest {
         users.restart(2_500);
         users.goesOn();
 
-        assertThat(users.check().finding()).isNotEqualTo(AnalysisState.AnalysisResult.PARTIAL);
+        assertThat(users.check().result()).isNotEqualTo(AnalysisState.AnalysisResult.PARTIAL);
     }
 
     @Test

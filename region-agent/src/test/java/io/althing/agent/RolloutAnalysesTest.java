@@ -178,7 +178,7 @@ class RolloutAnalysesTest {
         process.everybodyAsks(500);
         process.step(1, 5_000);
 
-        assertThat(process.everybodyAsked(500, 5_000).finding()).isNotEqualTo(AnalysisState.AnalysisResult.INVALID);
+        assertThat(process.everybodyAsked(500, 5_000).result()).isNotEqualTo(AnalysisState.AnalysisResult.INVALID);
     }
 
     @Test
@@ -264,15 +264,15 @@ class RolloutAnalysesTest {
 
     @Test
     void regular_users_do_not_hide_that_many_users_of_the_step_had_stables_answer_nor_does_a_restart() {
-        rules = JudgedUsers.matter("{abTest: {}}", "{name: value, kind: mean, cap: 50, bad: decrease}", "500ms")
+        rules = JudgedUsers.subject("{abTest: {}}", "{name: value, kind: mean, cap: 50, bad: decrease}", "500ms")
                 .policy();
         Agent first = new Agent().step(0, 1_000);
         first.lateFor(8);
 
         assertThat(first.lateFor(8).words()).contains("16 of its 116 users got the stable version's answer");
         Agent second = new Agent().step(0, 1_000);
-        assertThat(second.lateFor(0).finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
-        assertThat(second.step(2, 1_000).lateFor(0).finding()).isNotEqualTo(AnalysisState.AnalysisResult.PARTIAL);
+        assertThat(second.lateFor(0).result()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
+        assertThat(second.step(2, 1_000).lateFor(0).result()).isNotEqualTo(AnalysisState.AnalysisResult.PARTIAL);
     }
 
     @Test
@@ -295,8 +295,8 @@ class RolloutAnalysesTest {
 
         assertThat(new Agent().step(0, 1_000).busyFor(3).words()).contains("15 of its last 40 users found it busy");
         Agent third = new Agent().step(0, 1_000);
-        assertThat(third.busyFor(3).finding()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
-        assertThat(third.busyFor(0).finding()).isNotEqualTo(AnalysisState.AnalysisResult.PARTIAL);
-        assertThat(new Agent().step(0, 1_000).busyFor(0).finding()).isNotEqualTo(AnalysisState.AnalysisResult.PARTIAL);
+        assertThat(third.busyFor(3).result()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
+        assertThat(third.busyFor(0).result()).isNotEqualTo(AnalysisState.AnalysisResult.PARTIAL);
+        assertThat(new Agent().step(0, 1_000).busyFor(0).result()).isNotEqualTo(AnalysisState.AnalysisResult.PARTIAL);
     }
 }

@@ -44,29 +44,29 @@ class RolloutHistoryTest {
         return new Trace(List.of(new CheckCounts(1, 0, 500, List.of(counts))), List.of(LogWealth.ONE));
     }
 
-    private RolloutHistory foresight() {
+    private RolloutHistory history() {
         return new RolloutHistory(new RecordJson(), AgentFiles.onDisk(directory.resolve("policy.yaml"), directory),
                 Runnable::run);
     }
 
     @Test
     void finished_rollouts_are_remembered_across_restarts_and_counted() {
-        foresight().finished(ROLLOUT, TRACE);
-        assertThat(foresight().assess(TRACE).level()).isEqualTo(Level.NORMAL);
-        assertThat(foresight().assess(TRACE).advice()).isEqualTo("not trained: 1 of 100 rollouts seen");
+        history().finished(ROLLOUT, TRACE);
+        assertThat(history().assess(TRACE).level()).isEqualTo(Level.NORMAL);
+        assertThat(history().assess(TRACE).advice()).isEqualTo("not trained: 1 of 100 rollouts seen");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0.0001", "0.01", "0.2"})
     void a_rollout_is_learned_as_failed_when_it_fails_whatever_its_alpha(String alpha) {
-        var analysis = new RolloutAnalysis(JudgedUsers.matter("{abTest: {}}",
+        var analysis = new RolloutAnalysis(JudgedUsers.subject("{abTest: {}}",
                 "{name: error_rate, kind: rate, bad: increase}", "30s, alpha: {rollback: " + alpha + "}"), 0);
         var now = new AgentTime(0, Instant.EPOCH);
         analysis.enter(0, 5_000, now);
         boolean failed = false;
         for (int check = 0; check < 100 && !failed; check++) {
             analysis.check(new ArmWindows(errors(4), errors(8)), now);
-            failed = analysis.state().finding() == AnalysisState.AnalysisResult.ROLLBACK;
+            failed = analysis.state().result() == AnalysisState.AnalysisResult.ROLLBACK;
             assertThat(analysis.trace().evidence().getLast().atLeast(RolloutHistory.FAILED)).isEqualTo(failed);
         }
         assertThat(failed).isTrue();
@@ -118,8 +118,8 @@ class RolloutHistoryTest {
 
     @Test
     void a_rollout_that_served_nobody_teaches_nothing() {
-        foresight().finished(ROLLOUT, trace(0));
-        assertThat(foresight().assess(TRACE).advice()).startsWith("not trained: 0 of");
+        history().finished(ROLLOUT, trace(0));
+        assertThat(history().assess(TRACE).advice()).startsWith("not trained: 0 of");
     }
 
     @Test
@@ -127,14 +127,14 @@ class RolloutHistoryTest {
         Trace days = new Trace(Collections.nCopies(20_000, TRACE.checks().getFirst()),
                 Collections.nCopies(20_000, LogWealth.ONE));
         Files.write(directory.resolve("trace-0.json"), new RecordJson().write(Trace.class, days));
-        foresight().finished(ROLLOUT, TRACE);
-        assertThat(foresight().assess(TRACE).advice()).startsWith("not trained: 1 of");
+        history().finished(ROLLOUT, TRACE);
+        assertThat(history().assess(TRACE).advice()).startsWith("not trained: 1 of");
     }
 
     @Test
     void a_damaged_trace_is_left_out() throws Exception {
         Files.writeString(directory.resolve("trace-x.json"), "{");
-        foresight().finished(ROLLOUT, TRACE);
-        assertThat(foresight().assess(TRACE).advice()).startsWith("not trained: 1 of");
+        history().finished(ROLLOUT, TRACE);
+        assertThat(history().assess(TRACE).advice()).startsWith("not trained: 1 of");
     }
 }

@@ -29,7 +29,7 @@ class SharedTroubleTest {
     private long seconds;
 
     private RolloutAnalysis analysis(String strategy, String metrics) {
-        var analysis = new RolloutAnalysis(JudgedUsers.matter(strategy, metrics, "30s"), 0);
+        var analysis = new RolloutAnalysis(JudgedUsers.subject(strategy, metrics, "30s"), 0);
         analysis.enter(0, 2_500, later());
         return analysis;
     }
@@ -48,7 +48,7 @@ class SharedTroubleTest {
         for (int check = 0; check < checks; check++) {
             analysis.check(new ArmWindows(arm(300, ofStable, 20), arm(100, ofCanary, 20)), later());
         }
-        return analysis.state().finding();
+        return analysis.state().result();
     }
 
     @Test
@@ -91,7 +91,7 @@ class SharedTroubleTest {
             analysis.check(new ArmWindows(arm(300, 1, 5_000), arm(100, 1, 5_000)), later());
         }
 
-        assertThat(analysis.state().finding()).isEqualTo(AnalysisResult.CONTINUE);
+        assertThat(analysis.state().result()).isEqualTo(AnalysisResult.CONTINUE);
         assertThat(after(analysis, 10, 0, 0)).isEqualTo(AnalysisResult.PROMOTE);
     }
 
@@ -104,7 +104,7 @@ class SharedTroubleTest {
             for (int user = 0; user < 400; user++) {
                 users.fail("failed-" + check + "-" + user, 5);
             }
-            assertThat(users.check().finding()).isEqualTo(AnalysisResult.CONTINUE);
+            assertThat(users.check().result()).isEqualTo(AnalysisResult.CONTINUE);
         }
         for (int check = 0; check < 6; check++) {
             for (int user = 0; user < 400; user++) {
@@ -113,7 +113,7 @@ class SharedTroubleTest {
             users.check();
         }
 
-        assertThat(users.check().finding()).isEqualTo(AnalysisResult.PROMOTE);
+        assertThat(users.check().result()).isEqualTo(AnalysisResult.PROMOTE);
     }
 
     @Test
@@ -141,7 +141,7 @@ class SharedTroubleTest {
         analysis.check(new ArmWindows(arm(4_000, 0, 200), arm(7_000, 0, 200)), later());
         var json = new RecordJson();
 
-        assertThat(EvidenceReplay.replay(analysis.matter().settings(), List.of(),
+        assertThat(EvidenceReplay.replay(analysis.subject().settings(), List.of(),
                 CheckRecord.read(json, analysis.checkCounts(json)).checks()).getLast().evidence().peak().toDouble())
                 .isLessThan(1);
     }

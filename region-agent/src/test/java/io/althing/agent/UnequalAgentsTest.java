@@ -108,7 +108,7 @@ class UnequalAgentsTest {
 
     private void doubts(World.Station agent) {
         world.until("it has doubts", () -> agent.status().analyses().stream()
-                .anyMatch(analysis -> analysis.state().finding() == AnalysisState.AnalysisResult.DOUBTFUL));
+                .anyMatch(analysis -> analysis.state().result() == AnalysisState.AnalysisResult.DOUBTFUL));
     }
 
     @Test

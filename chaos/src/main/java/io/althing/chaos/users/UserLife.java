@@ -165,7 +165,7 @@ final class UserLife {
             }
             Optional<CanaryShare> share = actual().flatMap(ActualWeights::canary);
             for (AgentStatus.Analysis analysis : town.agent().status().map(AgentStatus::analyses).orElse(List.of())) {
-                found = analysis.state().finding() + ": " + analysis.state().words();
+                found = analysis.state().result() + ": " + analysis.state().words();
                 account.read(analysis.state().words());
                 share.filter(now -> now.rollout().equals(analysis.state().rollout()))
                         .ifPresent(now -> evidence.compare(now, account.seen(now), analysis));

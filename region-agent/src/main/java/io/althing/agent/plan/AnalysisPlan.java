@@ -63,10 +63,10 @@ final class AnalysisPlan {
 
     /** A pass cannot be taken back, so none is reported while the rollout is held up. */
     private static List<AgentAction> passed(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
-        boolean promotable = state.finding() == AnalysisState.AnalysisResult.PROMOTE;
+        boolean promotable = state.result() == AnalysisState.AnalysisResult.PROMOTE;
         boolean news = part.part().passed() < part.part().step() || (promotable && !part.part().promotable());
         boolean let = letGo(part) && !promotable;
-        boolean sound = state.finding().sound() || (let && state.finding() == AnalysisState.AnalysisResult.DOUBTFUL);
+        boolean sound = state.result().sound() || (let && state.result() == AnalysisState.AnalysisResult.DOUBTFUL);
         boolean seen = let || convinces(part, state);
         RegionEvidence evidence = now.team().after(part.part().lastCheck(), state.evidence());
         boolean later = evidence.check() > part.part().lastCheck();
@@ -87,7 +87,7 @@ final class AnalysisPlan {
     static boolean doubts(RegionView.Part part, AnalysisState state) {
         boolean waived = part.part().phase() == RegionRollout.Phase.CANARY
                 && (letGo(part) || (promotes(part.policy()) && stuck(part, state)));
-        return switch (state.finding()) {
+        return switch (state.result()) {
             case ROLLBACK, INVALID, PARTIAL -> true;
             case DOUBTFUL, INCONCLUSIVE -> state.early() == AnalysisState.AnalysisResult.DOUBTFUL && !waived;
             case NONE, PROMOTE, CONTINUE, NO_DATA -> false;
@@ -115,12 +115,12 @@ final class AnalysisPlan {
             return Optional.of(FindingPlan.tell(now, part, Finding.NO_DATA, state.words()));
         }
         RegionPolicy.OnNoData onNoData = part.policy().analysis().onNoData();
-        boolean lacks = state.finding() == AnalysisState.AnalysisResult.PARTIAL;
+        boolean lacks = state.result() == AnalysisState.AnalysisResult.PARTIAL;
         // a standby may be without users while its region has many
         boolean silent = Math.min(state.stepCanary(), state.stepStable()) == 0 && now.team().leads();
         boolean noData = silent && onNoData != RegionPolicy.OnNoData.WAIT && !letGo(part)
                 && (!state.counted() || overdue(part, state));
-        boolean over = switch (state.finding()) {
+        boolean over = switch (state.result()) {
             case INCONCLUSIVE -> !decided(part) || (!letGo(part) && !convinces(part, state) && stuck(part, state));
             case NO_DATA, CONTINUE -> silent && overdue(part, state) && stuck(part, state);
             case PARTIAL -> stuck(part, state)
@@ -178,7 +178,7 @@ final class AnalysisPlan {
 
     /** The version has all traffic and was compared with the one before for as long as the policy wants. */
     private static List<AgentAction> monitored(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
-        boolean over = monitoringMayEnd(now, part) && state.finding() != AnalysisState.AnalysisResult.ROLLBACK
+        boolean over = monitoringMayEnd(now, part) && state.result() != AnalysisState.AnalysisResult.ROLLBACK
                 && !FindingPlan.untold(part, state)
                 && (!comparing(part) || watched(now, state) >= monitoringMillis(part));
         long check = Math.max(state.evidence().check(), part.part().lastCheck() + 1);

@@ -30,7 +30,7 @@ import java.util.Map;
  * @param bypassed whether this step has had checks, and no user of the agent in them, whatever a metrics server has counted
  */
 public record AnalysisState(ModelName model, RolloutId rollout, int step, int weightBasisPoints, long since,
-        RegionEvidence evidence, AnalysisResult finding, String words, long stepCanary, long stepStable,
+        RegionEvidence evidence, AnalysisResult result, String words, long stepCanary, long stepStable,
         boolean minor, String figures, int chosen, Map<io.althing.registry.Finding, String> signals, boolean signalsDue,
         AnalysisResult early, Duration lasted, Duration stepLasted, Duration watchedEarlier, Duration unseen,
         Visitors visitors, boolean bypassed) {
@@ -39,9 +39,9 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
 
     /** A state that holds only what its checks say. */
     public AnalysisState(ModelName model, RolloutId rollout, int step, int weightBasisPoints, long since,
-            RegionEvidence evidence, AnalysisResult finding, String words, long stepCanary, long stepStable) {
-        this(model, rollout, step, weightBasisPoints, since, evidence, finding, words, stepCanary, stepStable, false,
-                "", weightBasisPoints, Map.of(), false, finding, Duration.ZERO, Duration.ZERO, Duration.ZERO,
+            RegionEvidence evidence, AnalysisResult result, String words, long stepCanary, long stepStable) {
+        this(model, rollout, step, weightBasisPoints, since, evidence, result, words, stepCanary, stepStable, false,
+                "", weightBasisPoints, Map.of(), false, result, Duration.ZERO, Duration.ZERO, Duration.ZERO,
                 Duration.ZERO, Visitors.UNKNOWN, false);
     }
 

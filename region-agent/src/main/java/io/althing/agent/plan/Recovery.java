@@ -70,7 +70,7 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
      *
      * @return nothing while too few requests came to tell
      */
-    public Optional<RecoveryResult> finding(RegionPolicy policy) {
+    public Optional<RecoveryResult> result(RegionPolicy policy) {
         if (!AnalysisSettings.judges(policy)) {
             return Optional.of(new RecoveryResult(true, "the policy has no metrics to judge by"));
         }

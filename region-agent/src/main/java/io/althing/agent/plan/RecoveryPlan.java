@@ -47,15 +47,15 @@ final class RecoveryPlan {
             return tell(now, part,
                     new Recovery.RecoveryResult(true, "no request was counted during the rollout or since"));
         }
-        return recovery.finding(part.policy()).map(finding -> tell(now, part, finding)).orElseGet(List::of);
+        return recovery.result(part.policy()).map(result -> tell(now, part, result)).orElseGet(List::of);
     }
 
     private static List<AgentAction> tell(AgentPlan.Situation now, RegionView.Part part,
-            Recovery.RecoveryResult finding) {
+            Recovery.RecoveryResult result) {
         return now.tell(
                 Ids.request("recovery", part.rollout().id(), now.view().region(), part.part().revision(),
-                        Ids.digest(finding.recovered() + " " + finding.basis())),
+                        Ids.digest(result.recovered() + " " + result.basis())),
                 "recovery/" + part.rollout().id(), new Command.ReportRecovery(part.rollout().id(), now.view().region(),
-                        finding.recovered(), finding.basis(), Signature.UNSIGNED));
+                        result.recovered(), result.basis(), Signature.UNSIGNED));
     }
 }

@@ -121,7 +121,7 @@ public final class RollCallPlan {
     /** After the steps, doubts keep the leader from voting for the version, but not from ending a monitoring. */
     private static boolean doubts(AgentPlan.Situation now, RegionView.Part part) {
         Optional<AnalysisState> checked = Optional.ofNullable(now.local().analyses().get(part.rollout().id()))
-                .filter(state -> state.finding() != AnalysisState.AnalysisResult.NONE);
+                .filter(state -> state.result() != AnalysisState.AnalysisResult.NONE);
         boolean inStep = part.part().phase() == RegionRollout.Phase.CANARY;
         return checked
                 .map(state -> holdsUp(part, state) || (!inStep && RollbackVotePlan.objects(now, part.rollout(), state)))

@@ -155,7 +155,7 @@ final class RollbackVotePlan {
             return unsigned(now, rollbackVote, Vote.Choice.ROLLBACK, state.evidence(),
                     checks + "evidence of harm reached " + PolicyRules.odds(alpha));
         }
-        return state.finding() == AnalysisState.AnalysisResult.PROMOTE && now.team().noneHoldsUp(rollbackVote.rollout())
+        return state.result() == AnalysisState.AnalysisResult.PROMOTE && now.team().noneHoldsUp(rollbackVote.rollout())
                 ? unsigned(now, rollbackVote, Vote.Choice.KEEP, state.evidence(), checks + state.words())
                 : unsigned(now, rollbackVote, Vote.Choice.ABSTAIN, state.evidence(),
                         checks + "neither harm nor safety is shown yet");

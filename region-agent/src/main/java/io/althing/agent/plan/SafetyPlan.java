@@ -59,7 +59,7 @@ public final class SafetyPlan {
 
     /** A canary that cannot be compared is as little watched as one without a majority. */
     static Optional<JournalAct.Cause> cause(AnalysisState state) {
-        return switch (state.finding()) {
+        return switch (state.result()) {
             case ROLLBACK -> Optional.of(JournalAct.Cause.FAILED_ANALYSIS);
             case INVALID -> Optional.of(JournalAct.Cause.BROKEN_COMPARISON);
             case NONE, PROMOTE, CONTINUE, INCONCLUSIVE, NO_DATA, PARTIAL, DOUBTFUL -> Optional.empty();

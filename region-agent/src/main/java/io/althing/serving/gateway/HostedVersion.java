@@ -190,8 +190,8 @@ public final class HostedVersion {
             ended();
             return Admission.CLOSED;
         }
-        Optional<ModelLine> line = loaded instanceof NonBlockingModel prompt && message.bytes().length <= SHORT
-                ? prompt.line(loop)
+        Optional<ModelLine> line = loaded instanceof NonBlockingModel nonBlocking && message.bytes().length <= SHORT
+                ? nonBlocking.line(loop)
                 : Optional.empty();
         if (line.isPresent() && caller.begins()) {
             var own = new AnswerRoom(room);

@@ -136,12 +136,12 @@ final class MirroredRequest {
         done(false, Optional.empty(), RequestMetrics.NONE, false);
     }
 
-    private void done(boolean failed, Optional<String> prediction, RequestMetrics measures, boolean counts) {
+    private void done(boolean failed, Optional<String> prediction, RequestMetrics metrics, boolean counts) {
         if (copy == null) {
             turn.end();
             copy = new RequestOutcome(facts.key(), facts.unit(), TrafficSplit.Cause.BUCKET, failed,
                     elapsed(), Optional.empty(), prediction,
-                    facts.name(), measures, new RequestOutcome.Part(counts, turn.waited(), route.split().canary()));
+                    facts.name(), metrics, new RequestOutcome.Part(counts, turn.waited(), route.split().canary()));
             compare();
         }
     }
@@ -198,7 +198,7 @@ final class MirroredRequest {
             boolean counts = copy.counts() && !(copy.failed() && waitedOutAnOutage());
             observer.answered(
                     new RequestOutcome(copy.requestId(), copy.unit(), copy.cause(), copy.failed(), copy.nanos(),
-                            servedBy, copy.prediction(), copy.name(), copy.measures(),
+                            servedBy, copy.prediction(), copy.name(), copy.metrics(),
                             new RequestOutcome.Part(counts, copy.part().waited(), copy.part().share(), refused, left)));
             if (stable.isPresent() && copy.prediction().isPresent()) {
                 shared.parts.observer().mirrored(route.actual().model(),

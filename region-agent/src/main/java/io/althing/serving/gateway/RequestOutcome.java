@@ -19,11 +19,11 @@ import java.util.OptionalLong;
  * @param prediction what was predicted, where one row was asked for: the place of the largest number of the first output, or
  * the output itself if it is a single whole number or text
  * @param name the {@code id} in its body, by which labels may refer to it, too
- * @param measures what else it says
+ * @param metrics what else it says
  * @param part what besides the version had a part in it
  */
 public record RequestOutcome(String requestId, String unit, TrafficSplit.Cause cause, boolean failed, long nanos,
-        Optional<VersionId> servedBy, Optional<String> prediction, Optional<String> name, RequestMetrics measures,
+        Optional<VersionId> servedBy, Optional<String> prediction, Optional<String> name, RequestMetrics metrics,
         Part part) {
     /**
      * What says nothing of a version.
@@ -55,8 +55,8 @@ public record RequestOutcome(String requestId, String unit, TrafficSplit.Cause c
 
     /** An outcome that counts. */
     public RequestOutcome(String requestId, String unit, TrafficSplit.Cause cause, boolean failed, long nanos,
-            Optional<VersionId> servedBy, Optional<String> prediction, Optional<String> name, RequestMetrics measures) {
-        this(requestId, unit, cause, failed, nanos, servedBy, prediction, name, measures, Part.NONE);
+            Optional<VersionId> servedBy, Optional<String> prediction, Optional<String> name, RequestMetrics metrics) {
+        this(requestId, unit, cause, failed, nanos, servedBy, prediction, name, metrics, Part.NONE);
     }
 
     /** An outcome without the optional details. */

@@ -231,21 +231,21 @@ final class RequestReport {
     }
 
     private void tell(boolean failed, Optional<VersionId> servedBy, Optional<String> prediction,
-            RequestMetrics measures,
+            RequestMetrics metrics,
             boolean counts) {
-        tell(failed, servedBy, prediction, measures, counts,
+        tell(failed, servedBy, prediction, metrics, counts,
                 shared.parts.chance().nanoClock().getAsLong() - receivedAt);
     }
 
     private void tell(boolean failed, Optional<VersionId> servedBy, Optional<String> prediction,
-            RequestMetrics measures,
+            RequestMetrics metrics,
             boolean counts, long nanos) {
         if (servedBy.isEmpty() && !counts && !refused) {
             shared.parts.observer().turnedAway(new ModelName(placement.model()));
         }
         observer.answered(new RequestOutcome(facts.key(), facts.unit(), placement.cause(), failed,
                 nanos, servedBy, prediction, facts.name(),
-                measures,
+                metrics,
                 new RequestOutcome.Part(counts, waited, placement.share(), refused, left, gone, OptionalLong.empty())));
     }
 }

@@ -130,7 +130,7 @@ final class TelemetryPage {
         return new Seen(meant,
                 new RequestOutcome(request.requestId(), request.unit(), request.cause(), true, request.nanos(),
                         request.servedBy(), Optional.empty(), request.name(),
-                        new RequestMetrics(request.measures().values(), Optional.empty()), request.part()));
+                        new RequestMetrics(request.metrics().values(), Optional.empty()), request.part()));
     }
 
     /** Nothing else tells that a version has left another serving stack. */

@@ -36,9 +36,9 @@ final class ModelChannel {
     }
 
     /** Leaves with the next {@link #flush}. */
-    void write(ModelMessage frame) throws IOException {
+    void write(ModelMessage message) throws IOException {
         synchronized (out) {
-            frame.writeTo(out);
+            message.writeTo(out);
         }
     }
 
@@ -48,8 +48,8 @@ final class ModelChannel {
         }
     }
 
-    void send(ModelMessage frame) throws IOException {
-        write(frame);
+    void send(ModelMessage message) throws IOException {
+        write(message);
         flush();
     }
 }

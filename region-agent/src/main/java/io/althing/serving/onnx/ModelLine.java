@@ -59,10 +59,10 @@ public final class ModelLine extends ByteToMessageDecoder {
 
     private record Asked(long at, TimeLimits.Limit limit, Consumer<Answer> deliver) {}
 
-    private record Answered(ModelMessage frame, long waited) implements Answer {
+    private record Answered(ModelMessage message, long waited) implements Answer {
         @Override
         public List<Tensor> outputs() throws InferenceException {
-            return ModelProcess.outputs(frame);
+            return ModelProcess.outputs(message);
         }
     }
 

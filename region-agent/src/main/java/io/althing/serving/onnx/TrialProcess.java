@@ -138,11 +138,11 @@ public final class TrialProcess {
     private static void requireTextsRead(WantedVersion wanted, LoadedModel loaded, boolean compared)
             throws ModelLoadException {
         try {
-            VectorizerFaults words = VectorizerFaults.of(wanted.artifact());
+            VectorizerFaults faults = VectorizerFaults.of(wanted.artifact());
             boolean rowByRow = loaded instanceof FixedBatch fixed && fixed.rowByRow();
-            Optional<String> fault = words.dropped().filter(why -> !rowByRow).or(() -> words.misread()
+            Optional<String> fault = faults.dropped().filter(why -> !rowByRow).or(() -> faults.misread()
                     .filter(why -> !compared)
-                    .map(why -> why + ", or show by --examples that its answers are right" + words.unseen()));
+                    .map(why -> why + ", or show by --examples that its answers are right" + faults.unseen()));
             if (fault.isPresent()) {
                 throw new ModelLoadException(wanted.model(), wanted.version(), fault.get());
             }

@@ -48,9 +48,9 @@ public final class Loading {
         try {
             Optional<String> difference = Examples.difference(loaded, examples, System::nanoTime);
             if (difference.isPresent()) {
-                VectorizerFaults words = VectorizerFaults.of(wanted.artifact());
+                VectorizerFaults faults = VectorizerFaults.of(wanted.artifact());
                 throw new ModelLoadException(wanted.model(), wanted.version(), difference.get()
-                        + words.misread().map(why -> ". A likely cause: " + why).orElse("") + words.unseen());
+                        + faults.misread().map(why -> ". A likely cause: " + why).orElse("") + faults.unseen());
             }
         } catch (IllegalArgumentException e) {
             throw new ModelLoadException(wanted.model(), wanted.version(),

@@ -80,12 +80,12 @@ public final class Trial {
      */
     public static Answered ask(LoadedModel model, ModelSchema declared, Known known, Duration patience)
             throws InferenceException {
-        SampleRequests plausible = new SampleRequests(model.schema(), declared, known.categories());
+        SampleRequests samples = new SampleRequests(model.schema(), declared, known.categories());
         long end = System.nanoTime() + Math.max(SHORTEST.toNanos(), patience.toNanos());
         Optional<InferenceException> first = Optional.empty();
         List<Supplier<InferRequest>> requests = new ArrayList<>();
         known.examples().forEach(example -> requests.add(() -> example));
-        plausible.sizes().forEach(size -> requests.add(() -> plausible.request(size)));
+        samples.sizes().forEach(size -> requests.add(() -> samples.request(size)));
         var busy = new BusyServer(model);
         for (Supplier<InferRequest> next : requests) {
             InferRequest request = next.get();
@@ -97,7 +97,7 @@ public final class Trial {
                 List<Tensor> answer = busy.infer(request, left);
                 requireNumbers(answer);
                 new OutputCheck(model.schema(), model.blame()).requireSomeAsAnnounced(answer);
-                return new Answered(request, answer, plausible.anyRows(request));
+                return new Answered(request, answer, samples.anyRows(request));
             } catch (InferenceException e) {
                 first = first.isPresent() ? first : Optional.of(e);
             }
@@ -110,12 +110,12 @@ public final class Trial {
                     + " (asked with invented values; register the version with --examples, and it is asked with those)",
                     why);
         }
-        if (why.fault() == Fault.MODEL && known.examples().isEmpty() && !plausible.leavesLengthsOpen()) {
+        if (why.fault() == Fault.MODEL && known.examples().isEmpty() && !samples.leavesLengthsOpen()) {
             throw new InferenceException(why.fault(), why.getMessage() + " (asked with invented values; if it needs"
                     + " others, register the version with --examples; if it needs more rows, say so in its ioSchema)",
                     why);
         }
-        throw plausible.leavesLengthsOpen()
+        throw samples.leavesLengthsOpen()
                 ? new InferenceException(why.fault(), why.getMessage() + " (asked with lengths "
                         + Arrays.toString(SampleRequests.LENGTHS)
                         + " where its inputs leave them open; say in the version's ioSchema which lengths it takes)",
@@ -147,9 +147,9 @@ public final class Trial {
 
     /** The answer to one row of a user and two of the other open inputs, if it shows that the items of a list cannot be asked apart. */
     private static Optional<List<Tensor>> asRanker(LoadedModel model, String user, Set<String> open) {
-        var plausible = new SampleRequests(model.schema(), ModelSchema.UNKNOWN, Categories.NONE);
-        Optional<InferRequest> two = plausible.sizes().stream().filter(size -> size.rows() == 2).findFirst()
-                .map(plausible::request);
+        var samples = new SampleRequests(model.schema(), ModelSchema.UNKNOWN, Categories.NONE);
+        Optional<InferRequest> two = samples.sizes().stream().filter(size -> size.rows() == 2).findFirst()
+                .map(samples::request);
         if (two.isEmpty()) {
             return Optional.empty();
         }

@@ -38,14 +38,14 @@ public final class VectorizerFaults {
 
     /** Finds nothing in what is no ONNX file. */
     public static VectorizerFaults of(Path file) throws IOException {
-        var words = new VectorizerFaults();
+        var faults = new VectorizerFaults();
         if (!Files.isRegularFile(file)) {
-            return words;
+            return faults;
         }
         try (InputStream bytes = new BufferedInputStream(Files.newInputStream(file), 1 << 16)) {
             CodedInputStream in = CodedInputStream.newInstance(bytes);
-            parts(in, 7, () -> parts(in, 1, () -> words.follow(Node.read(in))));
-            return words;
+            parts(in, 7, () -> parts(in, 1, () -> faults.follow(Node.read(in))));
+            return faults;
         } catch (InvalidProtocolBufferException e) {
             return new VectorizerFaults();
         }

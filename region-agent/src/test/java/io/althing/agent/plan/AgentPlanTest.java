@@ -138,12 +138,12 @@ class AgentPlanTest {
         assertThat(situation.faults()).containsOnlyKeys("model faces");
     }
 
-    private void judges(AnalysisState.AnalysisResult finding, long secondsInStep, long canary) {
+    private void judges(AnalysisState.AnalysisResult result, long secondsInStep, long canary) {
         var metric = new RegionEvidence.Metric("accuracy", MetricRule.Kind.RATE, "x",
                 java.math.BigDecimal.ONE, java.util.Collections.nCopies(7, LogWealth.ONE),
                 new RegionEvidence.ArmCounts(canary, 0), new RegionEvidence.ArmCounts(9 * canary, 0));
         state.put(ROLLOUT, new AnalysisState(DIGITS, ROLLOUT, 0, targetWeight, NOW - secondsInStep * 1_000_000_000L,
-                new RegionEvidence(4, LogWealth.of(5), LogWealth.ONE, List.of(metric)), finding, "because", canary,
+                new RegionEvidence(4, LogWealth.of(5), LogWealth.ONE, List.of(metric)), result, "because", canary,
                 9 * canary));
     }
 
@@ -151,7 +151,7 @@ class AgentPlanTest {
     private void isUndecidedAfter(double times) {
         judges(AnalysisState.AnalysisResult.INCONCLUSIVE, 1, 100);
         state.computeIfPresent(ROLLOUT, (id, s) -> new AnalysisState(s.model(), id, s.step(), s.weightBasisPoints(),
-                s.since(), s.evidence(), s.finding(), s.words(), s.stepCanary(), s.stepStable(), s.minor(),
+                s.since(), s.evidence(), s.result(), s.words(), s.stepCanary(), s.stepStable(), s.minor(),
                 "accuracy -4 points", s.chosen(), s.signals(), false, AnalysisState.AnalysisResult.CONTINUE,
                 Duration.ofMillis((long) (times * POLICY.analysis().maxDurationMillis())), Duration.ofSeconds(1),
                 Duration.ZERO, Duration.ZERO, AnalysisState.Visitors.UNKNOWN, false));

@@ -19,20 +19,20 @@ import org.junit.jupiter.api.Test;
 class EarlyFeedbackTest {
     private final List<String> offered = new ArrayList<>();
     private long second;
-    private final EarlyFeedback ahead = new EarlyFeedback(feedback -> {
+    private final EarlyFeedback early = new EarlyFeedback(feedback -> {
         feedback.label().ifPresent(offered::add);
         return feedback.label().isPresent() ? Fate.UNKNOWN : Fate.JOINED;
     }, model -> true, () -> Duration.ofSeconds(second).toNanos());
 
     private void labelAt(long when) {
         second = when;
-        ahead.label(new Feedback(DIGITS, new FeedbackSink.Key.ByUnit("ann"), "at " + when));
+        early.label(new Feedback(DIGITS, new FeedbackSink.Key.ByUnit("ann"), "at " + when));
     }
 
     private List<String> followObservationAt(long when) {
         second = when;
         offered.clear();
-        ahead.counted(DIGITS, new RequestOutcome("r", "ann", TrafficSplit.Cause.BUCKET, false, 1, Optional.empty(),
+        early.counted(DIGITS, new RequestOutcome("r", "ann", TrafficSplit.Cause.BUCKET, false, 1, Optional.empty(),
                 Optional.empty(), Optional.empty()));
         return offered;
     }
@@ -52,7 +52,7 @@ class EarlyFeedbackTest {
     void values_that_have_counted_leave_room_for_feedback_that_waits() {
         labelAt(0);
         for (int user = 0; user < 40_000; user++) {
-            ahead.label(new Feedback(DIGITS, new FeedbackSink.Key.ByUnit("user-" + user), Optional.empty(),
+            early.label(new Feedback(DIGITS, new FeedbackSink.Key.ByUnit("user-" + user), Optional.empty(),
                     Map.of("revenue", 1.0)));
         }
 

@@ -81,8 +81,8 @@ class CrashingModelTest {
 
     private static void trialEnded(int exit, ModelMessage... frames) throws Exception {
         var said = new ByteArrayOutputStream();
-        for (ModelMessage frame : frames) {
-            frame.writeTo(new DataOutputStream(said));
+        for (ModelMessage message : frames) {
+            message.writeTo(new DataOutputStream(said));
         }
         TrialProcess.outcome(new WantedVersion(DIGITS, V1, Path.of("model.onnx"), ModelSchema.UNKNOWN),
                 said.toByteArray(), exit);

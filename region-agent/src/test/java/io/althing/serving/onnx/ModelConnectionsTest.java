@@ -97,8 +97,8 @@ class ModelConnectionsTest {
             for (int i = 0; i < times; i++) {
                 sockets.add(SocketChannel.open(UnixDomainSocketAddress.of(socket)));
             }
-            for (ModelMessage frame : said) {
-                new ModelChannel(sockets.getFirst(), 0).send(frame);
+            for (ModelMessage message : said) {
+                new ModelChannel(sockets.getFirst(), 0).send(message);
             }
             return new Idle();
         }, directory.resolve("s"), 2, new TimeLimits(), Duration.ZERO,

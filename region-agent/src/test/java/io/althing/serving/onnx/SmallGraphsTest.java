@@ -244,8 +244,8 @@ class SmallGraphsTest {
     void invented_rows_differ_whatever_their_width_so_that_they_show_a_dependence() {
         for (long width = 1; width <= 100; width++) {
             var ranker = new ModelSchema(List.of(new TensorSpec("x", "FP32", List.of(10L, width))), List.of());
-            var plausible = new SampleRequests(ranker, ModelSchema.UNKNOWN, Categories.NONE);
-            Tensor rows = plausible.request(plausible.sizes().getFirst()).inputs().getFirst();
+            var samples = new SampleRequests(ranker, ModelSchema.UNKNOWN, Categories.NONE);
+            Tensor rows = samples.request(samples.sizes().getFirst()).inputs().getFirst();
 
             assertThat(Rows.alike(Rows.pick(rows, 0), Rows.pick(rows, 1))).as("width %d", width).isFalse();
         }

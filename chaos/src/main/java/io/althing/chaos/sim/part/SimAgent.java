@@ -156,7 +156,7 @@ public final class SimAgent {
         around.promises().serving().passed(region);
         if (!routerAway) {
             now.agent().status().ifPresent(s -> s.analyses().stream()
-                    .filter(a -> a.state().finding() == AnalysisState.AnalysisResult.ROLLBACK)
+                    .filter(a -> a.state().result() == AnalysisState.AnalysisResult.ROLLBACK)
                     .forEach(a -> around.promises().serving().failed(region, a.state().rollout(), actual())));
         }
         if (!routerAway) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
-abstract class LettersSetUp {
+abstract class MessagesSetUp {
     static final RolloutId ROLLOUT = new RolloutId("01ARZ3NDEKTSV4RRFFQ69G5FAV");
     static final RolloutId NEXT = new RolloutId("01ARZ3NDEKTSV4RRFFQ69G5FAW");
     static final Instant NOON = Instant.parse("2026-12-20T12:00:00Z");
@@ -37,7 +37,7 @@ abstract class LettersSetUp {
     boolean served = true;
     boolean lingers;
     Duration elapsed = Duration.ZERO;
-    WebhookMessages letters = newLeader();
+    WebhookMessages messages = newLeader();
 
     WebhookMessages newLeader() {
         return leaderOf("staging");
@@ -64,7 +64,7 @@ abstract class LettersSetUp {
         Instant at = NOON.plus(elapsed).plusMillis(log.size() * 40L);
         log.add(codec.entry(proposal, new Applied(10 + 3 * log.size(), at, at), new Outcome.Accepted(List.of(events)),
                 () -> new AuditEntryCodec.Change(ANY, ANY, new EntryLinks(List.of(), List.of()))).orElseThrow());
-        return letters.of(webhook, log.size() - 1, log.getLast()).stream()
+        return messages.of(webhook, log.size() - 1, log.getLast()).stream()
                 .map(letter -> new String(letter.body(), StandardCharsets.UTF_8)).toList();
     }
 }

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class IncidentLettersTest extends LettersSetUp {
+class IncidentMessagesTest extends MessagesSetUp {
     private List<String> moved(Webhook webhook, Rollout.State state) {
         return told(webhook, "r" + log.size(), new Event.RolloutMoved(ROLLOUT, state, "2 of 3 votes"));
     }
@@ -110,7 +110,7 @@ class IncidentLettersTest extends LettersSetUp {
         long index = 10 + 3L * log.size();
         told(hook, "back",
                 Stream.concat(Stream.of(new Event.ModelRolledBack(Town.DIGITS, Town.V2, List.of(regions), "harm")),
-                        Stream.of(regions).map(IncidentLettersTest::backToV1)).toArray(Event[]::new));
+                        Stream.of(regions).map(IncidentMessagesTest::backToV1)).toArray(Event[]::new));
         return index;
     }
 
@@ -124,7 +124,7 @@ class IncidentLettersTest extends LettersSetUp {
         long index = rolledBack(pager, Town.EU, Town.US);
         assertThat(reported(pager, Town.US, index)).isEmpty();
         assertThat(reported(pager, Town.EU, index - 1)).as("an older target").isEmpty();
-        letters = newLeader();
+        messages = newLeader();
         long stop = 10 + 3L * log.size();
         told(pager, "stop", new Event.TargetChanged(Town.DIGITS, Town.EU, Optional.empty(), Optional.empty(), "stop"));
         assertThat(reported(pager, Town.EU, stop)).singleElement().asString().contains("resolve", "staging/digits/v2");
@@ -156,7 +156,7 @@ class IncidentLettersTest extends LettersSetUp {
         var pager = webhook(Format.PAGERDUTY);
         told(pager, "harm", new Event.VersionQuarantined(Town.DIGITS, Town.V2, "failed"), backToV1(Town.AP));
         assertThat(reported(pager, Town.AP, 10)).isEmpty();
-        letters = newLeader();
+        messages = newLeader();
         assertThat(reported(pager, Town.EU, 20)).isEmpty();
         served = false;
         assertThat(reported(pager, Town.US, 30)).singleElement().asString().contains("resolve", "staging/digits/v2");
@@ -167,7 +167,7 @@ class IncidentLettersTest extends LettersSetUp {
         var pager = webhook(Format.PAGERDUTY);
         long index = rolledBack(pager, Town.EU);
         elapsed = Duration.ofDays(30);
-        letters = newLeader();
+        messages = newLeader();
         served = false;
         assertThat(reported(pager, Town.EU, index)).singleElement().asString().contains("resolve");
     }
@@ -213,7 +213,7 @@ class IncidentLettersTest extends LettersSetUp {
             assertThat(moved(pager, Rollout.State.ROLLING_BACK)).singleElement().asString().contains("trigger");
             assertThat(moved(pager, Rollout.State.ABORTED)).isEmpty();
             assertThat(reported(pager, Town.US, 10)).isEmpty();
-            letters = elected ? newLeader() : letters;
+            messages = elected ? newLeader() : messages;
             lingers = false;
             assertThat(reported(pager, Town.EU, 10)).singleElement().asString().contains("resolve", ROLLOUT.value());
             assertThat(reported(pager, Town.EU, 10)).isEmpty();
@@ -225,7 +225,7 @@ class IncidentLettersTest extends LettersSetUp {
         List<String> keys = new ArrayList<>();
         List<JsonObject> labels = new ArrayList<>();
         for (String cluster : List.of("staging", "production")) {
-            letters = leaderOf(cluster);
+            messages = leaderOf(cluster);
             keys.add(new JsonObject(moved(webhook(Format.PAGERDUTY), Rollout.State.ROLLING_BACK).getFirst())
                     .getString("dedup_key"));
             labels.add(new JsonArray(moved(webhook(Format.ALERTMANAGER), Rollout.State.ROLLING_BACK).getFirst())
