@@ -12,7 +12,6 @@ import io.althing.serving.route.Bucketing;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,13 +90,6 @@ public final class FeedbackJoin {
         }
     }
 
-    /**
-     * What labels amounted to, since the start.
-     *
-     * @param leftOut requests that no label can join, because there were too many
-     */
-    public record Totals(long joined, long late, long duplicate, long unknown, long leftOut) {}
-
     private static final int ROOMY = 4;
 
     private final Settings settings;
@@ -108,7 +100,6 @@ public final class FeedbackJoin {
     private final Deque<JoinedRequest> decided = new ArrayDeque<>();
     private final JudgedRequests judged;
     private final Leavers leavers = new Leavers();
-    private final Map<Fate, Long> fates = new EnumMap<>(Fate.class);
     private UnitSample sample = UnitSample.ALL;
     /** This model's part of the capacity. Only the undecided requests of a rollout may be more. */
     private int room;
@@ -305,11 +296,9 @@ public final class FeedbackJoin {
         if (request != null && request.predicted().isEmpty()) {
             counting(request).forEach(JoinedRequest::labelRefused);
         }
-        Fate fate = request == null
+        return request == null
                 ? Fate.UNKNOWN
                 : request.predicted().map(predicted -> take(request, predicted, label)).orElse(Fate.UNKNOWN);
-        fates.merge(fate, 1L, Long::sum);
-        return fate;
     }
 
     private Fate take(JoinedRequest request, String predicted, String label) {
@@ -371,10 +360,9 @@ public final class FeedbackJoin {
         shrink();
     }
 
-    /** What labels amounted to, since the start. */
-    public synchronized Totals totals() {
-        return new Totals(fates.getOrDefault(Fate.JOINED, 0L), fates.getOrDefault(Fate.LATE, 0L),
-                fates.getOrDefault(Fate.DUPLICATE, 0L), fates.getOrDefault(Fate.UNKNOWN, 0L), leftOut);
+    /** How many requests no label can join, because there were too many. */
+    synchronized long leftOut() {
+        return leftOut;
     }
 
     /** How many requests are remembered. */

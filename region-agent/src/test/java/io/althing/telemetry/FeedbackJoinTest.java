@@ -67,7 +67,6 @@ class FeedbackJoinTest {
         assertThat(label("a", "7", 101)).isEqualTo(Fate.LATE);
         assertThat(label("a", "7", 102)).isEqualTo(Fate.DUPLICATE);
         assertThat(drain(join, Arm.CANARY, 103)).isEqualTo(new LabelCounts(1, 0, 0));
-        assertThat(join.totals()).isEqualTo(new FeedbackJoin.Totals(0, 1, 1, 0, 0));
     }
 
     @Test
@@ -213,7 +212,7 @@ class FeedbackJoinTest {
         predict("later", Arm.CANARY, "1", 102);
 
         assertThat(join.size()).isEqualTo(4);
-        assertThat(join.totals().leftOut()).isZero();
+        assertThat(join.leftOut()).isZero();
         assertThat(label("early-0", "1", 103)).isEqualTo(Fate.UNKNOWN);
         assertThat(label("early-1", "1", 103)).isEqualTo(Fate.LATE);
     }
@@ -230,7 +229,7 @@ class FeedbackJoinTest {
         }
         assertThat(small.size()).isBetween(400, 1_000);
         assertThat(small.share()).isEqualTo(1.0 / 16);
-        assertThat(small.totals().leftOut()).isEqualTo(10_000 - small.size());
+        assertThat(small.leftOut()).isEqualTo(10_000 - small.size());
         assertThat(lastHalf).isGreaterThan(200);
         Map<Arm, JudgedRequests.Amount> amounts = small.take(ROLLOUT, 30_000);
         long canary = requireNonNull(amounts.get(Arm.CANARY)).labels().entered();
@@ -249,7 +248,7 @@ class FeedbackJoinTest {
         for (int i = 0; i < 5; i++) {
             join.predicted(new FeedbackJoin.Prediction("before-" + i, "u" + i, Optional.empty(), Arm.STABLE, "1"), i);
         }
-        assertThat(join.totals().leftOut()).isEqualTo(1);
+        assertThat(join.leftOut()).isEqualTo(1);
         for (int i = 0; i < 4; i++) {
             predict("during-" + i, Arm.CANARY, "1", 10);
         }
