@@ -55,20 +55,6 @@ public final class HostedVersion {
     /** Longer requests would hold up an event loop while they are read. */
     private static final int SHORT = 1 << 14;
 
-    /** Whether a request was taken. */
-    enum Admission {
-        /** Taken; its outcome will be delivered. */
-        TAKEN,
-        /** Too many are waiting. */
-        FULL,
-        /** No thread is left, and earlier requests do not end or only run out of time. */
-        STUCK,
-        /** Its process ended after it had run well, and starts again. */
-        RESTARTING,
-        /** The version is being removed. */
-        CLOSED
-    }
-
     /** Whoever asks; called in any thread. */
     public interface Caller {
         /** @return whether somebody still waits for the answer, now that the request's turn has come */

@@ -3,7 +3,6 @@ package io.althing.serving.gateway;
 import io.althing.canary.Arm;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
-import io.althing.serving.gateway.HostedVersion.Admission;
 import io.althing.serving.gateway.HostedVersion.Outcome;
 import io.althing.serving.oip.InferenceException;
 import io.althing.serving.oip.OipMessage;
@@ -11,12 +10,10 @@ import io.althing.serving.oip.OipPath;
 import io.althing.serving.route.ArmKey;
 import io.althing.serving.route.ArmOverride;
 import io.althing.serving.route.TrafficSplit;
-import io.althing.serving.upstream.ForwardedHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.internal.ContextInternal;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -66,7 +63,7 @@ final class InferCall {
             return;
         }
         try {
-            message = OipMessage.of(received, passedOn(), Optional.ofNullable(request.query()).orElse(""));
+            message = OipMessage.of(received, facts.passedOn(request), Optional.ofNullable(request.query()).orElse(""));
         } catch (InferenceException e) {
             Reply.error(request, 400, e.getMessage());
             return;
@@ -76,15 +73,6 @@ final class InferCall {
         } else {
             route();
         }
-    }
-
-    private Map<String, List<String>> passedOn() {
-        Map<String, List<String>> headers = ForwardedHeaders.asked(request.headers());
-        headers.put(Headers.REQUEST_ID.toString(), List.of(facts.requestId()));
-        if (!headers.containsKey(OipMessage.JSON_LENGTH)) {
-            headers.put("content-type", List.of("application/json"));
-        }
-        return headers;
     }
 
     private void askNamed(String version) {

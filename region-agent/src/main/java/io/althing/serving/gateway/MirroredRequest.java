@@ -2,7 +2,6 @@ package io.althing.serving.gateway;
 
 import io.althing.canary.Arm;
 import io.althing.registry.VersionId;
-import io.althing.serving.gateway.HostedVersion.Admission;
 import io.althing.serving.gateway.HostedVersion.Outcome;
 import io.althing.serving.oip.OipMessage;
 import io.althing.serving.oip.Prediction;

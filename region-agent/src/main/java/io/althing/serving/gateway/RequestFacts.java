@@ -1,9 +1,12 @@
 package io.althing.serving.gateway;
 
+import io.althing.serving.oip.OipMessage;
+import io.althing.serving.upstream.ForwardedHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -109,5 +112,15 @@ record RequestFacts(String requestId, String key, String unit, AtomicReference<S
             }
         }
         return true;
+    }
+
+    /** The headers that a model's server gets. */
+    Map<String, List<String>> passedOn(HttpServerRequest request) {
+        Map<String, List<String>> headers = ForwardedHeaders.asked(request.headers());
+        headers.put(Headers.REQUEST_ID.toString(), List.of(requestId()));
+        if (!headers.containsKey(OipMessage.JSON_LENGTH)) {
+            headers.put("content-type", List.of("application/json"));
+        }
+        return headers;
     }
 }

@@ -208,18 +208,18 @@ class GatewayFallbackTest {
         assertRepliedByStable("timeout");
         AtomicInteger asked = bed.models().asked.getOrDefault(V2, new AtomicInteger());
         int before = asked.get();
-        Optional<HostedVersion.Admission> admission = Optional.empty();
+        Optional<Admission> admission = Optional.empty();
         HostedVersion hosted = new HostedVersion(TrafficRouterContract.DIGITS, V2,
                 bed.models().load(TrafficRouterContract.DIGITS, V2, ModelRuntimeContract.fixture(directory)),
                 bed.settings().limits());
         OipMessage body = OipMessage.json(GatewayBed.BODY.getBytes(StandardCharsets.UTF_8));
         long end = System.nanoTime() + Duration.ofSeconds(10).toNanos();
-        while (!admission.equals(Optional.of(HostedVersion.Admission.STUCK)) && System.nanoTime() < end) {
+        while (!admission.equals(Optional.of(Admission.STUCK)) && System.nanoTime() < end) {
             admission = Optional.of(hosted.ask(new DefaultEventLoop(), body, Duration.ofMillis(10), outcome -> {}));
             Thread.sleep(20);
         }
 
-        assertThat(admission).contains(HostedVersion.Admission.STUCK);
+        assertThat(admission).contains(Admission.STUCK);
         assertThat(asked).as("one a thread; the others' time was over before their turn").hasValue(before + 2);
         assertThat(hosted.close(Duration.ofMillis(10))).as("a running model is not freed").isFalse();
         int open = bed.models().open.get();

@@ -77,7 +77,7 @@ class HostedVersionTest {
                 Gateways.settings(Duration.ofSeconds(1)).limits());
 
         for (int i = 0; i < GatewaySettings.Limits.AT_AN_UPSTREAM; i++) {
-            assertThat(ask(hosted, outcomes::add)).isEqualTo(HostedVersion.Admission.TAKEN);
+            assertThat(ask(hosted, outcomes::add)).isEqualTo(Admission.TAKEN);
         }
 
         for (int i = 0; i < GatewaySettings.Limits.AT_AN_UPSTREAM; i++) {
@@ -125,14 +125,14 @@ class HostedVersionTest {
         }
 
         /** Works on one request; what becomes of another that comes meanwhile, and whose caller does not stay. */
-        HostedVersion.Admission meanwhile(HostedVersion hosted) throws InterruptedException {
+        Admission meanwhile(HostedVersion hosted) throws InterruptedException {
             var first = new Leaver(true, new Semaphore(0));
             var second = new Leaver(false, new Semaphore(0));
-            assertThat(ask(hosted, first)).isEqualTo(HostedVersion.Admission.TAKEN);
+            assertThat(ask(hosted, first)).isEqualTo(Admission.TAKEN);
             begun.acquire();
-            HostedVersion.Admission admission = ask(hosted, second);
+            Admission admission = ask(hosted, second);
             goesOn.release();
-            (admission == HostedVersion.Admission.TAKEN ? second : first).gone().acquire();
+            (admission == Admission.TAKEN ? second : first).gone().acquire();
             return admission;
         }
     }
@@ -191,12 +191,12 @@ class HostedVersionTest {
         var server = new OneWorker(Duration.ofDays(1));
         HostedVersion hosted = server.hosted();
 
-        assertThat(server.meanwhile(hosted)).isEqualTo(HostedVersion.Admission.TAKEN);
-        assertThat(server.meanwhile(hosted)).isEqualTo(HostedVersion.Admission.TAKEN);
-        assertThat(server.meanwhile(hosted)).isEqualTo(HostedVersion.Admission.STUCK);
+        assertThat(server.meanwhile(hosted)).isEqualTo(Admission.TAKEN);
+        assertThat(server.meanwhile(hosted)).isEqualTo(Admission.TAKEN);
+        assertThat(server.meanwhile(hosted)).isEqualTo(Admission.STUCK);
         server.needs().set(Duration.ofSeconds(1).toNanos());
-        assertThat(server.meanwhile(hosted)).isEqualTo(HostedVersion.Admission.STUCK);
-        assertThat(server.meanwhile(hosted)).isEqualTo(HostedVersion.Admission.TAKEN);
+        assertThat(server.meanwhile(hosted)).isEqualTo(Admission.STUCK);
+        assertThat(server.meanwhile(hosted)).isEqualTo(Admission.TAKEN);
         assertThat(hosted.close(PATIENCE)).isTrue();
     }
 
@@ -211,7 +211,7 @@ class HostedVersionTest {
         hosted.ask(new DefaultEventLoop(), OipMessage.json(new byte[]{'{'}), PATIENCE, malformed);
         malformed.gone().acquire();
 
-        assertThat(server.meanwhile(hosted)).isEqualTo(HostedVersion.Admission.STUCK);
+        assertThat(server.meanwhile(hosted)).isEqualTo(Admission.STUCK);
         assertThat(hosted.close(PATIENCE)).isTrue();
     }
 
@@ -258,7 +258,7 @@ class HostedVersionTest {
         }
     }
 
-    private static HostedVersion.Admission ask(HostedVersion hosted, HostedVersion.Caller caller) {
+    private static Admission ask(HostedVersion hosted, HostedVersion.Caller caller) {
         return hosted.ask(new DefaultEventLoop(), OipMessage.json(GatewayBed.BODY.getBytes(StandardCharsets.UTF_8)),
                 PATIENCE, caller);
     }
@@ -281,14 +281,14 @@ class HostedVersionTest {
         HostedVersion hosted = slow.afterAQueue(outcome -> {});
 
         slow.clock.addAndGet(Duration.ofSeconds(3).toNanos());
-        HostedVersion.Admission soon = ask(hosted, outcome -> {});
+        Admission soon = ask(hosted, outcome -> {});
         slow.clock.addAndGet(PATIENCE.toNanos());
-        HostedVersion.Admission later = ask(hosted, outcome -> {});
+        Admission later = ask(hosted, outcome -> {});
         slow.goesOn.release(2);
 
         assertThat(hosted.close(PATIENCE)).isTrue();
-        assertThat(soon).isEqualTo(HostedVersion.Admission.TAKEN);
-        assertThat(later).isEqualTo(HostedVersion.Admission.STUCK);
+        assertThat(soon).isEqualTo(Admission.TAKEN);
+        assertThat(later).isEqualTo(Admission.STUCK);
     }
 
     @Test
