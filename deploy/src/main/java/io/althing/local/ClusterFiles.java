@@ -1,14 +1,14 @@
 package io.althing.local;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.certs.NodeDirectory;
 import io.althing.client.Endpoints;
 import io.althing.client.GitIgnore;
 import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
 import io.althing.files.Trees;
+import io.althing.http.Anonymous;
 import io.althing.node.GenesisFiles;
+import io.althing.node.NodeConfig;
 import io.althing.registry.Region;
 import io.althing.security.TokenFileFormat;
 import java.io.IOException;
@@ -16,6 +16,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -95,21 +96,14 @@ public record ClusterFiles(Path home, Ports ports, boolean plaintext) {
         Tokens tokens = new Principals(ports.regions()).draw(Tokens.read(tokens()));
         tokens.write(tokens());
         new DevelopmentCertificates(authority()).prepare(clusterId, this);
+        JsonNodes.writeAtomically(home.resolve("token-digests.json"),
+                TokenFileFormat.write(new Principals(ports.regions()).digests(tokens)), true);
         for (Region region : ports.regions()) {
-            Files.createDirectories(region(region));
-            JsonNodes.writeAtomically(home.resolve("token-digests.json"),
-                    TokenFileFormat.write(new Principals(ports.regions()).digests(tokens)), true);
-            JsonNodes.writeAtomically(region(region).resolve("agent.token"),
-                    tokens.of(Principals.agent(region)).orElseThrow() + "\n",
-                    true);
-            JsonNodes.writeAtomically(region(region).resolve("operations.token"),
-                    tokens.of(Principals.OPERATIONS).orElseThrow() + "\n", true);
-            JsonNodes.writeAtomically(region(region).resolve("proxy.token"),
-                    tokens.of(Principals.PROXY).orElseThrow() + "\n", true);
-            JsonNodes.writeAtomically(region(region).resolve("node.token"),
-                    tokens.of(Principals.NODES).orElseThrow() + "\n", true);
-            JsonNodes.writeAtomically(nodeConfig(region), JsonNodes.pretty(nodeConfigOf(region)) + "\n", false);
-            JsonNodes.writeAtomically(agentConfig(region), JsonNodes.pretty(agentConfigOf(region)) + "\n", false);
+            Principals.write(tokens, Files.createDirectories(region(region)), region, true);
+            ConfigFiles.write(nodeConfig(region), nodeConfigOf(region));
+            ConfigFiles.write(agentConfig(region),
+                    ConfigFiles.agent(region.value(), api(region), Path.of("../keys", region + ".key"),
+                            Path.of("agent"), "127.0.0.1", ports.gateway(region), ports.operations(region)));
             if (!Files.exists(policy(region))) {
                 JsonNodes.writeAtomically(policy(region), Files.readString(policies.resolve(region + ".yaml")), false);
             }
@@ -142,34 +136,19 @@ public record ClusterFiles(Path home, Ports ports, boolean plaintext) {
         return ports.regions().stream().map(r -> node(r) + "." + r + "@127.0.0.1:" + ports.raft(r)).toList();
     }
 
-    private ObjectNode nodeConfigOf(Region region) {
-        ObjectNode config = JsonNodes.object().put("node", node(region)).put("region", region.value())
-                .put("genesis", "../genesis.json").put("data", "node").put("tokens", "../token-digests.json");
-        ObjectNode raft = config.putObject("raft").put("listen", "127.0.0.1:" + ports.raft(region));
-        ObjectNode dial = raft.putObject("dial");
-        config.putObject("transport").put("security", "tls").put("certificate", "tls/node.pem")
-                .put("key", "tls/node.key").put("authorities", "tls/authorities.pem");
-        ObjectNode api = config.putObject("api").put("host", "127.0.0.1").put("port", ports.api(region))
-                .put("token", "node.token").put("anonymous", "audit-log").put("plaintext", plaintext)
-                .put("loopback", ports.pages(region));
-        ArrayNode peers = api.putArray("peers");
-        for (Region other : others(region)) {
-            dial.put(node(other), "127.0.0.1:" + ports.raftRelay(region, other));
-            peers.add(scheme() + ports.apiRelay(region, other));
-        }
-        config.putObject("audit").put("log", "../keys/log.key").put("cosigner", "../keys/" + region + ".cosigner.key");
-        return config;
-    }
-
-    private ObjectNode agentConfigOf(Region region) {
-        ObjectNode config = JsonNodes.object().put("region", region.value()).put("api", api(region).toString())
-                .put("authorities", "tls/authorities.pem").put("token", "agent.token")
-                .put("key", "../keys/" + region + ".key").put("policy", "policy.yaml")
-                .put("data", "agent");
-        config.putObject("gateway").put("host", "127.0.0.1").put("port", ports.gateway(region))
-                .put("proxy", "proxy.token");
-        config.putObject("operations").put("port", ports.operations(region)).put("token", "operations.token");
-        return config;
+    private NodeConfig nodeConfigOf(Region region) {
+        Map<String, String> dial = others(region).stream()
+                .collect(Collectors.toMap(ClusterFiles::node, other -> "127.0.0.1:" + ports.raftRelay(region, other)));
+        List<URI> peers = others(region).stream().map(other -> URI.create(scheme() + ports.apiRelay(region, other)))
+                .toList();
+        var api = new NodeConfig.Api("127.0.0.1", ports.api(region), peers, Optional.of(Path.of("node.token")),
+                Optional.of(Anonymous.AUDIT_LOG), Optional.empty(), Optional.empty(), List.of(), Optional.of(plaintext),
+                Optional.empty(), Optional.of(ports.pages(region)));
+        var audit = ConfigFiles.audit(Path.of("../keys/log.key"),
+                Optional.of(Path.of("../keys", region + ".cosigner.key")));
+        return new NodeConfig(node(region), region.value(), Path.of("../genesis.json"), Path.of("node"),
+                Path.of("../token-digests.json"), ConfigFiles.raft("127.0.0.1:" + ports.raft(region), dial), api, audit,
+                Optional.empty(), List.of());
     }
 
     List<Region> others(Region region) {

@@ -57,8 +57,7 @@ public final class KeptTokens {
             Path machine = machines.machine(seed);
             JsonNodes.writeAtomically(machine.resolve("token-digests.json"),
                     TokenFileFormat.write(principals.digests(tokens)), true);
-            for (var file : Map.of("node.token", Principals.NODES, "agent.token", Principals.agent(seed.region()),
-                    "operations.token", Principals.OPERATIONS, "proxy.token", Principals.PROXY).entrySet()) {
+            for (var file : Principals.files(seed.region(), true).entrySet()) {
                 if (Files.exists(machine.resolve(file.getKey()))) {
                     JsonNodes.writeAtomically(machine.resolve(file.getKey()),
                             kept.of(in(seed.region(), file.getValue())).or(() -> tokens.of(file.getValue()))

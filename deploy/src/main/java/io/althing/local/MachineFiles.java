@@ -1,19 +1,20 @@
 package io.althing.local;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.client.Endpoints;
 import io.althing.client.Endpoints.RegionEndpoint;
 import io.althing.client.GitIgnore;
 import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
+import io.althing.node.AgentConfig;
 import io.althing.node.MachinePort;
+import io.althing.node.NodeConfig;
 import io.althing.policy.YamlText;
 import io.althing.registry.Genesis;
 import io.althing.registry.Genesis.Member;
 import io.althing.registry.Region;
 import io.althing.security.TokenFileFormat;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,18 +44,11 @@ public record MachineFiles(Path home, Genesis genesis) {
         for (Member member : genesis.seeds()) {
             Path machine = Files.createDirectories(machine(member));
             JsonNodes.writeAtomically(machine.resolve("token-digests.json"), digests, true);
-            JsonNodes.writeAtomically(machine.resolve("node.token"), tokens.of(Principals.NODES).orElseThrow() + "\n",
-                    true);
+            Principals.write(tokens, machine, member.region(), isFirst(member));
             shared(member, machine);
-            JsonNodes.writeAtomically(machine.resolve("node.json"), JsonNodes.pretty(node(member)) + "\n", false);
-            if (first(member.region()).equals(member)) {
-                JsonNodes.writeAtomically(machine.resolve("agent.token"),
-                        tokens.of(Principals.agent(member.region())).orElseThrow() + "\n", true);
-                JsonNodes.writeAtomically(machine.resolve("operations.token"),
-                        tokens.of(Principals.OPERATIONS).orElseThrow() + "\n", true);
-                JsonNodes.writeAtomically(machine.resolve("proxy.token"),
-                        tokens.of(Principals.PROXY).orElseThrow() + "\n", true);
-                JsonNodes.writeAtomically(machine.resolve("agent.json"), JsonNodes.pretty(agent(member)) + "\n", false);
+            ConfigFiles.write(machine.resolve("node.json"), node(member));
+            if (isFirst(member)) {
+                ConfigFiles.write(machine.resolve("agent.json"), agent(member));
                 JsonNodes.writeAtomically(machine.resolve("policy.yaml"), policy(member.region()), false);
             }
         }
@@ -68,6 +62,10 @@ public record MachineFiles(Path home, Genesis genesis) {
 
     private Member first(Region region) {
         return genesis.seeds().stream().filter(seed -> seed.region().equals(region)).findFirst().orElseThrow();
+    }
+
+    private boolean isFirst(Member member) {
+        return first(member.region()).equals(member);
     }
 
     private String global() {
@@ -97,7 +95,7 @@ public record MachineFiles(Path home, Genesis genesis) {
         copy("genesis.json", machine.resolve("genesis.json"));
         copy("trust/1.tlog-policy", machine.resolve("trust/1.tlog-policy"));
         copy("keys/log.key", machine.resolve("keys/log.key"));
-        if (first(member.region()).equals(member)) {
+        if (isFirst(member)) {
             copy("keys/" + member.region() + ".key", machine.resolve("keys/region.key"));
             copy("keys/" + member.region() + ".cosigner.key", machine.resolve("keys/cosigner.key"));
         }
@@ -122,31 +120,24 @@ public record MachineFiles(Path home, Genesis genesis) {
         }
     }
 
-    private ObjectNode node(Member member) {
-        ObjectNode config = JsonNodes.object().put("node", member.node().value()).put("region", member.region().value())
-                .put("genesis", "genesis.json").put("data", "data/node").put("tokens", "token-digests.json");
-        config.putObject("raft").put("listen", "0.0.0.0:" + MachinePort.RAFT.of(member.peer()));
-        ArrayNode peers = config.putObject("api").put("host", "0.0.0.0").put("port", MachinePort.API.of(member.peer()))
-                .put("token", "node.token").putArray("peers");
-        genesis.seeds().stream().filter(other -> !other.equals(member))
-                .forEach(other -> peers.add(MachinePort.API.at("https", other.peer()).toString()));
-        ObjectNode audit = config.putObject("audit").put("log", "keys/log.key");
-        if (first(member.region()).equals(member)) {
-            audit.put("cosigner", "keys/cosigner.key");
-        }
-        return config;
+    private NodeConfig node(Member member) {
+        List<URI> peers = genesis.seeds().stream().filter(other -> !other.equals(member))
+                .map(other -> MachinePort.API.at("https", other.peer())).toList();
+        var api = new NodeConfig.Api("0.0.0.0", MachinePort.API.of(member.peer()), peers,
+                Optional.of(Path.of("node.token")), Optional.empty(), Optional.empty(), Optional.empty(), List.of(),
+                Optional.empty(), Optional.empty(), Optional.empty());
+        var audit = ConfigFiles.audit(Path.of("keys/log.key"),
+                isFirst(member) ? Optional.of(Path.of("keys/cosigner.key")) : Optional.empty());
+        return new NodeConfig(member.node().value(), member.region().value(), Path.of("genesis.json"),
+                Path.of("data/node"), Path.of("token-digests.json"),
+                ConfigFiles.raft("0.0.0.0:" + MachinePort.RAFT.of(member.peer()), Map.of()), api, audit,
+                Optional.empty(), List.of());
     }
 
-    static ObjectNode agent(Member member) {
-        ObjectNode config = JsonNodes.object().put("region", member.region().value())
-                .put("api", "https://127.0.0.1:" + MachinePort.API.of(member.peer()))
-                .put("authorities", "tls/authorities.pem").put("token", "agent.token")
-                .put("key", "keys/region.key").put("policy", "policy.yaml").put("data", "data/agent");
-        config.putObject("gateway").put("host", "0.0.0.0").put("port", MachinePort.GATEWAY.of(member.peer()))
-                .put("proxy", "proxy.token");
-        config.putObject("operations").put("port", MachinePort.OPERATIONS.of(member.peer())).put("token",
-                "operations.token");
-        return config;
+    static AgentConfig agent(Member member) {
+        String peer = member.peer();
+        return ConfigFiles.agent(member.region().value(), URI.create("https://127.0.0.1:" + MachinePort.API.of(peer)),
+                Path.of("keys/region.key"), Path.of("data/agent"), "0.0.0.0", MachinePort.GATEWAY.of(peer),
+                MachinePort.OPERATIONS.of(peer));
     }
-
 }

@@ -1,15 +1,19 @@
 package io.althing.local;
 
+import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
 import io.althing.registry.Actor;
 import io.althing.registry.Actor.Kind;
 import io.althing.registry.Actor.Role;
 import io.althing.registry.Region;
 import io.althing.security.TokenEntry;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -53,6 +57,22 @@ record Principals(List<Region> regions) {
             tokens.put(name, present.of(name).orElseGet(() -> HexFormat.of().formatHex(secret)));
         }
         return new Tokens(tokens);
+    }
+
+    /** The token files of a machine, each with its principal. */
+    static Map<String, String> files(Region region, boolean hasAgent) {
+        return hasAgent
+                ? Map.of("node.token", NODES, "agent.token", agent(region), "operations.token", OPERATIONS,
+                        "proxy.token", PROXY)
+                : Map.of("node.token", NODES);
+    }
+
+    /** Writes a machine's token files into its directory. */
+    static void write(Tokens tokens, Path directory, Region region, boolean hasAgent) throws IOException {
+        for (Map.Entry<String, String> file : new TreeMap<>(files(region, hasAgent)).entrySet()) {
+            JsonNodes.writeAtomically(directory.resolve(file.getKey()), tokens.of(file.getValue()).orElseThrow() + "\n",
+                    true);
+        }
     }
 
     /** What nodes keep of the secrets. */

@@ -1,7 +1,6 @@
 package io.althing.chaos.arena;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.chaos.cluster.LoopbackCluster;
 import io.althing.chaos.cluster.NodeFiles;
 import io.althing.chaos.cluster.NodeFiles.Place;
@@ -12,8 +11,10 @@ import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
+import io.althing.local.ConfigFiles;
 import io.althing.local.Processes;
 import io.althing.local.Processes.Running;
+import io.althing.node.AgentConfig;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -72,16 +73,16 @@ public final class Agents implements Gateways, AutoCloseable {
         Files.createDirectories(home.directory());
         JsonNodes.writeAtomically(home.directory().resolve("agent.token"), files.agentToken(node.region()) + "\n",
                 true);
-        ObjectNode config = JsonNodes.object().put("region", node.region()).put("api", place.api().toString())
-                .put("token", "agent.token").put("key", files.regionKey(node.region()).toAbsolutePath().toString())
-                .put("policy", node.directory().resolve("agent").resolve("policy.yaml").toAbsolutePath().toString())
-                .put("data", "data");
-        config.putObject("gateway").put("host", home.gateway().getHost()).put("port", home.gateway().getPort())
-                .put("trustCallers", true);
-        config.putObject("operations").put("host", home.operations().getHost()).put("port", home.operations().getPort())
-                .put("token", "agent.token");
-        upstream.ifPresent(server -> config.put("upstream", server.toString()));
-        JsonNodes.writeAtomically(home.directory().resolve("agent.json"), JsonNodes.pretty(config) + "\n", false);
+        Path token = Path.of("agent.token");
+        var gateway = new AgentConfig.Gateway(home.gateway().getHost(), home.gateway().getPort(), Optional.empty(),
+                Optional.of(true), Optional.empty(), Optional.empty(), Optional.empty());
+        var operations = new AgentConfig.Operations(Optional.of(home.operations().getHost()),
+                home.operations().getPort(), token, Optional.empty(), Optional.empty());
+        ConfigFiles.write(home.directory().resolve("agent.json"), new AgentConfig(node.region(), place.api(), token,
+                files.regionKey(node.region()).toAbsolutePath(),
+                node.directory().resolve("agent/policy.yaml").toAbsolutePath(), Path.of("data"), gateway,
+                Optional.of(operations), upstream, Optional.empty(), Optional.empty(), Optional.empty(),
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()));
         return home;
     }
 

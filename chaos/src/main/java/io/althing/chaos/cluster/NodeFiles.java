@@ -1,11 +1,14 @@
 package io.althing.chaos.cluster;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.certs.CertificateAuthority;
 import io.althing.certs.NodeDirectory;
 import io.althing.client.JsonNodes;
+import io.althing.http.Anonymous;
+import io.althing.local.ConfigFiles;
 import io.althing.node.GenesisFiles;
+import io.althing.node.NodeConfig;
+import io.althing.node.TransportConfig;
+import io.althing.node.TransportConfig.Security;
 import io.althing.registry.Actor;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
@@ -154,22 +157,21 @@ public record NodeFiles(Path home, String adminToken, Wire wire, List<Place> see
     }
 
     private void configure(Place place, Optional<String> cosignsFor) throws IOException {
-        ObjectNode config = JsonNodes.object().put("node", place.name()).put("region", place.region())
-                .put("genesis", "../genesis.json").put("data", "data").put("tokens", "../tokens.json");
-        ObjectNode dial = config.putObject("raft").put("listen", place.peer()).putObject("dial");
-        place.dial().forEach(dial::put);
-        config.putObject("transport").put("security", wire == Wire.TLS ? "tls" : "plaintext");
         if (wire == Wire.TLS) {
             CertificateAuthority.open(authority(home), CertificateAuthority.Sources.system()).issue(
                     new NodeId(place.name()), new Region(place.region()), CertificateAuthority.NODE_LIFE,
                     place.certificate());
         }
-        ObjectNode api = config.putObject("api").put("host", place.api().getHost()).put("port", place.api().getPort())
-                .put("anonymous", "everything").put("plaintext", true);
-        ArrayNode peers = api.putArray("peers");
-        seeds.stream().filter(seed -> !seed.equals(place)).forEach(seed -> peers.add(seed.api().toString()));
-        ObjectNode audit = config.putObject("audit").put("log", "../keys/log.key");
-        cosignsFor.ifPresent(region -> audit.put("cosigner", "../keys/" + region + ".cosigner.key"));
-        JsonNodes.writeAtomically(place.config(), JsonNodes.pretty(config) + "\n", false);
+        List<URI> peers = seeds.stream().filter(seed -> !seed.equals(place)).map(Place::api).toList();
+        var api = new NodeConfig.Api(place.api().getHost(), place.api().getPort(), peers, Optional.empty(),
+                Optional.of(Anonymous.EVERYTHING), Optional.empty(), Optional.empty(), List.of(), Optional.of(true),
+                Optional.empty(), Optional.empty());
+        var audit = ConfigFiles.audit(Path.of("../keys/log.key"),
+                cosignsFor.map(region -> Path.of("../keys", region + ".cosigner.key")));
+        var transport = new TransportConfig(Optional.of(wire == Wire.TLS ? Security.TLS : Security.PLAINTEXT),
+                Optional.empty(), Optional.empty(), Optional.empty());
+        ConfigFiles.write(place.config(), new NodeConfig(place.name(), place.region(), Path.of("../genesis.json"),
+                Path.of("data"), Path.of("../tokens.json"), ConfigFiles.raft(place.peer(), place.dial()), api, audit,
+                Optional.of(transport), List.of()));
     }
 }
