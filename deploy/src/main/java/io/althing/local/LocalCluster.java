@@ -31,11 +31,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** A cluster of child processes with a relay in every link between regions. Closing it stops all of them; the data stays. */
 public final class LocalCluster implements AutoCloseable {
@@ -52,10 +50,8 @@ public final class LocalCluster implements AutoCloseable {
     private final RelayControl control;
     private final Await await;
     private final Consumer<String> tell;
-    private final Processes processes = new Processes();
+    private final ClusterProcesses processes = new ClusterProcesses();
     private final HttpClient http;
-    private final Map<Region, Running> nodes = new ConcurrentSkipListMap<>();
-    private final Map<Region, Running> agents = new ConcurrentSkipListMap<>();
     private volatile boolean stopping;
 
     private LocalCluster(String clusterId, ClusterFiles files, DataLock lock, Consumer<String> tell)
@@ -134,18 +130,16 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Starts, or starts again, a region's node. */
     public void startNode(Region region) throws IOException {
-        nodes.put(region, start("node", region, files.nodeConfig(region)));
-        endpoints().write(files.endpoints());
+        start("node", region, files.nodeConfig(region));
     }
 
     /** Starts, or starts again, a region's agent. */
     public void startAgent(Region region) throws IOException {
-        agents.put(region, start("agent", region, files.agentConfig(region)));
-        endpoints().write(files.endpoints());
+        start("agent", region, files.agentConfig(region));
     }
 
     /** @param role node or agent; its log and its own directory, with its temporary files, are named after it */
-    private Running start(String role, Region region, Path config) throws IOException {
+    private void start(String role, Region region, Path config) throws IOException {
         Path home = files.region(region);
         List<String> flags = new ArrayList<>(FLAGS);
         if (role.equals("agent")) {
@@ -153,13 +147,18 @@ public final class LocalCluster implements AutoCloseable {
         }
         flags.add("-Dalthing.launcher=" + ProcessHandle.current().pid());
         flags.add("-Djava.io.tmpdir=" + Files.createDirectories(home.resolve(role).resolve("tmp")));
-        return processes.start(role + " of " + region, home.resolve(role + ".log"),
-                Processes.java(flags, "io.althing.cli.Althing", role, "--config", config.toString()));
+        processes.start(name(role, region), home.resolve(role + ".log"),
+                Processes.java(flags, "io.althing.cli.Althing", role, "--config", config.toString()), Map.of());
+        endpoints().write(files.endpoints());
+    }
+
+    private static String name(String role, Region region) {
+        return "the " + role + " of " + region;
     }
 
     /** A region's node process, if it was started. */
     public Optional<Running> node(Region region) {
-        return Optional.ofNullable(nodes.get(region));
+        return processes.find(name("node", region));
     }
 
     /** The regions, in their order. */
@@ -182,7 +181,7 @@ public final class LocalCluster implements AutoCloseable {
         SortedMap<Region, ClusterFiles.Pids> pids = new TreeMap<>();
         for (Region region : regions()) {
             pids.put(region, new ClusterFiles.Pids(node(region).map(Running::pid).orElse(0L),
-                    Optional.ofNullable(agents.get(region)).map(Running::pid).orElse(0L)));
+                    processes.find(name("agent", region)).map(Running::pid).orElse(0L)));
         }
         return files.endpointsOf(clusterId, pids);
     }
@@ -210,8 +209,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Seconds of processor time the cluster's processes have used; at rest they use less than one in half a minute. */
     private long work() {
-        return Stream.concat(nodes.values().stream(), agents.values().stream()).mapToLong(Running::processorSeconds)
-                .sum();
+        return processes.all().stream().mapToLong(Running::processorSeconds).sum();
     }
 
     /** Returns when every region's node answers, with or without a leader. */
@@ -263,19 +261,15 @@ public final class LocalCluster implements AutoCloseable {
 
     /** @throws UserError if a process ended by itself, with its last words */
     public void requireAlive() {
-        Stream.concat(nodes.values().stream(), agents.values().stream()).filter(child -> !child.alive()).findFirst()
-                .ifPresent(dead -> {
-                    throw new UserError(ExitCode.REFUSED, "the " + dead.name() + " ended by itself with exit code "
-                            + dead.process().exitValue() + ":\n  " + dead.lastWords());
-                });
+        processes.all().forEach(ClusterProcesses::requireAlive);
     }
 
     /** Tells of each process started so far that ends before the cluster is stopped. */
     public void tellEnds(Consumer<String> tell) {
-        Stream.concat(nodes.values().stream(), agents.values().stream()).forEach(child -> {
+        processes.all().forEach(child -> {
             var unused = child.process().onExit().thenAccept(ended -> {
                 if (!stopping) {
-                    tell.accept("the " + child.name() + " ended with exit code " + ended.exitValue()
+                    tell.accept(child.name() + " ended with exit code " + ended.exitValue()
                             + " and stays down until the cluster is started again; its log: " + child.log());
                 }
             });
@@ -312,12 +306,8 @@ public final class LocalCluster implements AutoCloseable {
     /** Stops every process and relay; harmless if they are stopped. */
     public void stop() {
         stopping = true;
-        List<Running> all = Stream.concat(agents.values().stream(), nodes.values().stream()).toList();
-        all.forEach(Running::terminate);
         try {
-            for (Running child : all) {
-                child.stop(STOP);
-            }
+            processes.stopAll(STOP);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -11,9 +11,9 @@ import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
+import io.althing.local.ClusterProcesses;
 import io.althing.local.ConfigFiles;
 import io.althing.local.Processes;
-import io.althing.local.Processes.Running;
 import io.althing.node.AgentConfig;
 import java.io.IOException;
 import java.net.URI;
@@ -25,17 +25,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** One {@code althing agent} process for each region, with its gateway, beside the region's first node. */
 public final class Agents implements Gateways, AutoCloseable {
     private static final List<String> FLAGS = List.of("-Xms64m", "-Xmx256m", "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError");
 
-    private final Processes processes = new Processes();
+    private final ClusterProcesses processes = new ClusterProcesses();
     private final Map<String, Home> homes = new LinkedHashMap<>();
-    private final Map<String, Running> running = new ConcurrentHashMap<>();
-    private final Map<String, Running> seconds = new ConcurrentHashMap<>();
     private final ApiClient client = new ApiClient(List.of(), Optional.empty());
     private final NodeFiles files;
     private final Network network;
@@ -157,32 +154,39 @@ public final class Agents implements Gateways, AutoCloseable {
 
     /** Starts the region's agent, or starts it again. */
     public void start(String region) throws IOException {
-        running.put(region, run(home(region)));
+        run(name(region), home(region));
     }
 
     /** Starts a second agent of the region, which shares key, token and policy file with the first and nothing else. */
     public void startSecond(String region) throws IOException {
-        seconds.put(region, run(settle(home(region).node(), "agent-2")));
+        run(second(region), settle(home(region).node(), "agent-2"));
     }
 
     /** Ends the second agent with SIGKILL. */
     public void killSecond(String region) throws InterruptedException {
-        Optional<Running> second = Optional.ofNullable(seconds.remove(region));
-        if (second.isPresent()) {
-            second.get().kill();
+        if (processes.starts(second(region)) > 0) {
+            processes.kill(List.of(second(region)));
         }
     }
 
-    private Running run(Home home) throws IOException {
+    private static String name(String region) {
+        return "the agent of " + region;
+    }
+
+    private static String second(String region) {
+        return "the second agent of " + region;
+    }
+
+    private void run(String name, Home home) throws IOException {
         List<String> command = new ArrayList<>(network.under(home.node().name()));
         command.addAll(Processes.java(FLAGS, "io.althing.cli.Althing", "agent", "--config",
                 home.directory().resolve("agent.json").toString()));
-        return processes.start("agent of " + home.node().region(), home.directory().resolve("agent.log"), command);
+        processes.start(name, home.directory().resolve("agent.log"), command, Map.of());
     }
 
     /** Stops the process where it stands, or lets it go on. */
     public void pause(String region, boolean paused) throws IOException {
-        Shell.run("kill", paused ? "-STOP" : "-CONT", Long.toString(process(region).pid()));
+        Shell.run("kill", paused ? "-STOP" : "-CONT", Long.toString(processes.get(name(region)).pid()));
     }
 
     /** Cuts the agent's way to its node, or opens it again. */
@@ -190,17 +194,9 @@ public final class Agents implements Gateways, AutoCloseable {
         network.silence(node(region), silent);
     }
 
-    private Running process(String region) {
-        return Objects.requireNonNull(running.get(region), () -> "the agent of " + region + " was never started");
-    }
-
-    /** Why an agent's process is gone though nobody ended it. */
+    /** Why an agent's process is gone; empty if it runs. */
     public Optional<String> gone(String region) {
-        Running process = process(region);
-        return process.alive()
-                ? Optional.empty()
-                : Optional.of("the agent of " + region + " ended by itself with exit code "
-                        + process.process().exitValue() + "; see " + home(region).directory().resolve("agent.log"));
+        return processes.gone(name(region));
     }
 
     @Override

@@ -105,12 +105,12 @@ public final class ServedModel {
 
     /** Brings the first version into service in every region, under policies that all have agreed to. */
     void bring(ProcessArena arena, Agents agents) throws IOException, InterruptedException {
-        ApiClient admin = arena.cluster().admin();
+        ApiClient admin = arena.admin();
         Waiting.answer(admin, ApiRequest
                 .post("/v1/models", JsonNodes.object().put("model", MODEL).put("description", "digits, 8×8 pixels")
                         .put("owner", "drill"))
                 .withKey("create-" + MODEL)).orThrow();
-        proposeGlobal(admin, arena.cluster().place(arena.nodes().getFirst()).directory());
+        proposeGlobal(admin, arena.place(arena.nodes().getFirst()).directory());
         agents.startAll();
         Waiting.until("the regions agree on their policies", LoopbackCluster.STARTING,
                 () -> items(admin, "/v1/policy-sets")

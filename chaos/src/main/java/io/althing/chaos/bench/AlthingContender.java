@@ -62,7 +62,7 @@ final class AlthingContender implements Contender {
     private ByteBuf put(long number) {
         String body = "{\"value\":\"" + keys.value(number) + "\"}";
         return ascii("PUT /v1/models/bench/tags/" + Keys.key(number) + " HTTP/1.1\r\nHost: 127.0.0.1\r\n"
-                + "Authorization: Bearer " + cluster.adminToken() + "\r\nIdempotency-Key: " + REQUEST_ID + number
+                + "Authorization: Bearer " + cluster.token() + "\r\nIdempotency-Key: " + REQUEST_ID + number
                 + "\r\nContent-Type: application/json\r\nContent-Length: " + body.length() + "\r\n\r\n" + body);
     }
 

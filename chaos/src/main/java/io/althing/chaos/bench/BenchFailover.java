@@ -74,7 +74,7 @@ public final class BenchFailover implements Callable<Integer> {
                 () -> writer.nanosToFirst().isPresent()
                         ? Optional.of(writer.nanosToFirst().getAsLong())
                         : Optional.empty());
-        cluster.start(leader);
+        cluster.startNode(leader);
         cluster.awaitReady(leader);
         return nanos / (double) TimeUnit.MILLISECONDS.toNanos(1);
     }

@@ -52,7 +52,7 @@ final class RollbackRuns {
 
     private RollbackRuns(ProcessArena arena) throws InterruptedException {
         this.agents = arena.agents().orElseThrow();
-        this.admin = arena.cluster().admin();
+        this.admin = arena.admin();
         String leader = arena.region(arena.awaitLeader());
         this.witness = agents.regions().stream().filter(region -> !region.equals(leader)).findFirst().orElseThrow();
         this.approver = admin.as(Optional.of(agents.files().approverToken()));

@@ -138,13 +138,8 @@ public record NodeFiles(Path home, String adminToken, Wire wire, List<Place> see
         return home.resolve("ca");
     }
 
-    /** Files of a node that joins later, in the region of the first seed. */
-    Place newcomer(String name) throws IOException {
-        return newcomer(loopback(home, name, REGIONS.getFirst()));
-    }
-
     /** Files of a node that joins later. */
-    public Place newcomer(Place place) throws IOException {
+    Place newcomer(Place place) throws IOException {
         configure(place, Optional.empty());
         return place;
     }

@@ -54,7 +54,7 @@ public final class Writer implements AutoCloseable {
 
     /** A writer to all of a cluster's present nodes. */
     public static Writer to(LoopbackCluster cluster, String purpose, int threadCount) {
-        return new Writer(purpose, cluster.names().stream().map(cluster::api).toList(), cluster.adminToken(),
+        return new Writer(purpose, cluster.nodes().stream().map(cluster::api).toList(), cluster.token(),
                 threadCount);
     }
 

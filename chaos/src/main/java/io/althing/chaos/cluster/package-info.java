@@ -1,6 +1,5 @@
 /**
- * Drills: a cluster of real node processes on loopback, without relays, is killed, starved, wiped and damaged, and what it promised is
- * checked from outside.
+ * Real node processes on this machine for benchmarks and drills: their files, how they are started and ended, and how they are asked from outside.
  */
 @NullMarked
 package io.althing.chaos.cluster;

@@ -21,17 +21,17 @@ final class BitRot {
         ProcessArena arena = scene.own();
         String node = scene.follower();
         arena.kill(node);
-        List<Path> files = files(arena.cluster().place(node).data().resolve("state"));
+        List<Path> files = files(arena.place(node).data().resolve("state"));
         Path file = files.get(scene.random().nextInt(files.size()));
         long at = scene.random().nextLong(Files.size(file));
         flip(file, at);
         arena.startNode(node);
         Waiting.until("node " + node + " has refused to start or answers", LoopbackCluster.STARTING,
-                () -> !arena.cluster().runs(node) || arena.cluster().status(node).isPresent());
-        boolean refused = !arena.cluster().runs(node);
-        if (refused && arena.cluster().process(node).process().exitValue() != ProcessExit.STATE_DAMAGED.code()) {
+                () -> !arena.runs(node) || arena.status(node).isPresent());
+        boolean refused = !arena.runs(node);
+        if (refused && arena.process(node).process().exitValue() != ProcessExit.STATE_DAMAGED.code()) {
             scene.recorder().note(HistoryChecks.FAULTS, node + " has a damaged file and ended with exit code "
-                    + arena.cluster().process(node).process().exitValue() + " instead of "
+                    + arena.process(node).process().exitValue() + " instead of "
                     + ProcessExit.STATE_DAMAGED.code());
         }
         String what = node + ", byte " + at + " of " + file.getFileName()

@@ -53,7 +53,7 @@ final class CrashFaults {
                     });
                 }
                 failpoints().disarm(victim);
-                if (!arena.cluster().runs(victim)) {
+                if (!arena.runs(victim)) {
                     arena.restart(victim);
                 }
             }
@@ -79,15 +79,15 @@ final class CrashFaults {
                 miss(victim);
             }
             failpoints().arm(victim, point);
-            if (!arena.cluster().runs(victim)) {
+            if (!arena.runs(victim)) {
                 arena.startNode(victim);
             }
             long end = System.nanoTime() + patience().toNanos();
-            while (arena.cluster().runs(victim) && System.nanoTime() < end) {
+            while (arena.runs(victim) && System.nanoTime() < end) {
                 provoke(victim);
                 TimeUnit.MILLISECONDS.sleep(300);
             }
-            return !arena.cluster().runs(victim);
+            return !arena.runs(victim);
         }
 
         /** Whoever was away has to start first. */
@@ -133,7 +133,7 @@ final class CrashFaults {
         }
 
         private void endedThere(String victim) {
-            int exit = scene.own().cluster().process(victim).process().exitValue();
+            int exit = scene.own().process(victim).process().exitValue();
             if (exit != Armed.EXIT) {
                 scene.recorder().note(HistoryChecks.FAULTS, victim + " ended with exit code " + exit
                         + " before it came to the failpoint " + point.name());

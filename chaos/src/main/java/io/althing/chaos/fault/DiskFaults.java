@@ -73,16 +73,16 @@ final class DiskFaults {
 
     /** Whether a node has ended, or is fenced and about to. */
     private static boolean ends(ProcessArena arena, String node) throws InterruptedException {
-        if (arena.cluster().runs(node) && arena.status(node).filter(s -> !s.fenced()).isPresent()) {
+        if (arena.runs(node) && arena.status(node).filter(s -> !s.fenced()).isPresent()) {
             return false;
         }
-        return arena.cluster().process(node).exitCode(GIVE_UP).isPresent();
+        return arena.process(node).exitCode(GIVE_UP).isPresent();
     }
 
     /** A node may end when its disk is full, but must say so and end as its documentation says. */
     private static void endedWell(Scene scene, String node, String reason) throws IOException {
-        int exit = scene.own().cluster().process(node).process().exitValue();
-        String log = scene.own().cluster().process(node).output();
+        int exit = scene.own().process(node).process().exitValue();
+        String log = scene.own().process(node).output();
         if (exit != ProcessExit.FENCED.code() || !log.contains(reason)) {
             scene.recorder().note(HistoryChecks.FAULTS, node + " ended with exit code " + exit
                     + (log.contains(reason) ? "" : " without saying: " + reason));
@@ -101,14 +101,14 @@ final class DiskFaults {
         Begun begun = troubled(scene, Trouble.FAILING);
         ProcessArena arena = scene.own();
         String leader = begun.detail();
-        if (arena.cluster().process(leader).exitCode(GIVE_UP).isPresent()) {
+        if (arena.process(leader).exitCode(GIVE_UP).isPresent()) {
             endedWell(scene, leader, "Input/output error");
         } else {
             scene.recorder().note(HistoryChecks.FAULTS, leader + " went on though its disk fails");
         }
         return Begun.of(leader, () -> {
             begun.heal().heal();
-            arena.cluster().process(leader).kill();
+            arena.process(leader).kill();
             arena.restart(leader);
         });
     }

@@ -39,8 +39,8 @@ final class UsageWatch implements AutoCloseable {
                 Optional<NodeStatus> status = arena.gone(node).isEmpty() ? arena.status(node) : Optional.empty();
                 if (status.isPresent()) {
                     var now = new Usage.Moment(node, arena.life(node), (System.nanoTime() - start) / 1e9);
-                    samples.add(Usage.of(now, arena.cluster().process(node).pid(),
-                            arena.cluster().place(node).data(), status.get().auditSize()));
+                    samples.add(Usage.of(now, arena.process(node).pid(),
+                            arena.place(node).data(), status.get().auditSize()));
                 }
             } catch (IOException | RuntimeException ended) {
                 LOG.debug("no sample of {} this time: {}", node, ended.getMessage());

@@ -78,7 +78,7 @@ class LiveControlsTest {
     }
 
     private Map<String, URI> apis() {
-        return cluster.names().stream().collect(Collectors.toMap(node -> node, cluster::api));
+        return cluster.nodes().stream().collect(Collectors.toMap(node -> node, cluster::api));
     }
 
     /** What the oracle says of the regions that run, and of all that was seen. */

@@ -85,7 +85,7 @@ class MovedCosignerTest {
         cluster.process(OLD).kill();
         cluster.process(NEW).stop(STOPPING);
         giveKey();
-        cluster.start(NEW);
+        cluster.startNode(NEW);
         cluster.awaitReady(NEW);
         long after = cosignedByThree(10);
         assertThat(after).isGreaterThan(signed);

@@ -56,7 +56,7 @@ class NewKeysTest {
             var change = new TrustChange(home);
             change.write(new Step.ReplaceCosigner(new Region("eu-west")));
             change.write(new Step.ReplaceLog());
-            for (String node : cluster.names()) {
+            for (String node : cluster.nodes()) {
                 Waiting.until(node + " takes up trust policy 3", LoopbackCluster.STARTING,
                         () -> version(cluster, node).equals(Optional.of("3")));
             }
@@ -112,7 +112,8 @@ class NewKeysTest {
         Path other = home.resolve("other");
         GenesisFiles.create("other", "althing.io/drill", List.of("n1.us-east@127.0.0.1:7702")).write(other);
         Files.copy(other.resolve("keys/log.key"), home.resolve("keys/log.key"), StandardCopyOption.REPLACE_EXISTING);
-        assertThat(cluster.start(US).exitCode(LoopbackCluster.STARTING)).hasValue(ProcessExit.WRONG_KEY.code());
+        cluster.startNode(US);
+        assertThat(cluster.process(US).exitCode(LoopbackCluster.STARTING)).hasValue(ProcessExit.WRONG_KEY.code());
         assertThat(cluster.process(US).output()).contains("is not this cluster's").contains("keys/log.key");
     }
 }

@@ -23,7 +23,8 @@ final class DamageDrill {
         cluster.process(node).stop(STOPPING);
         Path table = tableFile(cluster.place(node).data().resolve("state"));
         flipMiddle(table);
-        OptionalInt exit = cluster.start(node).exitCode(LoopbackCluster.STARTING);
+        cluster.startNode(node);
+        OptionalInt exit = cluster.process(node).exitCode(LoopbackCluster.STARTING);
         boolean named = cluster.process(node).output().contains(table.getFileName().toString());
         List<String> findings = new ArrayList<>();
         findings.add(node + " ended with exit code " + (exit.isPresent() ? exit.getAsInt() : "none")
@@ -32,7 +33,7 @@ final class DamageDrill {
             cluster.process(node).kill();
         }
         flipMiddle(table);
-        cluster.start(node);
+        cluster.startNode(node);
         cluster.awaitReady(node);
         findings.add("with the byte restored it starts and serves");
         return new Outcome(exit.isPresent() && exit.getAsInt() == ProcessExit.STATE_DAMAGED.code() && named,

@@ -21,19 +21,19 @@ final class DivergeDrill {
 
     static Outcome on(LoopbackCluster cluster) throws IOException, InterruptedException {
         String leader = cluster.awaitLeader();
-        List<String> followers = cluster.names().stream().filter(name -> !name.equals(leader)).toList();
+        List<String> followers = cluster.nodes().stream().filter(name -> !name.equals(leader)).toList();
         String odd = followers.get(0);
         String absent = followers.get(1);
         write(cluster, leader, "before it went bad");
         var unused = cluster.awaitEqualIndex();
         cluster.process(odd).stop(STOPPING);
         RottenState.change(cluster.place(odd).data(), "before it went bad", "before it went mad");
-        cluster.start(odd);
+        cluster.startNode(odd);
         cluster.awaitReady(odd);
         cluster.process(absent).stop(STOPPING);
         List<String> findings = new ArrayList<>();
         boolean held = nobodyPromotes(cluster, List.of(leader, odd), findings);
-        cluster.start(absent);
+        cluster.startNode(absent);
         held &= fences(cluster, odd, findings);
         cluster.awaitReady(leader);
         Waiting.until("going forward is allowed again", LoopbackCluster.STARTING,
@@ -59,7 +59,10 @@ final class DivergeDrill {
             throws IOException, InterruptedException {
         OptionalInt first = cluster.process(odd).exitCode(LoopbackCluster.STARTING);
         boolean remedy = cluster.process(odd).output().contains("add an empty one under a new node id");
-        OptionalInt again = first.isPresent() ? cluster.start(odd).exitCode(LoopbackCluster.STARTING) : first;
+        if (first.isPresent()) {
+            cluster.startNode(odd);
+        }
+        OptionalInt again = first.isPresent() ? cluster.process(odd).exitCode(LoopbackCluster.STARTING) : first;
         findings.add("with the third node back, " + odd + " ended with exit code " + text(first)
                 + (remedy ? " and said what to do" : " without saying what to do") + "; started again: exit code "
                 + text(again));

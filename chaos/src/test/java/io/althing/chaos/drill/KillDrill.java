@@ -16,12 +16,12 @@ final class KillDrill {
     static Outcome on(LoopbackCluster cluster, int acknowledgements) throws IOException, InterruptedException {
         Acknowledged acknowledged;
         try (Writer writer = Writer.to(cluster, "kill", WRITERS)) {
-            for (String node : cluster.names()) {
+            for (String node : cluster.nodes()) {
                 awaitMore(writer, acknowledgements);
                 cluster.process(node).kill();
                 awaitMore(writer, 1);
                 writer.pause(WHILE_STARTING);
-                cluster.start(node);
+                cluster.startNode(node);
                 cluster.awaitReady(node);
                 writer.pause(Duration.ZERO);
             }

@@ -25,7 +25,7 @@ final class LaggardDrill {
         Path current = cluster.place(laggard).data().resolve("state").resolve("CURRENT");
         String before = Files.readString(current);
         Acknowledged acknowledged = writeAndSnapshot(cluster, acknowledgements);
-        cluster.start(laggard);
+        cluster.startNode(laggard);
         cluster.awaitReady(laggard);
         Outcome equal = Replicas.compare(cluster, acknowledged);
         boolean installed = !Files.readString(current).equals(before);

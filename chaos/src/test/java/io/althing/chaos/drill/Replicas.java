@@ -19,7 +19,7 @@ final class Replicas {
     /** A node that does not lead. */
     static String follower(LoopbackCluster cluster) throws InterruptedException {
         String leader = cluster.awaitLeader();
-        return cluster.names().stream().filter(name -> !name.equals(leader)).findFirst().orElseThrow();
+        return cluster.nodes().stream().filter(name -> !name.equals(leader)).findFirst().orElseThrow();
     }
 
     /** Whether all running nodes have equal digests and audit logs, and each acknowledged write has exactly one entry on each. */

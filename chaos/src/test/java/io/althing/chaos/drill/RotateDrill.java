@@ -3,6 +3,7 @@ package io.althing.chaos.drill;
 import io.althing.certs.CertificateAuthority;
 import io.althing.certs.NodeDirectory;
 import io.althing.chaos.cluster.LoopbackCluster;
+import io.althing.chaos.cluster.NodeFiles;
 import io.althing.chaos.cluster.Waiting;
 import io.althing.chaos.cluster.Writer;
 import io.althing.client.ApiRequest;
@@ -23,7 +24,7 @@ final class RotateDrill {
     static Outcome on(LoopbackCluster cluster, int acknowledgements) throws IOException, InterruptedException {
         Map<String, Long> before = pids(cluster);
         int each = Math.max(1, acknowledgements / 5);
-        CertificateAuthority old = CertificateAuthority.open(cluster.authority(),
+        CertificateAuthority old = CertificateAuthority.open(NodeFiles.authority(cluster.files().home()),
                 CertificateAuthority.Sources.system());
         List<String> findings = new ArrayList<>();
         Acknowledged acknowledged;

@@ -2,22 +2,16 @@ package io.althing.chaos.drill;
 
 import io.althing.chaos.cluster.LoopbackCluster;
 import io.althing.chaos.cluster.NodeFiles;
-import io.althing.chaos.cluster.Waiting;
 import io.althing.client.ApiRequest;
-import io.althing.client.JsonNodes;
-import io.althing.client.UserError;
 import io.althing.files.Trees;
 import io.althing.node.ProcessExit;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 
 /** A node loses its disk and comes back under its old name, then under a new one. */
 final class WipedDrill {
-    private static final Duration ADMIN = Duration.ofSeconds(10);
-
     static Outcome on(LoopbackCluster cluster) throws IOException, InterruptedException {
         String lost = Replicas.follower(cluster);
         cluster.process(lost).kill();
@@ -35,7 +29,8 @@ final class WipedDrill {
 
     private static boolean refuses(LoopbackCluster cluster, String lost, List<String> findings)
             throws IOException, InterruptedException {
-        OptionalInt exit = cluster.start(lost).exitCode(LoopbackCluster.STARTING);
+        cluster.startNode(lost);
+        OptionalInt exit = cluster.process(lost).exitCode(LoopbackCluster.STARTING);
         String output = cluster.process(lost).output();
         boolean remedy = output.contains("remove node '" + lost + "'") && output.contains("add it as a learner");
         findings.add(lost + " ended with exit code " + (exit.isPresent() ? exit.getAsInt() : "none")
@@ -50,29 +45,9 @@ final class WipedDrill {
     private static void replace(LoopbackCluster cluster, String lost)
             throws IOException, InterruptedException {
         String successor = lost + "-again";
-        admin(cluster, ApiRequest.delete("/v1/cluster/members/" + lost), "remove " + lost);
-        NodeFiles.Place place = cluster.newcomer(successor);
-        cluster.start(successor);
-        cluster.forget(lost);
-        admin(cluster, ApiRequest.post("/v1/cluster/learners", JsonNodes.object().put("node", successor)
-                .put("region", place.region()).put("peer", place.peer())), "add " + successor);
+        String region = cluster.region(lost);
+        cluster.remove(lost);
+        cluster.join(NodeFiles.loopback(cluster.files().home(), successor, region));
         cluster.awaitReady(successor);
-        admin(cluster, ApiRequest.post("/v1/cluster/voters", JsonNodes.object().put("node", successor)),
-                "make " + successor + " a voter");
-    }
-
-    /** Only the leader changes membership, and only when the last change is over: asks until it is done. */
-    private static void admin(LoopbackCluster cluster, ApiRequest call, String what)
-            throws InterruptedException {
-        Waiting.until(what + " is done", LoopbackCluster.STARTING, () -> {
-            try {
-                return cluster.client(cluster.awaitLeader()).send(call.within(ADMIN)).ok();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return false;
-            } catch (UserError unreachable) {
-                return false;
-            }
-        });
     }
 }

@@ -90,7 +90,7 @@ final class Upgrade {
 
     private void build(String node, Optional<Path> jar) throws IOException, InterruptedException {
         arena.stop(node);
-        arena.cluster().build(node, jar);
+        arena.build(node, jar);
         arena.startNode(node);
         arena.awaitReady(node);
     }
@@ -120,8 +120,8 @@ final class Upgrade {
     /** The new command comes into the log all the same. */
     private void force(String from, String old) throws IOException, InterruptedException {
         var unused = copy(from, "forced-copy");
-        OptionalInt exit = arena.cluster().process(old).exitCode(LoopbackCluster.STARTING);
-        String said = arena.cluster().process(old).output();
+        OptionalInt exit = arena.process(old).exitCode(LoopbackCluster.STARTING);
+        String said = arena.process(old).output();
         see(exit.isPresent() && exit.getAsInt() == ProcessExit.BUILD_TOO_OLD.code()
                 && said.contains(BuildTooOld.REMEDY) && said.contains("were not applied"),
                 "the new command was forced into the log: " + old + ", of the old build, ended with exit code "
@@ -154,14 +154,14 @@ final class Upgrade {
 
     private void refusedBuild(String node) throws IOException, InterruptedException {
         arena.stop(node);
-        arena.cluster().build(node, Optional.empty());
+        arena.build(node, Optional.empty());
         arena.startNode(node);
-        OptionalInt exit = arena.cluster().process(node).exitCode(LoopbackCluster.STARTING);
-        boolean told = arena.cluster().process(node).output().contains("the cluster is at feature level " + NEW);
+        OptionalInt exit = arena.process(node).exitCode(LoopbackCluster.STARTING);
+        boolean told = arena.process(node).output().contains("the cluster is at feature level " + NEW);
         see(told && exit.isPresent() && exit.getAsInt() == ProcessExit.BUILD_TOO_OLD.code(),
                 "the old build started again on " + node + ": exit code " + exit.orElse(-1)
                         + (told ? ", and it says why" : ", without saying why"));
-        arena.cluster().build(node, Optional.of(next));
+        arena.build(node, Optional.of(next));
         arena.startNode(node);
         arena.awaitReady(node);
     }
