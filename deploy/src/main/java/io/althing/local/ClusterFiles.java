@@ -18,8 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -176,21 +175,16 @@ public record ClusterFiles(Path home, Ports ports, boolean plaintext) {
 
     /** The cluster's addresses. */
     public Endpoints endpointsOf(String clusterId) {
-        return endpointsOf(clusterId, new TreeMap<>());
+        return endpointsOf(clusterId, region -> 0, region -> 0);
     }
 
-    /** The cluster's addresses, process ids by region where known. */
-    Endpoints endpointsOf(String clusterId, SortedMap<Region, Pids> pids) {
-        List<Endpoints.RegionEndpoint> regions = ports.regions().stream().map(region -> {
-            Pids known = pids.getOrDefault(region, new Pids(0, 0));
-            return new Endpoints.RegionEndpoint(region.value(), api(region), gateway(region),
-                    Optional.of(operations(region)), known.node(),
-                    known.agent());
-        }).toList();
+    /** The same with the process ids of each region's node and agent; 0 where there is none. */
+    Endpoints endpointsOf(String clusterId, ToLongFunction<Region> node, ToLongFunction<Region> agent) {
+        List<Endpoints.RegionEndpoint> regions = ports.regions().stream()
+                .map(region -> new Endpoints.RegionEndpoint(region.value(), api(region), gateway(region),
+                        Optional.of(operations(region)), node.applyAsLong(region), agent.applyAsLong(region)))
+                .toList();
         return new Endpoints(clusterId, regions, Optional.of(URI.create("http://127.0.0.1:" + ports.control())),
                 Optional.of(authority().resolve("authorities.pem").toString()));
     }
-
-    /** Process ids of a region; 0 where there is none. */
-    record Pids(long node, long agent) {}
 }

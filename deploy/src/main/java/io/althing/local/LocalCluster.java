@@ -29,8 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -178,12 +176,11 @@ public final class LocalCluster implements AutoCloseable {
 
     /** The cluster's addresses as of now. */
     public Endpoints endpoints() {
-        SortedMap<Region, ClusterFiles.Pids> pids = new TreeMap<>();
-        for (Region region : regions()) {
-            pids.put(region, new ClusterFiles.Pids(node(region).map(Running::pid).orElse(0L),
-                    processes.find(name("agent", region)).map(Running::pid).orElse(0L)));
-        }
-        return files.endpointsOf(clusterId, pids);
+        return files.endpointsOf(clusterId, region -> pid("node", region), region -> pid("agent", region));
+    }
+
+    private long pid(String role, Region region) {
+        return processes.find(name(role, region)).map(Running::pid).orElse(0L);
     }
 
     /** A client acting as the principal; an empty name reads only. */

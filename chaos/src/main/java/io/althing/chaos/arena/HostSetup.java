@@ -12,7 +12,9 @@ public interface HostSetup extends AutoCloseable {
     void prepare(List<Place> places) throws IOException;
 
     /** What a node's process must have in its environment. */
-    Map<String, String> environment(String node);
+    default Map<String, String> environment(String node) {
+        return Map.of();
+    }
 
     /** What a node's JVM must be started with. */
     default List<String> flags(String node) {
@@ -46,21 +48,6 @@ public interface HostSetup extends AutoCloseable {
 
     /** A machine that is left as it is. */
     static HostSetup untouched() {
-        return new HostSetup() {
-            @Override
-            public void prepare(List<Place> places) {
-                // nothing is needed
-            }
-
-            @Override
-            public Map<String, String> environment(String node) {
-                return Map.of();
-            }
-
-            @Override
-            public void close() {
-                // nothing was done
-            }
-        };
+        return of(List.of());
     }
 }

@@ -20,11 +20,6 @@ public final class Messages implements HostSetup {
     }
 
     @Override
-    public Map<String, String> environment(String node) {
-        return Map.of();
-    }
-
-    @Override
     public List<String> program(String node) {
         Path file = settings.get(node);
         return file == null ? List.of() : List.of(TroubledNode.class.getName(), file.toString());

@@ -2,6 +2,7 @@ package io.althing.chaos.arena;
 
 import io.althing.chaos.cluster.NodeFiles;
 import io.althing.chaos.cluster.NodeFiles.Place;
+import io.althing.raft.formation.HostPort;
 import io.althing.relay.Direction;
 import io.althing.relay.Relay;
 import io.althing.relay.Shape;
@@ -41,7 +42,8 @@ public final class RelayNetwork implements Network {
             Map<String, String> dial = new HashMap<>();
             for (Place to : direct) {
                 if (!to.equals(from)) {
-                    Relay relay = Relay.start(0, address(to.peer()));
+                    HostPort peer = HostPort.parse(to.peer());
+                    Relay relay = Relay.start(0, new InetSocketAddress(peer.host(), peer.port()));
                     relays.put(new Link(from.name(), to.name()), relay);
                     dial.put(to.name(), "127.0.0.1:" + relay.port());
                 }
@@ -49,11 +51,6 @@ public final class RelayNetwork implements Network {
             relayed.add(from.dialling(dial));
         }
         return relayed;
-    }
-
-    private static InetSocketAddress address(String peer) {
-        int colon = peer.lastIndexOf(':');
-        return new InetSocketAddress(peer.substring(0, colon), Integer.parseInt(peer.substring(colon + 1)));
     }
 
     @Override
