@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -49,6 +50,9 @@ final class ClusterInitCommand implements Callable<Integer> {
     @Option(names = "--own-pki", description = "issue no certificates: each node's comes from a PKI you run")
     private boolean ownPki;
 
+    @Option(names = "--agent-host", paramLabel = "HOST", description = "agents run apart from their nodes, as in containers, on this host; {node} stands for the node's name. They then ask the node at its address, and open their operations port to the network")
+    private Optional<String> agentHost = Optional.empty();
+
     @Override
     public Integer call() {
         requireId(clusterId);
@@ -61,7 +65,7 @@ final class ClusterInitCommand implements Callable<Integer> {
             if (!ownPki) {
                 issue(files.genesis());
             }
-            new MachineFiles(directory, files.genesis()).write();
+            new MachineFiles(directory, files.genesis()).write(agentHost);
         } catch (IllegalArgumentException | IOException e) {
             throw new UserError(ExitCode.USAGE, e.getMessage() == null ? e.toString() : e.getMessage(), e);
         }
@@ -94,6 +98,14 @@ final class ClusterInitCommand implements Callable<Integer> {
         if (origin.contains("://")) {
             throw UserError.usage("--origin '" + origin + "' has a scheme; leave it out, as in example.com/log");
         }
+        agentHost.ifPresent(host -> {
+            if (!host.replace("{node}", "node").matches("[A-Za-z0-9][A-Za-z0-9.-]*")
+                    || (genesis.regions().size() > 1 && !host.contains("{node}"))) {
+                throw UserError
+                        .usage("--agent-host '" + host + "' must be a host name with {node} in it, without a port,"
+                                + " as in '{node}-agent.example.com'");
+            }
+        });
         requireUsable(genesis.seeds());
     }
 

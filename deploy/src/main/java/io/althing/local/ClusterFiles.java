@@ -102,7 +102,8 @@ public record ClusterFiles(Path home, Ports ports, boolean plaintext) {
             ConfigFiles.write(nodeConfig(region), nodeConfigOf(region));
             ConfigFiles.write(agentConfig(region),
                     ConfigFiles.agent(region.value(), api(region), Path.of("../keys", region + ".key"),
-                            Path.of("agent"), "127.0.0.1", ports.gateway(region), ports.operations(region)));
+                            Path.of("agent"), "127.0.0.1", ports.gateway(region),
+                            ConfigFiles.operations(Optional.empty(), ports.operations(region))));
             if (!Files.exists(policy(region))) {
                 JsonNodes.writeAtomically(policy(region), Files.readString(policies.resolve(region + ".yaml")), false);
             }

@@ -62,14 +62,16 @@ public final class ConfigFiles {
 
     /** An agent that runs the models itself and finds its tokens, policy and authorities beside its configuration. */
     static AgentConfig agent(String region, URI api, Path key, Path data, String gatewayHost, int gatewayPort,
-            int operationsPort) {
+            AgentConfig.Operations operations) {
         var gateway = new AgentConfig.Gateway(gatewayHost, gatewayPort, Optional.of(Path.of("proxy.token")),
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
-        var operations = new AgentConfig.Operations(Optional.empty(), operationsPort, Path.of("operations.token"),
-                Optional.empty(), Optional.empty());
         return new AgentConfig(region, api, Path.of("agent.token"), key, Path.of("policy.yaml"), data, gateway,
                 Optional.of(operations), Optional.empty(), Optional.empty(), Optional.empty(),
                 Optional.of(Path.of("tls/authorities.pem")), Optional.empty(), Optional.empty(), Optional.empty(),
                 Optional.empty());
+    }
+
+    static AgentConfig.Operations operations(Optional<String> host, int port) {
+        return new AgentConfig.Operations(host, port, Path.of("operations.token"), Optional.empty(), Optional.empty());
     }
 }

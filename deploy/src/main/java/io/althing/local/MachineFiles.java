@@ -37,6 +37,11 @@ public record MachineFiles(Path home, Genesis genesis) {
 
     /** Writes them, and for people {@code tokens.json}, {@code endpoints.json} and the global policy file. */
     public void write() throws IOException {
+        write(Optional.empty());
+    }
+
+    /** @param agentHost where agents run if not beside their nodes; {@code {node}} stands for the node's name */
+    public void write(Optional<String> agentHost) throws IOException {
         var principals = new Principals(genesis.regions());
         Tokens tokens = principals.draw(new Tokens(Map.of()));
         tokens.write(home.resolve("tokens.json"));
@@ -48,16 +53,22 @@ public record MachineFiles(Path home, Genesis genesis) {
             shared(member, machine);
             ConfigFiles.write(machine.resolve("node.json"), node(member));
             if (isFirst(member)) {
-                ConfigFiles.write(machine.resolve("agent.json"), agent(member));
+                ConfigFiles.write(machine.resolve("agent.json"), agent(member, agentHost.isPresent()));
                 JsonNodes.writeAtomically(machine.resolve("policy.yaml"), policy(member.region()), false);
             }
         }
         JsonNodes.writeAtomically(home.resolve("global.yaml"), global(), false);
         new Endpoints(genesis.clusterId(), genesis.regions().stream().map(region -> new RegionEndpoint(region.value(),
-                MachinePort.API.at("https", first(region).peer()), MachinePort.GATEWAY.at("http", first(region).peer()),
+                MachinePort.API.at("https", first(region).peer()), gateway(first(region), agentHost),
                 Optional.empty(), 0, 0))
                 .toList(), Optional.empty(), Optional.of("ca/authorities.pem"))
                 .write(home.resolve("endpoints.json"));
+    }
+
+    private static URI gateway(Member member, Optional<String> agentHost) {
+        return agentHost.map(host -> URI.create("http://" + host.replace("{node}", member.node().value()) + ":"
+                + MachinePort.GATEWAY.of(member.peer())))
+                .orElseGet(() -> MachinePort.GATEWAY.at("http", member.peer()));
     }
 
     private Member first(Region region) {
@@ -134,10 +145,15 @@ public record MachineFiles(Path home, Genesis genesis) {
                 Optional.empty(), List.of());
     }
 
-    static AgentConfig agent(Member member) {
+    /** @param apart whether the agent runs on another host than its node */
+    static AgentConfig agent(Member member, boolean apart) {
         String peer = member.peer();
-        return ConfigFiles.agent(member.region().value(), URI.create("https://127.0.0.1:" + MachinePort.API.of(peer)),
-                Path.of("keys/region.key"), Path.of("data/agent"), "0.0.0.0", MachinePort.GATEWAY.of(peer),
+        URI api = apart
+                ? MachinePort.API.at("https", peer)
+                : URI.create("https://127.0.0.1:" + MachinePort.API.of(peer));
+        var operations = ConfigFiles.operations(apart ? Optional.of("0.0.0.0") : Optional.empty(),
                 MachinePort.OPERATIONS.of(peer));
+        return ConfigFiles.agent(member.region().value(), api, Path.of("keys/region.key"), Path.of("data/agent"),
+                "0.0.0.0", MachinePort.GATEWAY.of(peer), operations);
     }
 }

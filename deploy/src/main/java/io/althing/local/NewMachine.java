@@ -172,7 +172,7 @@ public final class NewMachine {
         secret("token-digests.json", TokenFileFormat.write(Stream.concat(people, own).toList()).strip());
         node.put("tokens", "token-digests.json");
         String host = node.at("/api/host").asText();
-        ObjectNode agent = ConfigFiles.json(AgentConfig.class, MachineFiles.agent(member)).put("api",
+        ObjectNode agent = ConfigFiles.json(AgentConfig.class, MachineFiles.agent(member, false)).put("api",
                 (node.at("/api/plaintext").asBoolean() ? "http://" : "https://")
                         + (host.equals("0.0.0.0") || host.contains(":") ? "127.0.0.1" : host) + ":"
                         + MachinePort.API.of(member.peer()));

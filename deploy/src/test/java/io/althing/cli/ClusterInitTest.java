@@ -43,6 +43,31 @@ class ClusterInitTest {
         return line.execute(arguments.toArray(String[]::new));
     }
 
+    private int initWithAgentsAt(String host, Path directory) {
+        String[] arguments = {"cluster", "init", directory.toString(), "--cluster-id", "town", "--agent-host", host,
+                "--seed", "us-1.us-east@us.example.com:7700", "--seed", "eu-1.eu-west@eu.example.com:8800"};
+        return Althing.commandLine(List.of(), arguments).setOut(new PrintWriter(out)).setErr(new PrintWriter(out))
+                .execute(arguments);
+    }
+
+    @Test
+    void an_agent_apart_from_its_node_asks_it_at_its_address_and_can_be_reached(@TempDir Path town) throws Exception {
+        assertThat(initWithAgentsAt("{node}-agent", town)).isEqualTo(ExitCode.OK);
+
+        AgentConfig agent = AgentConfig.read(town.resolve("machines/eu-1/agent.json"));
+        assertThat(agent.api()).isEqualTo(URI.create("https://eu.example.com:8801"));
+        assertThat(agent.operations().orElseThrow().host()).contains("0.0.0.0");
+        assertThat(town.resolve("endpoints.json")).content().contains("http://eu-1-agent:8802");
+    }
+
+    @Test
+    void an_agent_host_that_cannot_be_one_is_refused_before_anything_is_written(@TempDir Path town) {
+        for (String host : List.of("", "agent", "{node}:7702", "http://{node}", "{region}-{node}")) {
+            assertThat(initWithAgentsAt(host, town)).as(host).isEqualTo(ExitCode.USAGE);
+        }
+        assertThat(town).isEmptyDirectory();
+    }
+
     @Test
     void each_machine_gets_a_directory_that_needs_nothing_else(@TempDir Path parent) throws Exception {
         Path town = parent.resolve("town");

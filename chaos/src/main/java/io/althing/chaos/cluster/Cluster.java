@@ -137,6 +137,6 @@ public interface Cluster extends AutoCloseable {
 
     /** How long a leader, or a node's contact with one, is waited for. */
     default Duration quorumPatience() {
-        return STARTING;
+        return LoopbackCluster.STARTING;
     }
 }
