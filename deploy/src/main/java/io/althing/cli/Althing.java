@@ -4,7 +4,6 @@ import io.althing.cli.audit.AuditCommand;
 import io.althing.cli.canary.CanaryCommands;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
-import io.althing.keys.CurveProvider;
 import io.althing.node.Build;
 import io.althing.node.ConfigException;
 import io.althing.node.ProcessExit;
@@ -60,7 +59,6 @@ public final class Althing {
         // Java asks the system's list of accounts, as no other program does
         Optional.ofNullable(System.getenv("HOME")).filter(home -> !home.isBlank())
                 .ifPresent(home -> System.setProperty("user.home", home));
-        CurveProvider.install();
         // keys lie in key stores in memory only, where a slow password protects nothing
         System.getProperties().putIfAbsent("keystore.pkcs12.keyPbeIterationCount", "1");
         CommandLine line = commandLine(ServiceLoader.load(CommandGroup.class), args);

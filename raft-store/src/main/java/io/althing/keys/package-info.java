@@ -1,7 +1,6 @@
 /**
- * Ed25519 keys by Bouncy Castle, whose checks take an eighth of the JDK's time, and less than that in a process that has just started. Nodes check
- * every entry's signatures and the cosignatures of every checkpoint. {@code io.althing.audit} asks the JDK for its signatures, because it must run
- * with nothing else; {@link io.althing.keys.CurveProvider} answers there too.
+ * Ed25519 keys by Bouncy Castle, which checks a signature in an eighth of the JDK's time: nodes check the signature of every command from a
+ * region. Checkpoints are signed and checked by the JDK, because {@code io.althing.audit} must run without libraries.
  */
 @NullMarked
 package io.althing.keys;
