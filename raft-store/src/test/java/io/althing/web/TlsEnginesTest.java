@@ -3,12 +3,14 @@ package io.althing.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.netty.buffer.ByteBufAllocator;
-import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.SslContext;
-import io.netty.util.ReferenceCountUtil;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.ClientAuth;
+import io.vertx.core.net.KeyCertOptions;
+import io.vertx.core.net.NetServer;
+import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.ServerSSLOptions;
+import io.vertx.core.net.TrustOptions;
 import java.math.BigInteger;
-import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -19,9 +21,10 @@ import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
@@ -32,7 +35,7 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class TlsEnginesTest {
@@ -40,9 +43,11 @@ class TlsEnginesTest {
     private static final List<String> CHOSEN = List.of("TLS_CHACHA20_POLY1305_SHA256", "TLS_AES_256_GCM_SHA384");
 
     private final Optional<String> before = Optional.ofNullable(System.clearProperty(PROPERTY));
+    private final Vertx vertx = Vertx.vertx();
 
     @AfterEach
     void restore() {
+        vertx.close().await();
         before.ifPresentOrElse(suites -> System.setProperty(PROPERTY, suites), () -> System.clearProperty(PROPERTY));
     }
 
@@ -72,36 +77,52 @@ class TlsEnginesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"EC, 256, SHA256withECDSA", "EC, 384, SHA384withECDSA", "EC, 521, SHA512withECDSA",
-            "Ed25519, 255, Ed25519", "RSA, 2048, SHA256withRSA"})
-    void a_server_shows_a_certificate_with_any_usual_key_whether_it_asks_for_one_or_not(String algorithm, int size,
-            String signature) throws Exception {
-        KeyStore own = keyStore(algorithm, size, signature);
-        var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(own, new char[0]);
-        var trust = TrustManagerFactory.getInstance("PKIX");
-        trust.init(own);
-        SslContext client = context(true, ClientAuth.NONE, keys, trust);
-        for (ClientAuth auth : List.of(ClientAuth.NONE, ClientAuth.REQUIRE)) {
-            SSLEngine asking = client.newEngine(ByteBufAllocator.DEFAULT);
-            SSLEngine asked = context(false, auth, keys, trust).newEngine(ByteBufAllocator.DEFAULT);
-            shakeHands(asking, asked);
-            assertThat(asking.getSession().getPeerCertificates()).isEqualTo(own.getCertificateChain("own"));
-            ReferenceCountUtil.release(asked);
+    @EnumSource(names = {"NONE", "REQUIRED"})
+    void a_running_server_takes_a_certificate_with_another_kind_of_key(ClientAuth auth) throws Exception {
+        Own first = own("EC", 256, "SHA256withECDSA");
+        NetServer server = listening(first, auth);
+        assertThat(session(server, first).getPeerCertificates()).containsExactly(first.certificate());
+        for (Own next : List.of(own("Ed25519", 255, "Ed25519"), own("Ed448", 448, "Ed448"),
+                own("EC", 384, "SHA384withECDSA"),
+                own("EC", 521, "SHA512withECDSA"), own("RSA", 2048, "SHA256withRSA"))) {
+            server.updateSSLOptions(new ServerSSLOptions().setKeyCertOptions(KeyCertOptions.wrap(next.keys()))
+                    .setTrustOptions(TrustOptions.wrap(next.trust())).setClientAuth(auth), true).await();
+            assertThat(session(server, next).getPeerCertificates()).containsExactly(next.certificate());
         }
     }
 
-    private static SslContext context(boolean client, ClientAuth auth, KeyManagerFactory keys,
-            TrustManagerFactory trust) throws SSLException {
-        return new TlsEngines().sslContextFactory().forClient(client).clientAuth(auth).keyMananagerFactory(keys)
-                .trustManagerFactory(trust).create();
+    @Test
+    void a_server_agrees_on_the_suite_that_the_property_names_first() throws Exception {
+        Own own = own("EC", 256, "SHA256withECDSA");
+        for (List<String> named : List.of(CHOSEN, CHOSEN.reversed())) {
+            System.setProperty(PROPERTY, String.join(",", named));
+            assertThat(session(listening(own, ClientAuth.NONE), own).getCipherSuite()).isEqualTo(named.getFirst());
+        }
     }
 
-    private static KeyStore keyStore(String algorithm, int size, String signature) throws Exception {
+    private NetServer listening(Own own, ClientAuth auth) {
+        return vertx.createNetServer(new NetServerOptions().setSsl(true).setSslEngineOptions(new TlsEngines())
+                .setClientAuth(auth).setKeyCertOptions(KeyCertOptions.wrap(own.keys()))
+                .setTrustOptions(TrustOptions.wrap(own.trust())))
+                .connectHandler(socket -> socket.write("!")).listen(0, "127.0.0.1").await();
+    }
+
+    /** Waits for the server's first byte: in TLS 1.3 a client's handshake ends before the server has checked it. */
+    private static SSLSession session(NetServer server, Own own) throws Exception {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(own.keys().getKeyManagers(), own.trust().getTrustManagers(), null);
+        try (var socket = (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", server.actualPort())) {
+            assertThat(socket.getInputStream().read()).isEqualTo('!');
+            return socket.getSession();
+        }
+    }
+
+    /** A self-signed certificate, what shows it, and what trusts it. */
+    private record Own(X509Certificate certificate, KeyManagerFactory keys, TrustManagerFactory trust) {}
+
+    private static Own own(String algorithm, int size, String signature) throws Exception {
         KeyPairGenerator pairs = KeyPairGenerator.getInstance(algorithm);
-        if (!algorithm.equals("Ed25519")) {
-            pairs.initialize(size);
-        }
+        pairs.initialize(size);
         KeyPair pair = pairs.generateKeyPair();
         var name = new X500Name("CN=own");
         Instant now = Instant.now();
@@ -111,40 +132,9 @@ class TlsEnginesTest {
         store.load(null, null);
         X509Certificate issued = new JcaX509CertificateConverter()
                 .getCertificate(certificate.build(new JcaContentSignerBuilder(signature).build(pair.getPrivate())));
-        store.setKeyEntry("own", pair.getPrivate(), new char[0], new X509Certificate[]{issued});
         store.setCertificateEntry("trusted", issued);
-        return store;
-    }
-
-    private static void shakeHands(SSLEngine asking, SSLEngine asked) throws SSLException {
-        ByteBuffer there = ByteBuffer.allocate(1 << 17);
-        ByteBuffer back = ByteBuffer.allocate(1 << 17);
-        for (int turn = 0; turn < 20; turn++) {
-            step(asking, back, there);
-            step(asked, there, back);
-        }
-        assertThat(List.of(asking.getHandshakeStatus(), asked.getHandshakeStatus()))
-                .containsOnly(SSLEngineResult.HandshakeStatus.NOT_HANDSHAKING);
-    }
-
-    /** Takes what the other end said and says what there is to say. */
-    private static void step(SSLEngine engine, ByteBuffer in, ByteBuffer out) throws SSLException {
-        ByteBuffer nothing = ByteBuffer.allocate(0);
-        ByteBuffer plain = ByteBuffer.allocate(engine.getSession().getApplicationBufferSize());
-        in.flip();
-        while (in.hasRemaining() && engine.unwrap(in, plain).bytesConsumed() > 0) {
-            runTasks(engine);
-        }
-        in.compact();
-        while (engine.wrap(nothing, out).bytesProduced() > 0) {
-            runTasks(engine);
-        }
-        runTasks(engine);
-    }
-
-    private static void runTasks(SSLEngine engine) {
-        for (Runnable task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) {
-            task.run();
-        }
+        var trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(store);
+        return new Own(issued, OwnCertificate.keys(new X509Certificate[]{issued}, pair.getPrivate()), trust);
     }
 }
