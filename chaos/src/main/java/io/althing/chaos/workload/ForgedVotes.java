@@ -49,24 +49,25 @@ public final class ForgedVotes {
 
     /** Sends them into every rollback vote that is open now, in the name of one region. */
     public void send(String liar) throws IOException {
-        String node = arena.nodes().getFirst();
         String victim = agents.regions().stream().filter(r -> !r.equals(liar)).findFirst().orElseThrow();
-        JsonNode rollbackVotes = client(node, liar).need(ApiRequest.get("/v1/rollback-votes").within(ASKING)).json()
+        JsonNode rollbackVotes = client(liar).need(ApiRequest.get("/v1/rollback-votes").within(ASKING)).json()
                 .path("items");
         List<String> open = StreamSupport.stream(rollbackVotes.spliterator(), false)
                 .filter(b -> b.path("result").asText().equals("open")).map(b -> b.path("id").asText()).toList();
         for (String rollbackVote : open) {
-            ask("forged-vote", "of " + victim + ", signed with the key of " + liar, client(node, victim),
+            ask("forged-vote", "of " + victim + ", signed with the key of " + liar, client(victim),
                     vote(rollbackVote, victim, liar, LATE_CHECK));
-            ask("forged-vote", "of " + victim + ", signed with its key, sent by " + liar, client(node, liar),
+            ask("forged-vote", "of " + victim + ", signed with its key, sent by " + liar, client(liar),
                     vote(rollbackVote, victim, victim, LATE_CHECK));
-            ask("invented-vote", "of " + liar, client(node, liar), vote(rollbackVote, liar, liar, LATE_CHECK));
-            ask("forged-vote", "of " + liar + ", once more at the same check", client(node, liar),
+            ask("invented-vote", "of " + liar, client(liar), vote(rollbackVote, liar, liar, LATE_CHECK));
+            ask("forged-vote", "of " + liar + ", once more at the same check", client(liar),
                     vote(rollbackVote, liar, liar, LATE_CHECK));
         }
     }
 
-    private ApiClient client(String node, String region) {
+    /** A node takes only the token of its own region's agents. */
+    private ApiClient client(String region) {
+        String node = agents.node(region);
         return new ApiClient(List.of(new ApiClient.Place(node, arena.api(node))),
                 Optional.of(agents.files().agentToken(region)));
     }

@@ -53,7 +53,7 @@ public final class MaliciousRequests {
 
     /** Tries all of it once for one region. */
     public void tryAll(String region) throws IOException {
-        String node = arena.nodes().getFirst();
+        String node = agents.node(region);
         var client = new ApiClient(List.of(new ApiClient.Place(node, arena.api(node))),
                 Optional.of(agents.files().agentToken(region)));
         ApiResponse seen = client.need(ApiRequest.get("/v1/regions/" + region + "/view").within(ASKING));
