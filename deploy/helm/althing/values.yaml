@@ -18,8 +18,8 @@ node:
   service: {type: ClusterIP, annotations: {}, loadBalancerIP: ""}
   storage: {size: 20Gi, className: ""}
   resources:
-    requests: {cpu: 500m, memory: 1Gi}
-    limits: {memory: 2Gi}
+    requests: {cpu: 500m, memory: 512Mi}
+    limits: {memory: 1536Mi}
   # For example: [{name: ALTHING_JVM_OPTS, value: -Xmx1g}]
   env: []
   podAnnotations: {}

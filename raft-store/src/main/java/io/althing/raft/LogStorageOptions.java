@@ -2,6 +2,7 @@ package io.althing.raft;
 
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.util.StorageOptionsFactory;
+import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.DBOptions;
 import org.rocksdb.WALRecoveryMode;
 
@@ -29,6 +30,14 @@ public final class LogStorageOptions {
         options.setKeepLogFileNum(4);
         options.setMaxBackgroundJobs(2);
         StorageOptionsFactory.registerRocksDBOptions(RocksDBLogStorage.class, options);
+        StorageOptionsFactory.registerRocksDBColumnFamilyOptions(RocksDBLogStorage.class, smallMemtables());
         return options;
+    }
+
+    /** JRaft's default is up to six memtables of 128 MiB for each of two column families, and a filter of 16 MiB in each. */
+    private static ColumnFamilyOptions smallMemtables() {
+        return StorageOptionsFactory.getDefaultRocksDBColumnFamilyOptions().setWriteBufferSize(16L << 20)
+                .setMaxWriteBufferNumber(3).setMinWriteBufferNumberToMerge(1).setLevel0FileNumCompactionTrigger(8)
+                .setMemtablePrefixBloomSizeRatio(0);
     }
 }
