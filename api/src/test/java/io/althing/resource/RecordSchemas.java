@@ -1,6 +1,8 @@
 package io.althing.resource;
 
 import io.althing.registry.Blob;
+import io.althing.registry.CanaryShare;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.evidence.LogWealth;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -123,7 +125,8 @@ final class RecordSchemas {
     }
 
     static String name(Class<?> type) {
-        Class<?> outer = type.getEnclosingClass();
+        // generated clients know this schema by its published name
+        Class<?> outer = type == CanaryShare.class ? ServingTarget.class : type.getEnclosingClass();
         return outer == null ? type.getSimpleName() : name(outer) + type.getSimpleName();
     }
 
