@@ -6,6 +6,7 @@ import io.althing.registry.Event;
 import io.althing.registry.GitCommit;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
+import io.althing.registry.RollbackVote;
 import io.althing.registry.VersionId;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -123,7 +124,8 @@ public final class Words {
                     ? " promoted"
                     : (e.phase() == RegionRollout.Phase.MONITORING ? ": all traffic, monitored at " : ": canary at ")
                             + share(e.weightBasisPoints())));
-            case Event.StepPassed e -> Optional.of(e.region() + ": no harm seen at this share" + because(e.basis()));
+            case Event.StepPassed e -> Optional.of(e.region() + ": no harm seen at this share"
+                    + (e.promotable() ? ", and promotion needs no more evidence" : "") + because(e.basis()));
             case Event.FindingReported e -> Optional.of(e.region() + ", " + e.finding() + because(e.basis()));
             case Event.WindowPassed e -> Optional.of(e.region() + " goes on outside its windows" + because(e.why()));
             case Event.PauseLifted e -> Optional.of(e.region() + ": a person ended the pause");
@@ -171,6 +173,9 @@ public final class Words {
                     + because(e.rollback().why()));
             case Event.VoteCast e -> Optional.of(e.vote().region() + " votes " + of(e.vote().choice())
                     + because(e.vote().basis()));
+            // after any other result, the next events give the reason
+            case Event.RollbackVoteSettled e when e.result() == RollbackVote.Result.KEEP ->
+                Optional.of("rollback vote: keep" + because(e.counts().rule()));
             case Event.RollbackVoteSettled e -> Optional.of("rollback vote: " + of(e.result()));
             case Event.ModelRolledBack e -> Optional.of(e.model() + " " + e.version() + " rolled back by a person"
                     + in(e.regions()) + e.kept().map(kept -> ", but still served" + in(kept)).orElse("")

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Command;
 import io.althing.registry.Event;
+import io.althing.registry.RollbackVote;
+import io.althing.registry.RollbackVoteId;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
 import java.time.Duration;
@@ -45,6 +47,26 @@ class WordsTest {
         }
         assertThat(Words.of(Stream.concat(town.last().stream(), town.last().stream()).toList()))
                 .filteredOn("rollback vote: undecided"::equals).hasSize(2);
+    }
+
+    @Test
+    void a_vote_that_keeps_the_version_says_why() {
+        String veto = "veto of eu-west, which votes to keep the version";
+        var kept = new Event.RollbackVoteSettled(new RollbackVoteId("01JDEMXAMP0000000000000000"),
+                RollbackVote.Result.KEEP, new RollbackVote.Counts(2, 1, 0, 0, 2, Optional.empty(), veto));
+        assertThat(Words.of(kept)).contains("rollback vote: keep: " + veto);
+    }
+
+    @Test
+    void the_pass_that_allows_promotion_differs_from_the_pass_before_it() {
+        Town town = Town.serving();
+        RolloutId rollout = town.rollout(Town.V2);
+        town.advance(rollout, Town.AP);
+        town.passed(rollout, Town.AP, false);
+        assertThat(Words.of(town.last())).containsExactly("ap-south: no harm seen at this share");
+        town.passed(rollout, Town.AP, true);
+        assertThat(Words.of(town.last()))
+                .containsExactly("ap-south: no harm seen at this share, and promotion needs no more evidence");
     }
 
     @Test
