@@ -82,10 +82,17 @@ final class Bodies {
      */
     static Future<byte[]> collect(Vertx vertx, HttpServerRequest request, int limit, IntPredicate room) {
         var reader = new BodyReader(request, limit, room);
-        return reader.receive(vertx, PATIENCE).map(length -> length == 0 ? new byte[0] : reader.decoded())
+        return reader.receive(vertx, PATIENCE)
+                .recover(failure -> Future.failedFuture(failure instanceof BodyReader.Refusal ? failure : brokenOff()))
+                .map(length -> length == 0 ? new byte[0] : reader.decoded())
                 .recover(failure -> Future.failedFuture(failure instanceof BodyReader.Refusal refusal
                         ? problem(refusal, request, limit).asException()
                         : failure));
+    }
+
+    /** The caller left, or sent something that is not HTTP, such as a faulty chunk. */
+    private static ProblemException brokenOff() {
+        return Problem.of("malformed-body", 400, "the body broke off; send it again").asException();
     }
 
     private static Problem problem(BodyReader.Refusal refusal, HttpServerRequest request, int limit) {

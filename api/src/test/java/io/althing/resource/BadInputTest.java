@@ -2,6 +2,10 @@ package io.althing.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.althing.http.Anonymous;
 import io.althing.http.Settings;
 import io.althing.registry.Command;
@@ -21,6 +25,7 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class BadInputTest {
@@ -84,6 +89,25 @@ class BadInputTest {
             byte[] start = caller.getInputStream().readNBytes(12);
             assertThat(new String(start, StandardCharsets.US_ASCII)).isEqualTo("HTTP/1.1 401");
         }
+    }
+
+    @Test
+    void a_faulty_chunk_is_not_logged_as_a_bug() throws Exception {
+        var lines = new ListAppender<ILoggingEvent>();
+        var log = (Logger) LoggerFactory.getLogger("io.althing.http.Failures");
+        lines.start();
+        log.addAppender(lines);
+        try (var caller = new Socket(InetAddress.getLoopbackAddress(), region.base().getPort())) {
+            caller.setSoTimeout(10_000);
+            caller.getOutputStream().write(("POST /v1/models HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
+                    + "Authorization: Bearer " + Town.OPERATOR.id()
+                    + "\r\nTransfer-Encoding: chunked\r\n\r\n1\r\n{\r\nzz\r\n")
+                    .getBytes(StandardCharsets.US_ASCII));
+            caller.getInputStream().readAllBytes();
+        } finally {
+            log.detachAppender(lines);
+        }
+        assertThat(lines.list).noneMatch(line -> line.getLevel().equals(Level.ERROR));
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.zip.GZIPInputStream;
@@ -143,7 +144,7 @@ public final class BodyReader {
             }
             return plain;
         } catch (IOException e) {
-            throw new Refusal(Fault.UNDECODABLE, String.valueOf(e.getMessage()));
+            throw new Refusal(Fault.UNDECODABLE, Objects.requireNonNullElse(e.getMessage(), "it ends too early"));
         }
     }
 }

@@ -113,6 +113,7 @@ class RequestBodyTest {
         assertThat(post(packed(9_999), "Content-Encoding", "gzip").body()).isEqualTo("9999");
         assertThat(post(packed(100_000_000), "Content-Encoding", "gzip").statusCode()).isEqualTo(413);
         assertThat(post(new byte[9], "Content-Encoding", "gzip").body()).contains("the body is not gzip");
+        assertThat(post(new byte[0], "Content-Encoding", "gzip").body()).contains("it ends too early");
         HttpResponse<String> unknown = post(new byte[9], "Content-Encoding", "br");
         assertThat(unknown.statusCode()).isEqualTo(415);
         assertThat(unknown.headers().firstValue("accept-encoding")).contains("gzip, deflate");
