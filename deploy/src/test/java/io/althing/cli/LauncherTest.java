@@ -136,6 +136,41 @@ class LauncherTest {
     }
 
     @Test
+    void classes_that_were_prepared_for_an_earlier_build_in_the_same_folder_are_not_used() throws Exception {
+        write("release/althing", Files.readString(checkout.resolve("althing")));
+        write("release/lib/jvm.flags", Files.readString(checkout.resolve(FLAGS)));
+        write("release/lib/classpath.txt", "deploy.jar");
+        write("release/lib/fingerprint", "1 1\n");
+        program("java", "echo \"$*\"; for a; do case $a in -XX:AOTCache=*/new.*) : >\"${a#*=}\" ;; esac; done");
+        assertThat(output("bash", "release/althing", "prepare")).contains("prepared for");
+        assertThat(output("bash", "release/althing", "node")).contains("-XX:AOTCache=");
+
+        write("release/lib/fingerprint", "2 1\n");
+        assertThat(output("bash", "release/althing", "node")).contains("deploy.jar").doesNotContain("-XX:AOTCache=");
+    }
+
+    @Test
+    void a_release_holds_no_file_that_git_does_not_track() throws Exception {
+        write("deploy/release/build", Files.readString(Path.of("../deploy/release/build")));
+        write("althing", """
+                mkdir -p deploy/target/jars deploy/target/start-cache target
+                touch deploy/target/classpath.txt deploy/target/fingerprint target/bom.json target/THIRD-PARTY.txt
+                echo althing 0.1.0
+                """);
+        for (String file : List.of(".mvn/a", "LICENSE", "README.md", "CHANGELOG.md", "SECURITY.md", "ARCHITECTURE.md",
+                "CONTRIBUTING.md", "build/sbom", "docs/a page.md", "docs/deleted.md", "deploy/policies/a",
+                "deploy/monitoring/a", "deploy/systemd/a", "deploy/compose/compose.yaml", "deploy/helm/a",
+                "deploy/image/Dockerfile", "deploy/src/main/resources/io/althing/demo/digits/README.md")) {
+            write(file, "");
+        }
+        assertThat(output("bash", "-c", """
+                chmod +x althing build/sbom && git init -q && git add . && rm docs/deleted.md
+                touch deploy/compose/tokens.json
+                tar -tzf "$(bash deploy/release/build)"
+                """)).contains("deploy/compose/compose.yaml", "docs/a page.md").doesNotContain("tokens.json");
+    }
+
+    @Test
     void a_copy_of_the_script_alone_says_what_is_missing() throws Exception {
         write("bin/althing", Files.readString(checkout.resolve("althing")));
         assertThat(output("bash", "bin/althing", "node")).contains("holds no installation");
