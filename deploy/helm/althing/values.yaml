@@ -30,6 +30,10 @@ node:
 agent:
   # false for a further node of a region that has its agent.
   enabled: true
+  # Default: image.tag. It holds the agent at its build while the nodes are upgraded.
+  imageTag: ""
+  # HTTPS if agent.json has gateway.certificate; the probes need to know.
+  scheme: HTTP
   # The Service RELEASE-agent is the gateway. The operations port has its own, RELEASE-operations, inside the Kubernetes cluster.
   service: {type: ClusterIP, annotations: {}, loadBalancerIP: ""}
   storage: {size: 20Gi, className: ""}

@@ -50,7 +50,8 @@ spec:
     matchLabels: {{- include "althing.selector" . | nindent 6 }}
   template:
     metadata:
-      labels: {{- include "althing.labels" . | nindent 8 }}
+      # Without the chart's version, which would restart the pod at every upgrade.
+      labels: {{- include "althing.selector" . | nindent 8 }}
       annotations: {{- toYaml .values.podAnnotations | nindent 8 }}
     spec:
       automountServiceAccountToken: false
@@ -69,7 +70,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: {{ .role }}
-          image: "{{ $image.repository }}-{{ .role }}:{{ $image.tag | default .root.Chart.AppVersion }}"
+          image: "{{ $image.repository }}-{{ .role }}:{{ .values.imageTag | default $image.tag | default .root.Chart.AppVersion }}"
           imagePullPolicy: {{ $image.pullPolicy }}
           env: {{- toYaml .values.env | nindent 12 }}
           resources: {{- toYaml .values.resources | nindent 12 }}

@@ -2,7 +2,8 @@
 {{- $gateway := add (int .Values.node.port) 2 }}
 {{- $operations := add (int .Values.node.port) 3 }}
 {{- $agent := dict "root" . "role" "agent" "name" (print .Release.Name "-agent") }}
-{{- $probes := dict "live" (dict "port" "gateway" "path" "/v2/health/live") "ready" (dict "port" "gateway" "path" "/v2/health/ready") }}
+{{- $probe := dict "scheme" .Values.agent.scheme "port" "gateway" }}
+{{- $probes := dict "live" (merge (dict "path" "/v2/health/live") $probe) "ready" (merge (dict "path" "/v2/health/ready") $probe) }}
 {{- $items := dict "keys" (list "region.key") "tls" (list "authorities.pem") }}
 {{ include "althing.service" (merge (dict "service" .Values.agent.service "always" false "ports" (dict "gateway" $gateway)) $agent) }}
 ---
