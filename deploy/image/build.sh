@@ -42,7 +42,7 @@ make_base() {
     echo 'root:x:0:0:root:/:/bin/sh' >"$root/etc/passwd"
     "$jdk/bin/jlink" --add-modules java.se,jdk.unsupported,jdk.crypto.ec,jdk.httpserver,jdk.management,jdk.zipfs,jdk.charsets,jdk.net \
         --generate-cds-archive --strip-debug --no-header-files --no-man-pages --output "$root/java"
-    for program in bash sh env cat chmod chown cksum dirname head ln locale ls mkdir mv readlink rm sed timeout; do take "$(type -P "$program")"; done
+    for program in bash sh env cat chmod chown cksum dirname head ln locale ls mkdir mv readlink rm sed timeout true; do take "$(type -P "$program")"; done
     if type -P bwrap >/dev/null; then take "$(type -P bwrap)"; fi
     find "$root/java" -name '*.so' -o -name java -type f | while read -r library; do take "$library"; done
     find "$release/lib/native" -name '*.so' -exec ldd {} + | sed -n 's|.*=> \(/[^ ]*\) (.*|\1|p' | sort -u | while read -r library; do take "$library"; done
