@@ -43,8 +43,8 @@ public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock)
     /** @param copied how many artifacts the place did not have yet */
     public record Taken(Manifest backup, long copied) {}
 
-    /** @param survivor the region whose replica is taken as it is; empty for one that has every acknowledged write */
-    public Taken take(Optional<String> survivor) throws IOException {
+    /** @param survivor the node whose replica is taken as it is; empty for one that has every acknowledged write */
+    public Taken take(Optional<ApiClient.Place> survivor) throws IOException {
         Storage storage = backups.storage();
         List<String> earlier = backups.names();
         try (Scratch staging = storage.staging(); Scratch work = Scratch.temporary()) {
@@ -85,10 +85,10 @@ public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock)
         return NAME.format(at.isAfter(last) ? at : last.plusMillis(1 + at.toEpochMilli() % 60_000));
     }
 
-    private String fetchState(Optional<String> survivor, Path into) throws IOException {
+    private String fetchState(Optional<ApiClient.Place> survivor, Path into) throws IOException {
         var tried = new StringBuilder();
         String advice = survivor.isPresent() ? "" : "; if a majority is lost for good, see `althing recover --help`";
-        for (ApiClient.Place place : survivor.map(cluster::only).orElse(cluster).places()) {
+        for (ApiClient.Place place : survivor.map(List::of).orElse(cluster.places())) {
             Optional<String> failure = fetch(place,
                     StateResource.PATH + (survivor.isPresent() ? "?consistency=local" : ""), into)
                     .map(error -> why(place, error));

@@ -10,14 +10,19 @@ import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
+import io.althing.node.MachinePort;
+import io.althing.raft.formation.Member;
+import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -37,11 +42,17 @@ final class RecoverCommand implements Callable<Integer> {
     @Mixin
     private RestoreOptions options = new RestoreOptions();
 
-    private record Survivor(String region, long applied, long last, Instant heard) {
+    /** @param name its region; the node's own name if {@code endpoints.json} does not list it */
+    private record Survivor(ApiClient.Place place, String name, JsonNode status, Instant heard) {
+        long applied() {
+            return status.path("appliedIndex").asLong();
+        }
+
         String mayBeMissing() {
-            return "changes that the lost nodes acknowledged without " + region + ", which has had no leader since "
-                    + heard + " or longer" + (last > applied
-                            ? ", and " + (last - applied) + " log entries that it does not know to be committed"
+            long uncertain = status.path("lastIndex").asLong() - applied();
+            return "changes that the lost nodes acknowledged without " + name + ", which has had no leader since "
+                    + heard + " or longer" + (uncertain > 0
+                            ? ", and " + uncertain + " log entries that it does not know to be committed"
                             : "");
         }
     }
@@ -51,18 +62,21 @@ final class RecoverCommand implements Callable<Integer> {
         return place.with(cluster::progress, backups -> {
             Restore.Plan plan = options.plan();
             ApiClient client = cluster.client("admin");
-            Survivor survivor = client.places().stream()
-                    .flatMap(node -> survivor(client.asking(List.of(node))).stream())
-                    .max(Comparator.comparingLong(Survivor::applied))
+            List<Survivor> survivors = survivors(client);
+            Survivor survivor = survivors.stream().max(Comparator.comparingLong(Survivor::applied))
                     .orElseThrow(() -> new UserError(ExitCode.UNREACHABLE,
-                            "no node answers. Start one that has its data, or use `althing restore`"));
+                            "no node of endpoints.json answers. If another node is left, write its address there as its"
+                                    + " region's `api`. Otherwise start one that has its data, or use `althing restore`"));
             List<String> names = backups.names();
             if (!names.isEmpty() && backups.manifest(names.getLast()).index() > survivor.applied()) {
                 throw new UserError(ExitCode.REFUSED, "the newest backup in " + backups.storage() + " has more than "
-                        + survivor.region() + "; use `althing restore`. But if it is the backup of a rehearsal,"
+                        + survivor.name() + "; use `althing restore`. But if it is the backup of a rehearsal,"
                         + " delete backups/" + names.getLast() + ".json there and repeat this command");
             }
-            Manifest backup = new BackupRun(backups, client, Clock.systemUTC()).take(Optional.of(survivor.region()))
+            ApiClient sources = client.asking(
+                    Stream.concat(survivors.stream().map(Survivor::place), client.places().stream()).distinct()
+                            .toList());
+            Manifest backup = new BackupRun(backups, sources, Clock.systemUTC()).take(Optional.of(survivor.place()))
                     .backup();
             Restore.Restored restored = new Restore(backups, Clock.systemUTC()).run(backup, plan);
             cluster.print(
@@ -76,12 +90,43 @@ final class RecoverCommand implements Callable<Integer> {
         return status.hasNonNull("leader") && status.path("leaderSilenceMillis").asLong() < QUORUM.toMillis();
     }
 
-    private Optional<Survivor> survivor(ApiClient node) {
-        String region = node.places().getFirst().region();
+    /** {@code endpoints.json} names one node of a region, and those that answer know the other members. */
+    private List<Survivor> survivors(ApiClient client) {
+        List<Survivor> listed = client.places().stream()
+                .flatMap(place -> survivor(client.asking(List.of(place)), Optional.empty()).stream()).toList();
+        List<Survivor> all = new ArrayList<>(listed);
+        if (cluster.asksOneRegion() || !Files.isDirectory(cluster.home().resolve("machines"))) {
+            return all;
+        }
+        String scheme = client.places().getFirst().api().getScheme();
+        for (Member member : listed.stream().flatMap(one -> one.status().path("members").valueStream())
+                .map(named -> Member.parse(named.path("peer").asText())).distinct().toList()) {
+            var place = new ApiClient.Place(member.region().value(),
+                    MachinePort.API.at(scheme, member.address().toString()));
+            if (!client.places().contains(place) && listed.stream().noneMatch(one -> isOf(one.status(), member))) {
+                survivor(client.asking(List.of(place)), Optional.of(member)).ifPresent(all::add);
+            }
+        }
+        return all;
+    }
+
+    private static boolean isOf(JsonNode status, Member member) {
+        return status.path("node").asText().equals(member.node().value());
+    }
+
+    /** @param unlisted the member that should answer, if {@code endpoints.json} does not list it */
+    private Optional<Survivor> survivor(ApiClient node, Optional<Member> unlisted) {
+        ApiClient.Place place = node.places().getFirst();
+        String name = unlisted.map(member -> member.node().value()).orElse(place.region());
         try {
             ApiResponse answer = node.send(ApiRequest.get("/v1/cluster"));
             if (answer.errorOfProxy() && answer.status() >= SERVER_ERRORS) {
-                return silent(region);
+                return silent(name);
+            }
+            if (unlisted.isPresent() && !(answer.ok() && isOf(answer.json(), unlisted.get()))) {
+                cluster.progress(name + " is passed over: "
+                        + (answer.ok() ? "another node has its address" : answer.problem().title()));
+                return Optional.empty();
             }
             JsonNode status = answer.orThrow().json();
             Instant heard = Instant.now().minusMillis(status.path("leaderSilenceMillis").asLong());
@@ -90,22 +135,20 @@ final class RecoverCommand implements Callable<Integer> {
                 withQuorum.orThrow();
             }
             if (withQuorum.ok() || (withQuorum.errorOfProxy() && hearsLeader(status))) {
-                throw new UserError(ExitCode.REFUSED, region + " has a quorum, so there is nothing to recover."
+                throw new UserError(ExitCode.REFUSED, name + " has a quorum, so there is nothing to recover."
                         + " For a lost machine: althing cluster replace NODE");
             }
-            return Optional
-                    .of(new Survivor(region, status.path("appliedIndex").asLong(), status.path("lastIndex").asLong(),
-                            heard.truncatedTo(ChronoUnit.SECONDS)));
+            return Optional.of(new Survivor(place, name, status, heard.truncatedTo(ChronoUnit.SECONDS)));
         } catch (UserError e) {
             if (e.exitCode() != ExitCode.UNREACHABLE) {
                 throw e;
             }
-            return silent(region);
+            return silent(name);
         }
     }
 
-    private Optional<Survivor> silent(String region) {
-        cluster.progress(region + " does not answer");
+    private Optional<Survivor> silent(String name) {
+        cluster.progress(name + " does not answer");
         return Optional.empty();
     }
 }
