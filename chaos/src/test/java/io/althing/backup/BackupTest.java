@@ -256,6 +256,13 @@ class BackupTest {
     }
 
     @Test
+    void agents_that_ran_apart_from_their_nodes_do_so_after_a_restore() throws Exception {
+        Files.writeString(dir.resolve("old/agent-host"), "{node}-agent\n");
+        restore(withSecrets(Town.V2));
+        assertThat(dir.resolve("new/endpoints.json")).content().contains("http://new-eu-west-agent:");
+    }
+
+    @Test
     void the_name_of_a_machine_that_joined_after_the_backup_is_refused() throws Exception {
         Files.createDirectory(dir.resolve("old/machines/new-eu-west"));
         assertThatThrownBy(() -> restore(withSecrets(Town.V2))).hasMessageContaining("new name");

@@ -8,6 +8,7 @@ import io.althing.client.Tokens;
 import io.althing.client.UserError;
 import io.althing.codec.RecordJson;
 import io.althing.files.DurableFiles;
+import io.althing.local.AgentHost;
 import io.althing.local.KeptTokens;
 import io.althing.local.MachineFiles;
 import io.althing.node.ConfigException;
@@ -137,7 +138,7 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
         }
         genesis().regions().stream().filter(region -> trust.cosigner(region).isPresent())
                 .forEach(region -> require(old, "keys/" + region + ".key", "keys/" + region + ".cosigner.key"));
-        for (String name : List.of("trust", "tokens.json", "keys", "ca")) {
+        for (String name : List.of("trust", "tokens.json", "keys", "ca", AgentHost.FILE)) {
             if (Files.exists(old.resolve(name))) {
                 try (Stream<Path> files = Files.walk(old.resolve(name), FileVisitOption.FOLLOW_LINKS)) {
                     for (Path file : files.toList()) {

@@ -4,6 +4,7 @@ import io.althing.certs.CertificateAuthority;
 import io.althing.certs.NodeDirectory;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
+import io.althing.local.AgentHost;
 import io.althing.local.MachineFiles;
 import io.althing.node.GenesisFiles;
 import io.althing.node.MachinePort;
@@ -29,7 +30,7 @@ final class ClusterInitCommand implements Callable<Integer> {
     private static final int HIGHEST_PORT = 65_535;
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "[::]");
     private static final List<String> WRITTEN = List.of("tokens.json", "endpoints.json", "global.yaml", "keys", "trust",
-            "machines");
+            "machines", AgentHost.FILE);
 
     @Spec
     @SuppressWarnings("NullAway.Init") // picocli sets it before the command runs
@@ -56,6 +57,7 @@ final class ClusterInitCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         requireId(clusterId);
+        Optional<AgentHost> agents = agentHost.map(host -> AgentHost.parse(host, "--agent-host"));
         try {
             GenesisFiles files = GenesisFiles.create(clusterId, origin.isEmpty() ? "althing.io/" + clusterId : origin,
                     seeds);
@@ -65,7 +67,10 @@ final class ClusterInitCommand implements Callable<Integer> {
             if (!ownPki) {
                 issue(files.genesis());
             }
-            new MachineFiles(directory, files.genesis()).write(agentHost);
+            if (agents.isPresent()) {
+                agents.get().write(directory);
+            }
+            new MachineFiles(directory, files.genesis()).write();
         } catch (IllegalArgumentException | IOException e) {
             throw new UserError(ExitCode.USAGE, e.getMessage() == null ? e.toString() : e.getMessage(), e);
         }
@@ -98,14 +103,6 @@ final class ClusterInitCommand implements Callable<Integer> {
         if (origin.contains("://")) {
             throw UserError.usage("--origin '" + origin + "' has a scheme; leave it out, as in example.com/log");
         }
-        agentHost.ifPresent(host -> {
-            if (!host.replace("{node}", "node").matches("[A-Za-z0-9][A-Za-z0-9.-]*")
-                    || (genesis.regions().size() > 1 && !host.contains("{node}"))) {
-                throw UserError
-                        .usage("--agent-host '" + host + "' must be a host name with {node} in it, without a port,"
-                                + " as in '{node}-agent.example.com'");
-            }
-        });
         requireUsable(genesis.seeds());
     }
 

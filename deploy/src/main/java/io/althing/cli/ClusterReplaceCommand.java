@@ -73,7 +73,7 @@ final class ClusterReplaceCommand extends JoiningCommand {
             awaitAgent(fresh, name, reports);
             await(() -> unserved(members, fresh, reports.get()));
             cluster.progress(fresh.node() + " serves: send the users of " + fresh.region() + " to "
-                    + MachinePort.GATEWAY.at("http", fresh.peer()).getAuthority());
+                    + home.gateway(fresh).getAuthority());
         }
         awaitColdEntries(members, fresh);
         home.move(old, fresh, EnumSet.allOf(MachinePort.class));

@@ -11,7 +11,6 @@ import io.althing.local.NewMachine;
 import io.althing.node.ConfigException;
 import io.althing.node.GenesisFiles;
 import io.althing.node.KeyFiles;
-import io.althing.node.MachinePort;
 import io.althing.node.TrustChange;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.Genesis;
@@ -78,7 +77,7 @@ final class RegionAddCommand extends JoiningCommand {
                         .of("the regions to agree on the policy of " + region + "; `althing policy show` tells more")));
         awaitColdEntries(members, member);
         return done(members, region, region + " is added; its users go to "
-                + MachinePort.GATEWAY.at("http", member.peer()).getAuthority() + " once it serves their models");
+                + home.gateway(member).getAuthority() + " once it serves their models");
     }
 
     private void prepare(ClusterHome home, Members members, Genesis.Member member) throws IOException, ConfigException {

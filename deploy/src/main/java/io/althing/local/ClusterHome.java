@@ -84,13 +84,18 @@ public record ClusterHome(Path endpoints) {
         }
     }
 
+    /** Where users reach the member's agent. */
+    public URI gateway(Genesis.Member member) throws IOException {
+        return AgentHost.in(path()).at(MachinePort.GATEWAY, "http", member);
+    }
+
     /** Lists the member's region in {@code endpoints.json}, unless it is there. */
     public void list(Genesis.Member member) throws IOException {
         Endpoints now = Endpoints.read(endpoints);
         if (!now.names().contains(member.region())) {
             write(Stream.concat(now.regions().stream(), Stream.of(new Endpoints.RegionEndpoint(member.region().value(),
                     MachinePort.API.at(now.regions().getFirst().api().getScheme(), member.peer()),
-                    MachinePort.GATEWAY.at("http", member.peer()), Optional.empty(), 0, 0))));
+                    gateway(member), Optional.empty(), 0, 0))));
         }
     }
 
@@ -101,9 +106,10 @@ public record ClusterHome(Path endpoints) {
 
     /** Points addresses of one machine at another. Other addresses, such as a load balancer's, stay. */
     public void move(Genesis.Member from, Genesis.Member to, Set<MachinePort> ports) throws IOException {
+        AgentHost agents = AgentHost.in(path());
         UnaryOperator<URI> moved = uri -> ports.stream()
-                .filter(port -> port.at(uri.getScheme(), from.peer()).equals(uri)).findFirst()
-                .map(port -> port.at(uri.getScheme(), to.peer())).orElse(uri);
+                .filter(port -> agents.at(port, uri.getScheme(), from).equals(uri)).findFirst()
+                .map(port -> agents.at(port, uri.getScheme(), to)).orElse(uri);
         write(Endpoints.read(endpoints).regions().stream().map(listed -> listed.region().equals(from.region().value())
                 ? new Endpoints.RegionEndpoint(listed.region(), moved.apply(listed.api()),
                         moved.apply(listed.gateway()), listed.operations().map(moved), listed.nodePid(),

@@ -1,7 +1,7 @@
 package io.althing.local;
 
-import io.althing.client.Endpoints;
 import io.althing.client.Endpoints.RegionEndpoint;
+import io.althing.client.Endpoints;
 import io.althing.client.GitIgnore;
 import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
@@ -9,8 +9,8 @@ import io.althing.node.AgentConfig;
 import io.althing.node.MachinePort;
 import io.althing.node.NodeConfig;
 import io.althing.policy.YamlText;
-import io.althing.registry.Genesis;
 import io.althing.registry.Genesis.Member;
+import io.althing.registry.Genesis;
 import io.althing.registry.Region;
 import io.althing.security.TokenFileFormat;
 import java.io.IOException;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * What each machine of a new cluster needs, in a directory of its own that is copied there whole. A node uses four ports in a row: its own for its
  * peers, the next for the API, the one after for the region's gateway, the last for operations. The first node of a region has the region's agent beside it.
  *
- * @param home where genesis, keys, trust policy and certificates were written
+ * @param home where genesis, keys, trust policy, certificates and the {@link AgentHost} were written
  */
 public record MachineFiles(Path home, Genesis genesis) {
 
@@ -37,11 +37,7 @@ public record MachineFiles(Path home, Genesis genesis) {
 
     /** Writes them, and for people {@code tokens.json}, {@code endpoints.json} and the global policy file. */
     public void write() throws IOException {
-        write(Optional.empty());
-    }
-
-    /** @param agentHost where agents run if not beside their nodes; {@code {node}} stands for the node's name */
-    public void write(Optional<String> agentHost) throws IOException {
+        AgentHost agents = AgentHost.in(home);
         var principals = new Principals(genesis.regions());
         Tokens tokens = principals.draw(new Tokens(Map.of()));
         tokens.write(home.resolve("tokens.json"));
@@ -53,22 +49,17 @@ public record MachineFiles(Path home, Genesis genesis) {
             shared(member, machine);
             ConfigFiles.write(machine.resolve("node.json"), node(member));
             if (isFirst(member)) {
-                ConfigFiles.write(machine.resolve("agent.json"), agent(member, agentHost.isPresent()));
+                ConfigFiles.write(machine.resolve("agent.json"), agent(member, agents.apart()));
                 JsonNodes.writeAtomically(machine.resolve("policy.yaml"), policy(member.region()), false);
             }
         }
         JsonNodes.writeAtomically(home.resolve("global.yaml"), global(), false);
         new Endpoints(genesis.clusterId(), genesis.regions().stream().map(region -> new RegionEndpoint(region.value(),
-                MachinePort.API.at("https", first(region).peer()), gateway(first(region), agentHost),
+                MachinePort.API.at("https", first(region).peer()),
+                agents.at(MachinePort.GATEWAY, "http", first(region)),
                 Optional.empty(), 0, 0))
                 .toList(), Optional.empty(), Optional.of("ca/authorities.pem"))
                 .write(home.resolve("endpoints.json"));
-    }
-
-    private static URI gateway(Member member, Optional<String> agentHost) {
-        return agentHost.map(host -> URI.create("http://" + host.replace("{node}", member.node().value()) + ":"
-                + MachinePort.GATEWAY.of(member.peer())))
-                .orElseGet(() -> MachinePort.GATEWAY.at("http", member.peer()));
     }
 
     private Member first(Region region) {

@@ -172,11 +172,15 @@ public final class NewMachine {
         secret("token-digests.json", TokenFileFormat.write(Stream.concat(people, own).toList()).strip());
         node.put("tokens", "token-digests.json");
         String host = node.at("/api/host").asText();
-        ObjectNode agent = ConfigFiles.json(AgentConfig.class, MachineFiles.agent(member, false)).put("api",
+        boolean apart = AgentHost.in(home.path()).apart();
+        String local = host.equals("0.0.0.0") || host.contains(":") ? "127.0.0.1" : host;
+        ObjectNode agent = ConfigFiles.json(AgentConfig.class, MachineFiles.agent(member, apart)).put("api",
                 (node.at("/api/plaintext").asBoolean() ? "http://" : "https://")
-                        + (host.equals("0.0.0.0") || host.contains(":") ? "127.0.0.1" : host) + ":"
+                        + (apart ? HostPort.parse(member.peer()).host() : local) + ":"
                         + MachinePort.API.of(member.peer()));
-        agent.withObjectProperty("gateway").put("host", host);
+        if (!apart) {
+            agent.withObjectProperty("gateway").put("host", host);
+        }
         agent(agent, home.key(member.region().value()), Optional.of(policy));
         noteOtherSettings(agent);
         return this;

@@ -6,12 +6,18 @@ import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import io.althing.client.GitIgnore;
 import io.althing.client.Tokens;
+import io.althing.local.ClusterHome;
 import io.althing.local.KeptTokens;
 import io.althing.local.MachineFiles;
+import io.althing.local.NewMachine;
 import io.althing.node.AgentConfig;
 import io.althing.node.GenesisFiles;
+import io.althing.node.KeyFiles;
+import io.althing.node.MachinePort;
 import io.althing.node.NodeConfig;
 import io.althing.policy.PolicyFile;
+import io.althing.registry.Genesis;
+import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import io.althing.security.TokenFile;
 import java.io.PrintWriter;
@@ -20,6 +26,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -58,6 +65,28 @@ class ClusterInitTest {
         assertThat(agent.api()).isEqualTo(URI.create("https://eu.example.com:8801"));
         assertThat(agent.operations().orElseThrow().host()).contains("0.0.0.0");
         assertThat(town.resolve("endpoints.json")).content().contains("http://eu-1-agent:8802");
+    }
+
+    @Test
+    void machines_that_join_later_have_their_agents_apart_too(@TempDir Path town) throws Exception {
+        initWithAgentsAt("{node}-agent", town);
+        var home = new ClusterHome(town.resolve("endpoints.json"));
+        Path old = home.machine(new NodeId("eu-1"));
+        var added = new Genesis.Member(new NodeId("sa-1"), new Region("sa-east"), "sa.example.com:7700");
+
+        home.move(home.owner(old),
+                new Genesis.Member(new NodeId("eu-2"), new Region("eu-west"), "eu2.example.com:7700"),
+                EnumSet.allOf(MachinePort.class));
+        home.list(added);
+        KeyFiles.create(home.key("sa-east"));
+        List<String> notes = new NewMachine(home, added, old, home.genesis().seeds()).asFirstOfRegion(new byte[0])
+                .write();
+
+        assertThat(home.endpoints()).content().contains("https://eu2.example.com:7701", "http://eu-2-agent:7702",
+                "https://sa.example.com:7701", "http://sa-1-agent:7702");
+        assertThat(AgentConfig.read(home.machine(added.node()).resolve("agent.json")).api())
+                .isEqualTo(URI.create("https://sa.example.com:7701"));
+        assertThat(notes).isEmpty();
     }
 
     @Test

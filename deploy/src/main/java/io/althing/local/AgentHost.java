@@ -1,0 +1,55 @@
+package io.althing.local;
+
+import io.althing.client.JsonNodes;
+import io.althing.client.UserError;
+import io.althing.files.EditedText;
+import io.althing.node.MachinePort;
+import io.althing.registry.Genesis;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Where a cluster's agents run. The cluster directory keeps it for the machines that come later.
+ *
+ * @param pattern a host name in which {@code {node}} stands for the node's name; empty if agents run beside their nodes
+ */
+public record AgentHost(Optional<String> pattern) {
+    /** Its name in the cluster directory. */
+    public static final String FILE = "agent-host";
+    private static final String NODE = "{node}";
+
+    /** @param source the option or file, for the error */
+    public static AgentHost parse(String text, String source) {
+        if (!text.contains(NODE) || !text.replace(NODE, "node").matches("[A-Za-z0-9][A-Za-z0-9.-]*")) {
+            throw UserError.usage(source + " '" + text + "' must be a host name with {node} in it, without a port,"
+                    + " as in '{node}-agent.example.com'");
+        }
+        return new AgentHost(Optional.of(text));
+    }
+
+    static AgentHost in(Path home) throws IOException {
+        Path file = home.resolve(FILE);
+        return Files.exists(file)
+                ? parse(EditedText.read(file).strip(), file + ":")
+                : new AgentHost(Optional.empty());
+    }
+
+    public void write(Path home) throws IOException {
+        JsonNodes.writeAtomically(home.resolve(FILE), pattern.orElseThrow() + "\n", false);
+    }
+
+    boolean apart() {
+        return pattern.isPresent();
+    }
+
+    /** Where others reach a port of the member's node or agent. */
+    URI at(MachinePort port, String scheme, Genesis.Member member) {
+        return pattern.filter(host -> port == MachinePort.GATEWAY || port == MachinePort.OPERATIONS)
+                .map(host -> URI.create(
+                        scheme + "://" + host.replace(NODE, member.node().value()) + ":" + port.of(member.peer())))
+                .orElseGet(() -> port.at(scheme, member.peer()));
+    }
+}
