@@ -14,6 +14,7 @@ import io.althing.local.MachineFiles;
 import io.althing.node.ConfigException;
 import io.althing.node.KeyFiles;
 import io.althing.node.NodeConfig;
+import io.althing.node.RestoredMark;
 import io.althing.node.TrustChange;
 import io.althing.node.TrustFiles;
 import io.althing.registry.Blob;
@@ -65,6 +66,7 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
         machines().write();
         KeptTokens.write(machines(), kept);
         for (Genesis.Member seed : plan.seeds()) {
+            RestoredMark.write(machines().machine(seed));
             TrustFiles.in(machines().machine(seed)).write(TrustFiles.in(path).read(state.genesis().origin()));
         }
         policies();

@@ -28,6 +28,17 @@ class StartupChecksTest {
     }
 
     @Test
+    void a_restored_node_does_not_start_without_its_data() throws Exception {
+        Path genesis = dir.resolve("genesis.json");
+        RestoredMark.requireData(genesis, dir.resolve("volume"));
+        RestoredMark.write(dir);
+        assertThatThrownBy(() -> RestoredMark.requireData(genesis, dir.resolve("volume")))
+                .hasMessageContaining("data/node");
+        Files.createDirectories(dir.resolve("volume/raft"));
+        RestoredMark.requireData(genesis, dir.resolve("volume"));
+    }
+
+    @Test
     void a_temporary_directory_that_is_gone_is_named_with_the_remedy() {
         assertThatThrownBy(() -> StartupChecks.requireLibraries(dir.resolve("gone")))
                 .isInstanceOf(ConfigException.class)

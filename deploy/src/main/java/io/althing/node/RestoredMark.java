@@ -1,0 +1,26 @@
+package io.althing.node;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A file beside the genesis of a restored node. On empty data such nodes would form a new cluster and sign its log with the old one's keys. */
+public final class RestoredMark {
+    private static final String FILE = "restored";
+
+    private RestoredMark() {}
+
+    public static void write(Path machine) throws IOException {
+        Files.writeString(machine.resolve(FILE),
+                "This node starts only with the data that `althing restore` wrote for it.\n");
+    }
+
+    /** @throws ConfigException if the node was restored and its data directory has no replica */
+    static void requireData(Path genesis, Path data) throws ConfigException {
+        if (Files.exists(genesis.resolveSibling(FILE)) && Files.notExists(data.resolve("raft"))) {
+            throw new ConfigException("this node was restored from a backup, but " + data
+                    + " lacks its data. Copy the content of data/node of the restored machine's directory there."
+                    + " If the node has run before and lost its disk: althing cluster replace");
+        }
+    }
+}
