@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.rpc.RpcServer;
 import io.netty.util.HashedWheelTimer;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.file.FileSystemOptions;
 import java.io.IOException;
 import java.time.Duration;
@@ -112,7 +113,9 @@ public final class VertxTransport implements RaftTransport {
             if (config.tls.isPresent() && gate.isEmpty()) {
                 throw new IllegalStateException("the transport was not opened; it has no certificate yet");
             }
-            Vertx vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(true)
+            // A peer may return at another address long before its record expires: Docker's live for ten minutes.
+            var names = new AddressResolverOptions().setCacheMaxTimeToLive(5);
+            Vertx vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(true).setAddressResolverOptions(names)
                     .setEventLoopPoolSize(EVENT_LOOPS).setWorkerPoolSize(1)
                     .setBlockedThreadCheckInterval(10_000)
                     .setInternalBlockingPoolSize(1).setFileSystemOptions(
