@@ -44,7 +44,8 @@ final class Intake {
 
     /** True if the artifact is new here or what was there was damaged, false if it was there already. */
     Future<Boolean> run() {
-        request.exceptionHandler(done::tryFail);
+        request.exceptionHandler(cause -> done
+                .tryFail(Problem.of("malformed-body", 400, "the file broke off; send it again").asException()));
         return vertx.executeBlocking(this::begin, false).compose(upload -> {
             long timer = vertx.setPeriodic(patience.toMillis(), id -> requireProgress());
             return upload.map(this::take).orElseGet(this::known).onComplete(over -> vertx.cancelTimer(timer));

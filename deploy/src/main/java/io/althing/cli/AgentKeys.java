@@ -45,7 +45,7 @@ record AgentKeys(Members members, Region region, List<Genesis.Member> nodes, Con
         }
         if (!others.isEmpty()) {
             throw new UserError(ExitCode.REFUSED, "this would shut out " + names(others)
-                    + ": put the key that stays in the file that `key` names in the agent's configuration, or add --force");
+                    + ": put the key that stays in the file that `key` names in the agent's configuration, readable by the agent's user, or add --force");
         }
     }
 

@@ -9,6 +9,7 @@ import io.althing.registry.Signature;
 import io.althing.registry.SignedStatement;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -72,7 +73,9 @@ public final class Signer {
             } catch (IOException e) {
                 if (!complaint.equals(e.toString())) {
                     complaint = e.toString();
-                    LOG.error("the region signs with its former key: {}", e.getMessage());
+                    LOG.error("the region signs with its former key: {}", e instanceof AccessDeniedException
+                            ? "this user may not read " + e.getMessage() + "; give the file to the agent's user"
+                            : e.getMessage());
                 }
             }
             return key;
