@@ -29,8 +29,8 @@ final class QuotedCommands {
         top = ((CommandLine) whole.invoke(null, ServiceLoader.load(CommandGroup.class), new String[0]))
                 .getCommandSpec();
         // the launcher carries this one out
-        top.addSubcommand("test", CommandSpec.create().name("test").mixinStandardHelpOptions(true)
-                .addOption(OptionSpec.builder("--all").build()));
+        top.subcommands().get("test").getCommandSpec().mixinStandardHelpOptions(true)
+                .addOption(OptionSpec.builder("--all").build());
     }
 
     /** The arguments of each command in the line. A quoted text becomes a placeholder; brackets around optional parts are dropped. */

@@ -19,7 +19,7 @@ class CommandGroupsTest {
         List<CommandLine> groups = ServiceLoader.load(CommandGroup.class).stream()
                 .map(group -> new CommandLine(group.get())).toList();
 
-        assertThat(groups).extracting(CommandLine::getCommandName).containsExactly("bench", "canary", "drill", "chaos");
+        assertThat(groups).extracting(CommandLine::getCommandName).containsExactly("bench", "drill", "chaos");
         for (CommandLine line : groups) {
             explained(line);
             assertThat(line.getSubcommands()).isNotEmpty();
