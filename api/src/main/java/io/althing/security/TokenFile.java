@@ -165,7 +165,7 @@ public final class TokenFile implements Authenticator {
     }
 
     private void requirePrivate() throws IOException {
-        if (!Files.getFileStore(file).supportsFileAttributeView("posix")) {
+        if (!file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             return;
         }
         Set<PosixFilePermission> granted = Files.readAttributes(file, PosixFileAttributes.class).permissions();

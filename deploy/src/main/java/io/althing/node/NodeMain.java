@@ -54,8 +54,8 @@ import io.micrometer.core.instrument.Gauge;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.http.HttpClient;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -121,7 +121,7 @@ public final class NodeMain implements AutoCloseable {
         var tokens = new TokenFile(config.tokens(), new Region(config.region()), clock);
         Peers configured = peers(config);
         var artifacts = new ArtifactStore(config.data().resolve("artifacts"), ArtifactStore.Limits.leaving(
-                DiskRoom.reserve(Files.getFileStore(config.data()).getTotalSpace()) + DiskReserve.BYTES));
+                DiskRoom.reserve(config.data().toFile().getTotalSpace()) + DiskReserve.BYTES));
 
         var registry = new Registry(new Ed25519Check());
         var birth = new ClusterBootstrap(genesis, new NodeId(config.node()));
@@ -249,9 +249,17 @@ public final class NodeMain implements AutoCloseable {
                                 + " or set api.plaintext to true if a proxy of your own speaks TLS before it")));
     }
 
+    /** Not by {@code Files.getFileStore}, which fails in a chroot whose root is no mount point. */
+    private static DiskRoom room(Path data) throws IOException {
+        var room = new DiskRoom(data.toFile().getUsableSpace(), data.toFile().getTotalSpace());
+        if (!Files.isDirectory(data)) {
+            throw new NoSuchFileException(data.toString());
+        }
+        return room;
+    }
+
     private static DiskWatch diskWatch(NodeConfig config, JraftStore store) throws IOException {
-        FileStore disk = Files.getFileStore(config.data());
-        return new DiskWatch(() -> new DiskRoom(disk.getUsableSpace(), disk.getTotalSpace()),
+        return new DiskWatch(() -> room(config.data()),
                 new DiskReserve(config.data().resolve("reserve")), store.raft()::status,
                 store.raft()::transferLeadership);
     }
