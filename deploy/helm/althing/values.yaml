@@ -18,7 +18,7 @@ node:
   service: {type: ClusterIP, annotations: {}, loadBalancerIP: ""}
   storage: {size: 20Gi, className: ""}
   resources:
-    requests: {cpu: 500m, memory: 512Mi}
+    requests: {cpu: 500m, memory: 640Mi}
     limits: {memory: 1536Mi}
   # For example: [{name: ALTHING_JVM_OPTS, value: -Xmx1g}]
   env: []
