@@ -9,6 +9,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.ext.web.RoutingContext;
@@ -44,8 +45,9 @@ final class Intake {
 
     /** True if the artifact is new here or what was there was damaged, false if it was there already. */
     Future<Boolean> run() {
-        request.exceptionHandler(cause -> done
-                .tryFail(Problem.of("malformed-body", 400, "the file broke off; send it again").asException()));
+        request.exceptionHandler(cause -> done.tryFail(cause instanceof HttpClosedException
+                ? cause
+                : Problem.of("malformed-body", 400, "the file broke off; send it again").asException()));
         return vertx.executeBlocking(this::begin, false).compose(upload -> {
             long timer = vertx.setPeriodic(patience.toMillis(), id -> requireProgress());
             return upload.map(this::take).orElseGet(this::known).onComplete(over -> vertx.cancelTimer(timer));
