@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.regex.Matcher;
@@ -29,7 +30,7 @@ final class QuotedCommands {
         top = ((CommandLine) whole.invoke(null, ServiceLoader.load(CommandGroup.class), new String[0]))
                 .getCommandSpec();
         // the launcher carries this one out
-        top.subcommands().get("test").getCommandSpec().mixinStandardHelpOptions(true)
+        Objects.requireNonNull(top.subcommands().get("test")).getCommandSpec().mixinStandardHelpOptions(true)
                 .addOption(OptionSpec.builder("--all").build());
     }
 
