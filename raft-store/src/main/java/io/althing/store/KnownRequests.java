@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Says of most request ids that they are new without asking the store. Holds 64 bits of each of the last
+ * Says of most request ids that they are new without asking the store. Holds 32 bits of each of the last
  * {@link RequestLedger#KEEP_COUNT} remembered requests at least, in two generations of which the older is dropped as a whole; so it may
  * hold requests that are forgotten, never lack one that is remembered. One thread.
  */
@@ -43,30 +43,30 @@ final class KnownRequests {
 
     /** Whether the request may be remembered; if not, it certainly is not. */
     boolean mayHold(String key) {
-        long fingerprint = fingerprint(key);
+        int fingerprint = fingerprint(key);
         return young.holds(fingerprint) || old.holds(fingerprint);
     }
 
     /** FNV-1a, finished as in MurmurHash3, never 0. */
-    private static long fingerprint(String key) {
+    private static int fingerprint(String key) {
         long hash = 0xcbf29ce484222325L;
         for (byte b : key.getBytes(StandardCharsets.UTF_8)) {
             hash = (hash ^ b) * 0x100000001b3L;
         }
         hash = (hash ^ hash >>> 33) * 0xff51afd7ed558ccdL;
         hash = (hash ^ hash >>> 33) * 0xc4ceb9fe1a85ec53L;
-        hash ^= hash >>> 33;
-        return hash == 0 ? 1 : hash;
+        int half = (int) (hash >>> 32);
+        return half == 0 ? 1 : half;
     }
 
     /** A set of numbers other than 0, open addressing with linear probing, at most half full. */
     private static final class Fingerprints {
         private static final int INITIAL = 1 << 12;
 
-        private long[] slots = new long[INITIAL];
+        private int[] slots = new int[INITIAL];
         private int size;
 
-        void add(long fingerprint) {
+        void add(int fingerprint) {
             int place = place(fingerprint);
             if (slots[place] == 0) {
                 slots[place] = fingerprint;
@@ -77,13 +77,13 @@ final class KnownRequests {
             }
         }
 
-        boolean holds(long fingerprint) {
+        boolean holds(int fingerprint) {
             return slots[place(fingerprint)] != 0;
         }
 
-        private int place(long fingerprint) {
+        private int place(int fingerprint) {
             int mask = slots.length - 1;
-            int place = (int) fingerprint & mask;
+            int place = fingerprint & mask;
             while (slots[place] != 0 && slots[place] != fingerprint) {
                 place = place + 1 & mask;
             }
@@ -91,9 +91,9 @@ final class KnownRequests {
         }
 
         private void grow() {
-            long[] before = slots;
-            slots = new long[2 * before.length];
-            for (long fingerprint : before) {
+            int[] before = slots;
+            slots = new int[2 * before.length];
+            for (int fingerprint : before) {
                 if (fingerprint != 0) {
                     slots[place(fingerprint)] = fingerprint;
                 }

@@ -2,10 +2,10 @@ package io.althing.store;
 
 import io.althing.registry.Table;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recently used rows, decoded and as stored, present or known to be absent. The memory of requests stays out, each of its rows being
@@ -13,16 +13,13 @@ import java.util.function.Supplier;
  * least recently used go first.
  */
 final class RowCache {
-    private static final int CAPACITY = 16_384;
+    /** Encoded; what is decoded takes several times as much. */
+    private static final int MOST_BYTES = 4 << 20;
+    /** Counted for each row, also for an absent one. */
+    private static final int KEY_BYTES = 64;
 
-    private final Map<Slot, Row> rows = new LinkedHashMap<>(1024, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Slot, Row> eldest) {
-            return size() > CAPACITY;
-        }
-    };
+    private final LinkedHashMap<Slot, Row> rows = new LinkedHashMap<>(1024, 0.75f, true);
+    private long bytes;
 
     /** A row's place. */
     record Slot(String table, String key) {
@@ -48,7 +45,11 @@ final class RowCache {
      * @param value decoded; empty if there is no row
      * @param bytes as stored; empty if there is no row
      */
-    record Row(Optional<?> value, Optional<byte[]> bytes) {}
+    record Row(Optional<?> value, Optional<byte[]> bytes) {
+        private int size() {
+            return KEY_BYTES + (bytes.isPresent() ? bytes.get().length : 0);
+        }
+    }
 
     /** The row, from the memory or from the store. */
     <T> Row get(Table<T> table, String key, Supplier<Optional<byte[]>> load, Function<byte[], T> decode) {
@@ -66,16 +67,26 @@ final class RowCache {
     /** The row as it was loaded. */
     private void loaded(Slot slot, Row row) {
         if (!slot.table().equals(Table.REQUESTS.name())) {
-            rows.put(slot, row);
+            bytes += row.size();
+            dropped(rows.put(slot, row));
+            while (bytes > MOST_BYTES) {
+                dropped(rows.pollFirstEntry().getValue());
+            }
         }
     }
 
     /** The row as it was changed. */
     void put(Slot slot, Row row) {
         if (slot.table().equals(Table.REQUEST_QUEUE.name())) {
-            rows.remove(slot);
+            dropped(rows.remove(slot));
         } else {
             loaded(slot, row);
+        }
+    }
+
+    private void dropped(@Nullable Row row) {
+        if (row != null) {
+            bytes -= row.size();
         }
     }
 }
