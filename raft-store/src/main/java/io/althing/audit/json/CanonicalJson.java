@@ -59,6 +59,11 @@ public final class CanonicalJson {
     }
 
     private static String decode(byte[] bytes) {
+        // String's own decoder is faster, but replaces what is not UTF-8
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        if (text.indexOf('\uFFFD') < 0) {
+            return text;
+        }
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         } catch (CharacterCodingException e) {

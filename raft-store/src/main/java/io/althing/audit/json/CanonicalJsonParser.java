@@ -2,13 +2,11 @@ package io.althing.audit.json;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** RFC 8259 read strictly, for the values {@link Json} can hold. */
 final class CanonicalJsonParser {
-    private static final Pattern WHOLE = Pattern.compile("0|-?[1-9][0-9]*");
     private final String text;
     private int at;
 
@@ -87,7 +85,13 @@ final class CanonicalJsonParser {
     private String string() {
         int start = at;
         expect('"');
-        StringBuilder value = new StringBuilder();
+        while (at < text.length() && plain(text.charAt(at))) {
+            at++;
+        }
+        if (taken('"')) {
+            return text.substring(start + 1, at - 1);
+        }
+        StringBuilder value = new StringBuilder().append(text, start + 1, at);
         while (!taken('"')) {
             char c = next();
             if (c < 0x20) {
@@ -103,6 +107,10 @@ final class CanonicalJsonParser {
             throw wrong(e.getMessage());
         }
         return whole;
+    }
+
+    private static boolean plain(char c) {
+        return c >= 0x20 && c != '"' && c != '\\' && !Character.isSurrogate(c);
     }
 
     private char escaped() {
@@ -131,6 +139,7 @@ final class CanonicalJsonParser {
     private Json number() {
         int start = at;
         taken('-');
+        int first = at;
         while (at < text.length() && text.charAt(at) >= '0' && text.charAt(at) <= '9') {
             at++;
         }
@@ -138,7 +147,7 @@ final class CanonicalJsonParser {
         if (at < text.length() && ".eE".indexOf(text.charAt(at)) >= 0) {
             throw wrong("fractions and exponents are not used: write a decimal string");
         }
-        if (!WHOLE.matcher(digits).matches()) {
+        if (at == first || (text.charAt(first) == '0' && digits.length() > 1)) {
             at = start;
             throw wrong("expected a value");
         }
