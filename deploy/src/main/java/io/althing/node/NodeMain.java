@@ -97,7 +97,7 @@ public final class NodeMain implements AutoCloseable {
         this.closeStack = closeStack;
         DataFormat format = DataFormat.of(config.data(), DataFormat.NODE);
         DataOwner.requireForNode(config.data());
-        RestoredMark.requireData(config.genesis(), config.data());
+        RestoredMark.requireData(config.node(), config.genesis(), config.data());
         Clock clock = Clock.systemUTC();
         StartupChecks.requireCipherSuites();
         StartupChecks.requireWritable(config.data());

@@ -15,9 +15,14 @@ public final class RestoredMark {
                 "This node starts only with the data that `althing restore` wrote for it.\n");
     }
 
-    /** @throws ConfigException if the node was restored and its data directory has no replica */
-    static void requireData(Path genesis, Path data) throws ConfigException {
-        if (Files.exists(genesis.resolveSibling(FILE)) && Files.notExists(data.resolve("raft"))) {
+    /**
+     * Only seeds form a cluster. Any other node may find the file of its predecessor on the machine.
+     *
+     * @throws ConfigException if the node was restored and its data directory has no replica
+     */
+    static void requireData(String node, Path genesis, Path data) throws ConfigException {
+        if (Files.exists(genesis.resolveSibling(FILE)) && Files.notExists(data.resolve("raft"))
+                && GenesisFiles.read(genesis).seeds().stream().anyMatch(seed -> seed.node().value().equals(node))) {
             throw new ConfigException("this node was restored from a backup, but " + data
                     + " lacks its data. Copy the content of data/node of the restored machine's directory there."
                     + " If the node has run before and lost its disk: althing cluster replace");

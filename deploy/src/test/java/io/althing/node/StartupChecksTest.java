@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.althing.client.GitIgnore;
 import io.althing.client.JsonNodes;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -29,13 +31,26 @@ class StartupChecksTest {
 
     @Test
     void a_restored_node_does_not_start_without_its_data() throws Exception {
-        Path genesis = dir.resolve("genesis.json");
-        RestoredMark.requireData(genesis, dir.resolve("volume"));
+        Path genesis = genesisOfEu2();
+        RestoredMark.requireData("eu-2", genesis, dir.resolve("volume"));
         RestoredMark.write(dir);
-        assertThatThrownBy(() -> RestoredMark.requireData(genesis, dir.resolve("volume")))
+        assertThatThrownBy(() -> RestoredMark.requireData("eu-2", genesis, dir.resolve("volume")))
                 .hasMessageContaining("data/node");
         Files.createDirectories(dir.resolve("volume/raft"));
-        RestoredMark.requireData(genesis, dir.resolve("volume"));
+        RestoredMark.requireData("eu-2", genesis, dir.resolve("volume"));
+    }
+
+    @Test
+    void the_successor_of_a_restored_node_starts_empty_on_the_same_machine() throws Exception {
+        Path genesis = genesisOfEu2();
+        RestoredMark.write(dir);
+        assertThatCode(() -> RestoredMark.requireData("eu-3", genesis, dir.resolve("volume")))
+                .doesNotThrowAnyException();
+    }
+
+    private Path genesisOfEu2() throws IOException {
+        GenesisFiles.create("town", "althing.io/town", List.of("eu-2.eu-west@127.0.0.1:7700")).write(dir);
+        return dir.resolve("genesis.json");
     }
 
     @Test
