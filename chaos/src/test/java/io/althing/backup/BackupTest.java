@@ -48,6 +48,7 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -260,6 +261,26 @@ class BackupTest {
         Files.writeString(dir.resolve("old/agent-host"), "{node}-agent\n");
         restore(withSecrets(Town.V2));
         assertThat(dir.resolve("new/endpoints.json")).content().contains("http://new-eu-west-agent:");
+    }
+
+    @Test
+    void a_write_protected_copy_of_the_secrets_gives_a_directory_that_can_be_changed() throws Exception {
+        Files.setPosixFilePermissions(dir.resolve("old/keys"), PosixFilePermissions.fromString("r-x------"));
+        Files.setPosixFilePermissions(dir.resolve("old/keys/.gitignore"), PosixFilePermissions.fromString("r--r--r--"));
+        restore(withSecrets(Town.V2));
+        assertThat(Stream.of("new/keys", "new/keys/.gitignore").map(dir::resolve))
+                .map(file -> PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .containsExactly("rwx------", "rw-r--r--");
+    }
+
+    @Test
+    void a_key_that_others_can_read_is_named_where_its_owner_can_protect_it() throws Exception {
+        for (String name : List.of("eu-west.key", "eu-west.cosigner.key", "log.key")) {
+            Path key = dir.resolve("old/keys/" + name);
+            Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r--r--"));
+            assertThatThrownBy(() -> restore(withSecrets(Town.V2))).hasMessageEndingWith("chmod 600 " + key);
+            Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
+        }
     }
 
     @Test

@@ -30,10 +30,13 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -140,15 +143,36 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
         }
         genesis().regions().stream().filter(region -> trust.cosigner(region).isPresent())
                 .forEach(region -> require(old, "keys/" + region + ".key", "keys/" + region + ".cosigner.key"));
+        requireUsableKeys(old);
         for (String name : List.of("trust", "tokens.json", "keys", "ca", AgentHost.FILE)) {
             if (Files.exists(old.resolve(name))) {
                 try (Stream<Path> files = Files.walk(old.resolve(name), FileVisitOption.FOLLOW_LINKS)) {
                     for (Path file : files.toList()) {
-                        Files.copy(file, path.resolve(old.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+                        copyAsOwn(file, path.resolve(old.relativize(file)));
                     }
                 }
             }
         }
+    }
+
+    /** Checks the originals, since an error about a copy would name a file that is deleted by then. */
+    private void requireUsableKeys(Path old) throws ConfigException {
+        Stream<String> ofRegions = genesis().regions().stream()
+                .flatMap(region -> Stream.of(region.value(), region + ".cosigner"));
+        for (Path key : Stream.concat(Stream.of("log"), ofRegions).map(name -> old.resolve("keys/" + name + ".key"))
+                .filter(Files::exists).toList()) {
+            var unused = KeyFiles.publicKey(key);
+        }
+    }
+
+    /** The original may be write-protected, or a key that root shares with a group. */
+    private static void copyAsOwn(Path from, Path to) throws IOException {
+        Files.copy(from, to, StandardCopyOption.COPY_ATTRIBUTES);
+        Set<PosixFilePermission> mode = EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
+        if (!to.toString().endsWith(".key")) {
+            mode.addAll(Files.getPosixFilePermissions(to));
+        }
+        Files.setPosixFilePermissions(to, mode);
     }
 
     /** A backup does not say which authority counts; the old machines' directories may. */
