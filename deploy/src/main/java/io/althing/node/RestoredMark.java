@@ -21,11 +21,19 @@ public final class RestoredMark {
      * @throws ConfigException if the node was restored and its data directory has no replica
      */
     static void requireData(String node, Path genesis, Path data) throws ConfigException {
-        if (Files.exists(genesis.resolveSibling(FILE)) && Files.notExists(data.resolve("raft"))
+        Path mark = genesis.resolveSibling(FILE);
+        if (Files.exists(mark) && lacksReplica(data)
                 && GenesisFiles.read(genesis).seeds().stream().anyMatch(seed -> seed.node().value().equals(node))) {
             throw new ConfigException("this node was restored from a backup, but " + data
                     + " lacks its data. Copy the content of data/node of the restored machine's directory there."
-                    + " If the node has run before and lost its disk: althing cluster replace");
+                    + " If the node has run before and lost its disk: althing cluster replace."
+                    + " If it is a node of a newer `althing cluster init`, delete " + mark);
         }
+    }
+
+    /** A copy that was cut short may have left the folders alone. */
+    private static boolean lacksReplica(Path data) {
+        String[] snapshots = data.resolve("raft/snapshot").toFile().list();
+        return Files.notExists(data.resolve("raft/log")) && (snapshots == null || snapshots.length == 0);
     }
 }

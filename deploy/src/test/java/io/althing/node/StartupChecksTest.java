@@ -36,7 +36,10 @@ class StartupChecksTest {
         RestoredMark.write(dir);
         assertThatThrownBy(() -> RestoredMark.requireData("eu-2", genesis, dir.resolve("volume")))
                 .hasMessageContaining("data/node");
-        Files.createDirectories(dir.resolve("volume/raft"));
+        Files.createDirectories(dir.resolve("volume/raft/snapshot"));
+        assertThatThrownBy(() -> RestoredMark.requireData("eu-2", genesis, dir.resolve("volume")))
+                .hasMessageContaining("data/node");
+        Files.createDirectories(dir.resolve("volume/raft/snapshot/snapshot_7"));
         RestoredMark.requireData("eu-2", genesis, dir.resolve("volume"));
     }
 
