@@ -77,6 +77,7 @@ public final class RegionAgent implements AutoCloseable {
                         parts.host(),
                         parts.background()));
         this.watchedAt = parts.clock().now().nanos();
+        settings.name().ifPresent(name -> parts.journal().fill(1, "the registry knows the agent by this journal"));
         this.lease = new Lease(settings.name(), parts.journal().id());
         this.executor = new ActionExecutor(settings.region(), parts,
                 new ActionExecutor.Dependencies(inbox, session, analyses, recovering, retries, lease, policy));
@@ -183,12 +184,20 @@ public final class RegionAgent implements AutoCloseable {
         return inbox.takeAll(letter -> retries.always("taking in an answer", now, letter));
     }
 
+    /** A journal may have lost its end, and the registry takes no second rollback under a sequence that it has. */
+    private void skipReported(RegionView view) {
+        view.reports().stream().flatMap(reports -> reports.journals().stream())
+                .filter(mark -> mark.journal().equals(parts.journal().id()))
+                .forEach(mark -> parts.journal().fill(mark.sequence(), "lost here; the audit log has the rollbacks"));
+    }
+
     private boolean round(AgentTime now, Set<AgentAction> done) {
         Optional<RegionView> view = session.view();
         if (view.isEmpty()) {
             return false;
         }
         lease.watch(view.get(), session.contact(), now);
+        skipReported(view.get());
         analyses.shareWith(lease.agents());
         learnTraffic(view.get(), now);
         retries.attempt("reading stored analyses", now, () -> analyses.recall(view.get()));

@@ -2,6 +2,7 @@ package io.althing.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.agent.journal.Outbox;
 import io.althing.registry.Command;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
@@ -128,7 +129,7 @@ class SeveralAgentsTest {
         world.sleeps(Duration.ofMinutes(6));
         a.down = false;
         world.passes(1_000);
-        assertThat(a.journal.entries()).isNotEmpty();
+        assertThat(Outbox.of(a.journal.entries()).all()).isNotEmpty();
         assertThat(a.router.history()).hasSize(before);
     }
 

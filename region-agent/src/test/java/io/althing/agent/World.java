@@ -119,6 +119,7 @@ public final class World implements AutoCloseable {
         boolean down;
         /** The agent's own policy file, once it has a name. */
         Optional<Path> file = Optional.empty();
+        private int starts;
         private Optional<String> called = Optional.empty();
         private Optional<Users> users = Optional.empty();
 
@@ -132,10 +133,14 @@ public final class World implements AutoCloseable {
             this.agent = agent();
         }
 
+        Path journalFile() {
+            return directory.resolve("journal-" + region + "-" + name + ".jsonl");
+        }
+
         private Journal journal() {
             try {
-                return Journal.open(directory.resolve("journal-" + region + "-" + name + ".jsonl"),
-                        new Journal.Parts(region, "journal-" + name, codecs.json(), () -> wall));
+                return Journal.open(journalFile(),
+                        new Journal.Parts(region, "journal-" + name + "-" + starts++, codecs.json(), () -> wall));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             } catch (JournalDamagedException e) {

@@ -126,6 +126,13 @@ public final class Journal implements AutoCloseable {
         return done;
     }
 
+    /** Adds entries that speak of no act until the journal has so many. The next {@link #flush} writes them. */
+    public void fill(long size, String why) {
+        while (entries.size() < size) {
+            add(new JournalAct.Told(0, why));
+        }
+    }
+
     private void add(JournalAct act) {
         var entry = new JournalEntry(SCHEMA, region, id, nextSequence(), clock.instant(), last, act);
         byte[] line = json.write(JournalEntry.class, entry);

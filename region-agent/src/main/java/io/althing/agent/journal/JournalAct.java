@@ -28,7 +28,7 @@ public sealed interface JournalAct {
     record WentBack(ModelName model, RolloutId rollout, VersionId version, Cause cause, String why,
             Optional<Command.OpenRollbackVote> failedAnalysis) implements JournalAct {}
 
-    /** The registry knows of the act with the given sequence; nothing about it remains to be told. */
+    /** The registry knows of the act with the given sequence; nothing about it remains to be told. Sequence 0 is no act. */
     record Told(long of, String how) implements JournalAct {}
 
     /** The act with the given sequence was done before it was on disk. */
