@@ -48,9 +48,9 @@ final class BadVersions {
                 .filter(BadVersions::isBad).distinct().toList();
     }
 
-    /** A region also takes a canary back for a partition alone, whatever the version is like. */
+    /** A signal or a person also opens a vote, and a partition alone takes a canary back, whatever the version is like. */
     private static boolean objects(Act act) {
-        return act.type().equals("rollback-vote-opened")
+        return (act.type().equals("vote-cast") && act.fact("choice").equals("rollback"))
                 || (act.type().equals("local-rollback-reported") && act.fact("harmful").equals("true"));
     }
 

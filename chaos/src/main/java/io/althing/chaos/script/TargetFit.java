@@ -8,9 +8,12 @@ import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.JsonNodes;
 import io.althing.client.Listing;
-import io.althing.registry.GlobalPolicy;
-import java.net.URI;
 import io.althing.client.UserError;
+import io.althing.registry.GlobalPolicy;
+import io.althing.web.Http;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +29,7 @@ final class TargetFit {
 
     private static final Set<String> MORE_THAN_CUTS = Set.of("reset", "half-open", "bandwidth");
     private static final Set<Integer> DENIED = Set.of(401, 403);
+    private static final int CONNECTIONS = 6;
 
     private final TargetConfig config;
     private final DrillScript script;
@@ -69,12 +73,31 @@ final class TargetFit {
                 "every node must reach a quorum; see `althing cluster status`").isEmpty()) {
             return false;
         }
+        if (!isOneNode(place, status.get().path("node").asText())) {
+            return false;
+        }
         if (script.timeline().stream().map(DrillScript.Step::fault)
                 .anyMatch(fault -> !Faults.gentle(fault) || fault.name().equals("leadership-storm"))) {
             requireVoters(name, status.get());
         }
         String first = filedAs.computeIfAbsent(status.get().path("node").asText(), itsName -> name);
         require(first.equals(name), first + " and " + name + " are one node; correct 'nodes'");
+        return true;
+    }
+
+    /** The checks take all answers of an address for one node's. A load balancer may choose anew only for a new connection. */
+    private boolean isOneNode(ApiClient.Place place, String node) {
+        for (int i = 0; i < CONNECTIONS; i++) {
+            try (HttpClient http = Http.client(Duration.ofSeconds(10), config.tls())) {
+                String other = answer("node " + place.region(), config.client(http).asking(List.of(place)),
+                        "/v1/cluster", "check 'api'").map(status -> status.json().path("node").asText()).orElse(node);
+                if (!other.equals(node)) {
+                    wrong.add("both " + node + " and " + other + " answer at the 'api' of " + place.region()
+                            + "; give each node's own address, not a load balancer's");
+                    return false;
+                }
+            }
+        }
         return true;
     }
 

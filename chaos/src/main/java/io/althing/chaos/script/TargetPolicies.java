@@ -8,6 +8,7 @@ import io.althing.client.ApiRequest;
 import io.althing.codec.RecordJson;
 import io.althing.registry.Actor;
 import io.althing.registry.GlobalPolicy;
+import io.althing.registry.MetricRule;
 import io.althing.registry.ModelName;
 import io.althing.registry.PolicyRanges;
 import io.althing.registry.RegionPolicy;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What a cluster's active policies mean for the drill's model. */
 record TargetPolicies(ActivePolicies active, String model) {
@@ -102,7 +104,7 @@ record TargetPolicies(ActivePolicies active, String model) {
 
     private static Optional<String> obstacle(RegionPolicy policy, DrillScript.Rollouts wanted, long allowedMillis) {
         RegionPolicy.Gates gates = policy.gates();
-        long least = leastMillis(policy, wanted.users());
+        long least = Math.max(leastMillis(policy, wanted.users()), labelMillis(policy, wanted));
         if (least >= NEVER_MILLIS || gates.approvals() > 1 || gates.approverRole() != Actor.Role.APPROVER) {
             return Optional.of("needs more from people than one approver's approval");
         }
@@ -115,9 +117,25 @@ record TargetPolicies(ActivePolicies active, String model) {
             return Optional.of("has a validation, windows or no canary");
         }
         return wanted.versions().contains("bad")
-                && policy.analysis().metrics().stream().noneMatch(metric -> metric.name().equals("accuracy"))
+                && judged(policy).noneMatch(TargetPolicies::isAccuracy)
                         ? Optional.of("does not judge accuracy, so it would promote the bad versions")
                         : Optional.empty();
+    }
+
+    private static Stream<MetricRule> judged(RegionPolicy policy) {
+        return policy.analysis().metrics().stream().filter(metric -> metric.mode() != MetricRule.Mode.DRY_RUN);
+    }
+
+    private static boolean isAccuracy(MetricRule metric) {
+        return metric.name().equals("accuracy");
+    }
+
+    /** Neither a margin nor a bad version shows before the first answers have the age at which they are judged. */
+    private static long labelMillis(RegionPolicy policy, DrillScript.Rollouts wanted) {
+        return judged(policy)
+                .filter(metric -> metric.promoteWithin().isPresent()
+                        || (isAccuracy(metric) && wanted.versions().contains("bad")))
+                .mapToLong(metric -> metric.labelWindowMillis().orElse(0L)).max().orElse(0);
     }
 
     /** A pause lasts for its duration, one check, and until the canary has had enough users. */

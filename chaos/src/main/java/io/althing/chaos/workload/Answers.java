@@ -32,7 +32,8 @@ final class Answers {
                     Operation.NONE, Operation.NONE));
             case 429, 503 -> Optional.of(DEFINITE.contains(type(answer)) ? Result.FAILED : Result.UNKNOWN);
             case 507 -> Optional.of(Result.FAILED);
-            case 504 -> Optional.of(Result.UNKNOWN);
+            // 502 is a proxy's, whose node is down or went down with the request
+            case 502, 504 -> Optional.of(Result.UNKNOWN);
             default -> Optional.empty();
         };
     }

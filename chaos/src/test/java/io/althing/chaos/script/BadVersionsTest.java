@@ -25,6 +25,11 @@ class BadVersionsTest {
                 new TreeMap<>(Map.of("rollout", "of-" + version, "harmful", Boolean.toString(harmful))));
     }
 
+    private static Line vote(String version, String choice) {
+        return new RolloutLine.Act("a", 0, "1.0", "vote-cast",
+                new TreeMap<>(Map.of("rollout", "of-" + version, "choice", choice)));
+    }
+
     private static Line served(String stable, String canary) {
         return new RolloutLine.Gateway("eu", 0, 0, stable, canary, 0);
     }
@@ -46,8 +51,14 @@ class BadVersionsTest {
     }
 
     @Test
+    void a_vote_in_which_no_region_is_for_rollback_is_no_pass() {
+        assertThat(judged(act("rollout-requested", "bad-1"), served("good-0", "bad-1"),
+                act("rollback-vote-opened", "bad-1"), vote("bad-1", "abstain"))).isEqualTo(Standing.UNKNOWN);
+    }
+
+    @Test
     void a_bad_version_that_is_promoted_breaks_the_drill_even_if_another_was_caught() {
-        assertThat(judged(act("rollout-requested", "bad-1"), act("rollback-vote-opened", "bad-1"),
+        assertThat(judged(act("rollout-requested", "bad-1"), vote("bad-1", "rollback"),
                 act("rollout-requested", "bad-3"), served("bad-3", ""))).isEqualTo(Standing.BROKEN);
     }
 
@@ -59,13 +70,13 @@ class BadVersionsTest {
 
     @Test
     void a_bad_version_may_be_caught_after_its_promotion() {
-        assertThat(judged(act("rollout-requested", "bad-1"), served("bad-1", ""), act("rollback-vote-opened", "bad-1")))
+        assertThat(judged(act("rollout-requested", "bad-1"), served("bad-1", ""), vote("bad-1", "rollback")))
                 .isEqualTo(Standing.HELD);
     }
 
     @Test
     void good_versions_leave_nothing_to_judge() {
         assertThat(judged(act("rollout-requested", "good-1"), served("good-0", "good-1"),
-                act("rollback-vote-opened", "good-1"))).isEqualTo(Standing.SKIPPED);
+                vote("good-1", "rollback"))).isEqualTo(Standing.SKIPPED);
     }
 }

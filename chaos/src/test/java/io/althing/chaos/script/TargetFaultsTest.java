@@ -23,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One server stands in for the nodes a, b and c, each under a path of its name. */
+/** One server stands in for the nodes a, b and c, each under a path of its name, and under x for a load balancer before b and c. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class TargetFaultsTest {
     private static final String STATUS = """
@@ -57,6 +58,7 @@ class TargetFaultsTest {
     private Path directory;
     private final HttpClient http = HttpClient.newHttpClient();
     private final HttpServer nodes = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    private final Map<InetSocketAddress, String> connections = new HashMap<>();
     private volatile Set<String> cutOff = Set.of();
     private volatile boolean admin = true;
 
@@ -66,7 +68,8 @@ class TargetFaultsTest {
     void startTheNodes() throws IOException {
         Files.writeString(directory.resolve("admin.token"), "secret\n");
         nodes.createContext("/", exchange -> {
-            String node = exchange.getRequestURI().getPath().substring(1, 2);
+            String asked = exchange.getRequestURI().getPath().substring(1, 2);
+            String node = asked.equals("x") ? balanced(exchange.getRemoteAddress()) : asked;
             String path = exchange.getRequestURI().getPath().substring(2);
             byte[] body = (switch (path) {
                 case "/v1/agents" -> "{\"items\": [" + AGENTS.getOrDefault(node, "") + "]}";
@@ -85,6 +88,10 @@ class TargetFaultsTest {
             exchange.close();
         });
         nodes.start();
+    }
+
+    private String balanced(InetSocketAddress caller) {
+        return connections.computeIfAbsent(caller, unseen -> connections.size() % 2 == 0 ? "c" : "b");
     }
 
     @AfterEach
@@ -187,6 +194,11 @@ class TargetFaultsTest {
 
         assertThat(TargetFit.missing(config, drill("duplicate-requests"), config.client(http), false)).singleElement()
                 .asString().contains("a and again");
+    }
+
+    @Test
+    void a_load_balancer_does_not_pass_for_a_node() throws IOException {
+        assertThat(missing(node("c", "x"))).singleElement().asString().contains("c and b", "load balancer");
     }
 
     @Test

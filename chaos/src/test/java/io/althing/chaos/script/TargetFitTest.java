@@ -191,6 +191,24 @@ class TargetFitTest {
         assertThat(obstacles(standard + told.substring(told.indexOf("---")).replace("REGION", "eu-west"))).isEmpty();
     }
 
+    private static List<String> obstaclesOfAccuracy(String fields) throws IOException {
+        return obstacles("""
+                {apiVersion: althing.io/v1, kind: RegionPolicy, metadata: {region: eu-west}, spec: {
+                 strategy: {canary: {steps: [{setWeight: 25}, {pause: {duration: 2s}}, {setWeight: 100}]}},
+                 rollback: {recovery: {window: 2s}},
+                 analysis: {interval: 1s, minSampleSize: 20, maxDuration: 5h, metrics: [
+                  {name: error_rate, kind: rate, bad: increase}, {name: accuracy, kind: rate, bad: decrease, %s}]}}}
+                """.formatted(fields));
+    }
+
+    @Test
+    void a_policy_that_judges_no_label_in_time_is_named() throws IOException {
+        assertThat(obstaclesOfAccuracy("labelWindow: 2s")).isEmpty();
+        assertThat(obstaclesOfAccuracy("labelWindow: 1h")).anyMatch(why -> why.contains("at least 3600 s"));
+        assertThat(obstaclesOfAccuracy("labelWindow: 2s, dryRun: true"))
+                .anyMatch(why -> why.contains("does not judge accuracy"));
+    }
+
     @Test
     void votes_are_recounted_only_if_each_region_has_one_and_silence_has_none() {
         assertThat(List.of("votes: {eu-west: 1}", "votes: {eu-west: 2}", "onSilence: rollback")).map(rules -> {
