@@ -59,6 +59,12 @@ class LauncherTest {
                 PosixFilePermissions.fromString("rwx------"));
     }
 
+    private void install(String folder) throws IOException {
+        write(folder + "/althing", Files.readString(checkout.resolve("althing")));
+        write(folder + "/lib/jvm.flags", Files.readString(checkout.resolve(FLAGS)));
+        write(folder + "/lib/classpath.txt", "deploy.jar");
+    }
+
     private Process start(String... command) throws IOException {
         var builder = new ProcessBuilder(command).directory(checkout.toFile()).redirectErrorStream(true);
         builder.environment().put("JAVA_HOME", checkout.resolve("jdk").toString());
@@ -121,8 +127,7 @@ class LauncherTest {
 
     @Test
     void an_installation_runs_through_a_link_from_a_folder_with_spaces_with_a_java_runtime_alone() throws Exception {
-        write("a release/althing", Files.readString(checkout.resolve("althing")));
-        write("a release/lib/jvm.flags", Files.readString(checkout.resolve(FLAGS)));
+        install("a release");
         write("a release/lib/classpath.txt", "deploy.jar:library.jar");
         write("a release/lib/commit", "1234abcd");
         Files.createSymbolicLink(checkout.resolve("link"), Path.of("a release/althing"));
@@ -137,9 +142,7 @@ class LauncherTest {
 
     @Test
     void classes_that_were_prepared_for_an_earlier_build_in_the_same_folder_are_not_used() throws Exception {
-        write("release/althing", Files.readString(checkout.resolve("althing")));
-        write("release/lib/jvm.flags", Files.readString(checkout.resolve(FLAGS)));
-        write("release/lib/classpath.txt", "deploy.jar");
+        install("release");
         write("release/lib/fingerprint", "1 1\n");
         program("java", "echo \"$*\"; for a; do case $a in -XX:AOTCache=*/new.*) : >\"${a#*=}\" ;; esac; done");
         assertThat(output("bash", "release/althing", "prepare")).contains("prepared for");
@@ -147,6 +150,38 @@ class LauncherTest {
 
         write("release/lib/fingerprint", "2 1\n");
         assertThat(output("bash", "release/althing", "node")).contains("deploy.jar").doesNotContain("-XX:AOTCache=");
+    }
+
+    @Test
+    void preparing_uses_neither_the_token_nor_the_collector_nor_the_temporary_directory_of_its_caller()
+            throws Exception {
+        install("release");
+        program("java", "echo \"$* $ALTHING_TOKEN $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS\" >>seen");
+
+        assertThat(output("env", "ALTHING_TOKEN=elsewhere", "JAVA_TOOL_OPTIONS=-XX:+UseG1GC",
+                "JDK_JAVA_OPTIONS=-XX:+UseG1GC", "_JAVA_OPTIONS=-XX:+UseG1GC", "bash", "release/althing", "prepare"))
+                .contains("prepared for", "release/lib/start-cache/");
+        assertThat(checkout.resolve("seen")).content(StandardCharsets.UTF_8).doesNotContain("elsewhere", "G1")
+                .contains("-Djava.io.tmpdir=" + checkout.toRealPath().resolve("release/lib"));
+    }
+
+    @Test
+    void a_java_behind_the_script_of_a_version_manager_is_found() throws Exception {
+        install("release");
+        write("release/althing", Files.readString(checkout.resolve("althing")).replace(" /usr/", " /none/"));
+        program("java", "echo running $*");
+        Path shim = write("shims/java", "#!/bin/sh\necho '    java.home = " + checkout.resolve("jdk") + "' >&2\n");
+        Files.setPosixFilePermissions(shim, PosixFilePermissions.fromString("rwx------"));
+
+        assertThat(output("env", "JAVA_HOME=", "HOME=" + checkout,
+                "PATH=" + checkout.resolve("shims") + ":" + System.getenv("PATH"),
+                "bash", "release/althing", "--version")).startsWith("running");
+    }
+
+    @Test
+    void a_folder_whose_name_would_split_the_class_path_is_refused() throws Exception {
+        install("12:00");
+        assertThat(output("bash", "12:00/althing", "node")).contains("colon").doesNotContain("running");
     }
 
     @Test
