@@ -1,6 +1,5 @@
 package io.althing.node;
 
-import io.althing.client.Endpoints;
 import io.althing.registry.Region;
 import io.althing.serving.gateway.GatewaySettings;
 import io.althing.serving.upstream.ModelCommand;
@@ -46,8 +45,8 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
                     "name must be 1 to 64 letters, digits, dots, dashes or underscores, such as the host's name, not '"
                             + name.get() + "'");
         }
-        requireAddress("api", api);
-        router.ifPresent(address -> requireAddress("router", address));
+        ConfigFile.requireAddress("api", api);
+        router.ifPresent(address -> ConfigFile.requireAddress("router", address));
         upstream.ifPresent(UpstreamRuntime::requireAddress);
         command.ifPresent(words -> ModelCommand.require(words, upstream.orElse(URI.create(""))));
         if (modelMemory.filter(mebibytes -> mebibytes < 256).isPresent()) {
@@ -86,7 +85,7 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
             Optional<Integer> timeoutSeconds) {
         /** @throws IllegalArgumentException if the port is none, two exclude each other, one lacks the other, or the time is out of range */
         public Gateway {
-            requirePort(port);
+            ConfigFile.requirePort("port", port);
             requirePair(certificate, key);
             if (proxy.isPresent() && trustCallers.orElse(false)) {
                 throw new IllegalArgumentException("proxy and trustCallers exclude each other");
@@ -123,7 +122,7 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
             Path token, Optional<Path> certificate, Optional<Path> key) {
         /** @throws IllegalArgumentException if the port is none, or certificate and key are not both there */
         public Operations {
-            requirePort(port);
+            ConfigFile.requirePort("port", port);
             requirePair(certificate, key);
         }
 
@@ -135,13 +134,6 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
         private Operations beside(Path file) {
             return new Operations(host, port, file.resolveSibling(token), certificate.map(file::resolveSibling),
                     key.map(file::resolveSibling));
-        }
-    }
-
-    private static void requireAddress(String field, URI address) {
-        if (!Endpoints.isAddress(address)) {
-            throw new IllegalArgumentException(
-                    field + " is '" + address + "'; it must be an address that begins with http:// or https://");
         }
     }
 
@@ -158,12 +150,6 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
     private static void requireTimeout(Optional<Integer> timeoutSeconds) {
         if (timeoutSeconds.filter(seconds -> seconds < 1 || seconds > 60).isPresent()) {
             throw new IllegalArgumentException("timeoutSeconds must be 1 to 60, not " + timeoutSeconds.get());
-        }
-    }
-
-    private static void requirePort(int port) {
-        if (port < 0 || port > 65_535) {
-            throw new IllegalArgumentException("port must be 0 to 65535, not " + port);
         }
     }
 

@@ -3,11 +3,13 @@ package io.althing.node;
 import io.althing.audit.json.CanonicalJson;
 import io.althing.audit.json.Json;
 import io.althing.audit.json.MalformedException;
+import io.althing.client.Endpoints;
 import io.althing.client.FileErrors;
 import io.althing.codec.RecordJson;
 import io.althing.files.EditedText;
 import io.althing.policy.YamlText;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -148,5 +150,18 @@ public final class ConfigFile {
 
     private static int line(MarkedYamlEngineException e) {
         return e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(0);
+    }
+
+    static void requireAddress(String field, URI address) {
+        if (!Endpoints.isAddress(address)) {
+            throw new IllegalArgumentException(
+                    field + " is '" + address + "'; it must be an address that begins with http:// or https://");
+        }
+    }
+
+    static void requirePort(String field, int port) {
+        if (port < 0 || port > 65_535) {
+            throw new IllegalArgumentException(field + " must be 0 to 65535, not " + port);
+        }
     }
 }

@@ -97,11 +97,14 @@ public record NodeConfig(String node, String region,
         private static final Pattern HOST_NAME = Pattern
                 .compile("(?![\\d.]+$)(?:(?!-)[\\p{Alnum}-]{1,63}(?<!-)(?:\\.(?!$)|$))+");
 
-        /** @throws IllegalArgumentException if the port is none, or the fields about the certificate do not fit together */
+        /** @throws IllegalArgumentException if a port or an address is none, or the fields about the certificate do not fit together */
         public Api {
-            if (port < 0 || port > 65_535) {
-                throw new IllegalArgumentException("port must be 0 to 65535, not " + port);
+            ConfigFile.requirePort("port", port);
+            loopback.ifPresent(own -> ConfigFile.requirePort("loopback", own));
+            if (port != 0 && loopback.equals(Optional.of(port))) {
+                throw new IllegalArgumentException("loopback needs a port of its own; " + port + " is the API's");
             }
+            peers.forEach(peer -> ConfigFile.requireAddress("one of peers", peer));
             if (certificate.isPresent() != key.isPresent()) {
                 throw new IllegalArgumentException("certificate and key go together; give both or neither");
             }
@@ -133,6 +136,11 @@ public record NodeConfig(String node, String region,
     public record SignOn(URI issuer, String audience,
             Optional<String> name, Optional<String> groups, List<String> operators, List<String> approvers,
             List<String> admins) {
+        /** @throws IllegalArgumentException if the issuer is no address */
+        public SignOn {
+            ConfigFile.requireAddress("issuer", issuer);
+        }
+
         OpenId.Settings settings() {
             return new OpenId.Settings(issuer, audience, name, groups, Map.of(Actor.Role.OPERATOR, operators,
                     Actor.Role.APPROVER, approvers, Actor.Role.ADMIN, admins));
@@ -183,7 +191,12 @@ public record NodeConfig(String node, String region,
      * @param url what stands before {@code /add-checkpoint}
      * @param vkey its public key: {@code name+id+base64}
      */
-    public record Witness(URI url, String vkey) {}
+    public record Witness(URI url, String vkey) {
+        /** @throws IllegalArgumentException if the URL is no address */
+        public Witness {
+            ConfigFile.requireAddress("url", url);
+        }
+    }
 
     /** How it meets its peers. */
     TransportConfig toPeers() {

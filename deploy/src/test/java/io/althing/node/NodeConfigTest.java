@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -66,6 +67,21 @@ class NodeConfigTest {
         }
         Path alone = write(hosts.replace("certificate: a.pem, key: a.key, ", ""));
         assertThatThrownBy(() -> NodeConfig.read(alone)).hasMessageContaining("certificateFor needs certificate");
+    }
+
+    @Test
+    void addresses_without_a_scheme_and_unusable_ports_are_faults_of_the_file() throws IOException {
+        var faults = Map.of("peers: ['localhost:7701']", "must be an address",
+                "openId: {issuer: town, audience: althing}", "must be an address",
+                "loopback: 70000", "loopback must be 0 to 65535",
+                "loopback: 7700", "a port of its own");
+        for (var fault : faults.entrySet()) {
+            Path file = write(GOOD.replace("port: 7700", "port: 7700, " + fault.getKey()));
+            assertThatThrownBy(() -> NodeConfig.read(file)).isInstanceOf(ConfigException.class)
+                    .hasMessageContaining(fault.getValue());
+        }
+        Path file = write(GOOD.replace("log.key", "log.key, witnesses: [{url: 'witness:80', vkey: a}]"));
+        assertThatThrownBy(() -> NodeConfig.read(file)).hasMessageContaining("must be an address");
     }
 
     @Test
