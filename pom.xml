@@ -40,6 +40,7 @@
     <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <commons-math.version>3.6.1</commons-math.version>
+    <commons-lang.version>3.18.0</commons-lang.version>
     <opencsv.version>5.9</opencsv.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <randomcutforest.version>4.3.0</randomcutforest.version>
@@ -232,6 +233,12 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-math3</artifactId>
         <version>${commons-math.version}</version>
+      </dependency>
+      <!-- JRaft needs this release; OpenCSV would bring an older one -->
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>${commons-lang.version}</version>
       </dependency>
       <dependency>
         <groupId>com.opencsv</groupId>
