@@ -8,6 +8,7 @@ import io.althing.client.ExitCode;
 import io.althing.client.FileErrors;
 import io.althing.client.Tokens;
 import io.althing.client.UserError;
+import io.althing.files.JvmFlags;
 import io.althing.local.Processes.Running;
 import io.althing.node.ConfigException;
 import io.althing.node.DataLock;

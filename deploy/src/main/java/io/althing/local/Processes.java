@@ -1,5 +1,6 @@
 package io.althing.local;
 
+import io.althing.files.JvmFlags;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -2,7 +2,7 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.local.JvmFlags;
+import io.althing.files.JvmFlags;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 @EnabledOnOs(OS.LINUX)
 class LauncherTest {
-    private static final String FLAGS = "deploy/src/main/resources/io/althing/local/jvm.flags";
+    private static final String FLAGS = "raft-store/src/main/resources/io/althing/files/jvm.flags";
 
     private final Path checkout;
     private final List<Process> started = new ArrayList<>();
@@ -39,7 +39,7 @@ class LauncherTest {
         }
         write("deploy/target/libraries.txt", write("library.jar", "") + "\n");
         write("chaos/target/libraries.txt", write("byte-buddy.jar", "") + "\n");
-        write("deploy/target/classes/jvm.flags", "");
+        write("raft-store/target/classes/jvm.flags", "");
         write("jdk/release", "JAVA_VERSION=\"101\"\n");
         program("mvn", "read line");
         program("javac", "");
@@ -195,7 +195,8 @@ class LauncherTest {
         for (String file : List.of(".mvn/a", "LICENSE", "README.md", "CHANGELOG.md", "SECURITY.md", "ARCHITECTURE.md",
                 "CONTRIBUTING.md", "build/sbom", "docs/a page.md", "docs/deleted.md", "deploy/policies/a",
                 "deploy/monitoring/a", "deploy/systemd/a", "deploy/compose/compose.yaml", "deploy/helm/a",
-                "deploy/image/Dockerfile", "deploy/src/main/resources/io/althing/demo/digits/README.md")) {
+                "deploy/image/Dockerfile", "deploy/release/LGPL-2.1.txt",
+                "deploy/src/main/resources/io/althing/demo/digits/README.md")) {
             write(file, "");
         }
         assertThat(output("bash", "-c", """

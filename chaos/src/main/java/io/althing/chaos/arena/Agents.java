@@ -11,6 +11,7 @@ import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
+import io.althing.files.JvmFlags;
 import io.althing.local.ClusterProcesses;
 import io.althing.local.ConfigFiles;
 import io.althing.local.Processes;
@@ -28,8 +29,7 @@ import java.util.Optional;
 
 /** One {@code althing agent} process for each region, with its gateway, beside the region's first node. */
 public final class Agents implements Gateways, AutoCloseable {
-    private static final List<String> FLAGS = List.of("-Xms64m", "-Xmx256m", "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError");
+    private static final List<String> FLAGS = JvmFlags.of("drilled");
 
     private final ClusterProcesses processes = new ClusterProcesses();
     private final Map<String, Home> homes = new LinkedHashMap<>();

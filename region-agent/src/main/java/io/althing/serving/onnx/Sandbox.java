@@ -1,5 +1,6 @@
 package io.althing.serving.onnx;
 
+import io.althing.files.JvmFlags;
 import io.althing.files.Trees;
 import java.io.File;
 import java.io.IOException;
@@ -121,15 +122,12 @@ final class Sandbox {
         return process;
     }
 
-    /** How a command begins that starts Java for a model. A crash leaves neither a report nor a core dump. */
+    /** How a command begins that starts Java for a model. */
     static List<String> java(long heapBytes) {
-        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+IgnoreUnrecognizedVMOptions",
-                "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-XX:-UsePerfData",
-                "-XX:+UseSerialGC", "-XX:+UnlockExperimentalVMOptions", "-XX:+UseCompactObjectHeaders", "-Xms24m",
-                "-Xmn16m",
-                "-Xmx" + Math.max(64, heapBytes >> 20) + "m", "-XX:+ExitOnOutOfMemoryError",
-                "-XX:-CreateCoredumpOnCrash", "-XX:+SuppressFatalErrorMessage"));
+        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        command.addAll(JvmFlags.of("all"));
+        command.addAll(JvmFlags.of("model"));
+        command.add("-Xmx" + Math.max(64, heapBytes >> 20) + "m");
         if (shortLived()) {
             command.add("-XX:TieredStopAtLevel=1");
         }

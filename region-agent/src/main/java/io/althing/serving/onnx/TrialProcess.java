@@ -68,7 +68,7 @@ public final class TrialProcess {
     private static List<String> command(WantedVersion wanted, Optional<Path> examples) throws IOException {
         var command = new ArrayList<>(Sandbox.java(Runtime.getRuntime().maxMemory()));
         // the JVM's warnings would go between the frames
-        command.addAll(List.of("-Xlog:disable", "-XX:+DisplayVMOutputToStderr"));
+        command.add("-XX:+DisplayVMOutputToStderr");
         System.getProperties().stringPropertyNames().stream().filter(TrialProcess::placesLibraries)
                 .forEach(name -> command.add("-D" + name + "=" + System.getProperty(name)));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), TrialProcess.class.getName(),

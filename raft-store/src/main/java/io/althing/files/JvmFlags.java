@@ -1,4 +1,4 @@
-package io.althing.local;
+package io.althing.files;
 
 import java.io.IOException;
 import java.io.InputStream;
