@@ -45,11 +45,6 @@ public record ApiResponse(String region, int status, HttpHeaders headers, byte[]
         }
     }
 
-    /** The resource's revision, if the answer names one. */
-    public Optional<Long> revision() {
-        return headers.firstValue("ETag").map(tag -> Long.parseLong(tag.replace("\"", "")));
-    }
-
     /** How long the region had not heard from a leader when it answered from its own state; else zero. */
     public Duration age() {
         return Duration.ofMillis(headers.firstValueAsLong("Althing-Staleness-Ms").orElse(0));

@@ -6,7 +6,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
@@ -60,11 +59,6 @@ public final class RegionLinks implements AutoCloseable {
     /** The regions some link knows. */
     public boolean knows(Region region) {
         return relays.keySet().stream().anyMatch(link -> link.touches(region));
-    }
-
-    /** The relays of one link, in the order in which they were added. */
-    public Optional<List<Relay>> of(Link link) {
-        return Optional.ofNullable(relays.get(link));
     }
 
     private void each(Region region, BiConsumer<Link, Relay> act) {

@@ -52,11 +52,6 @@ public final class Relay implements AutoCloseable {
         return server.getLocalPort();
     }
 
-    /** How many connections go through it now. */
-    public int connections() {
-        return pipes.size();
-    }
-
     /** Resets every connection, and every new one, until {@link #heal}. */
     public void cut() {
         state.cut(true);

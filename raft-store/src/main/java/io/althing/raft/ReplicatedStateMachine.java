@@ -11,14 +11,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a node does with committed bytes. All methods but {@link #appliedIndex} and {@link #digest} are called on one thread, in log
+ * What a node does with committed bytes. All methods but {@link #appliedIndex} are called on one thread, in log
  * order. An exception from any of them fences the node: it answers nothing more and its process is expected to exit; if it is a
  * {@link BuildTooOld}, with {@link FatalError.Kind#BUILD_TOO_OLD}.
  *
  * @param <R> the result of one entry, handed to whoever proposed it
  */
 public interface ReplicatedStateMachine<R> {
-
     /**
      * Applies entries in order and remembers the last one's index, all in one atomic step: after a crash either everything of the
      * call is there, index included, or nothing. Durability may lag behind, since the log is the durable copy and entries above
@@ -53,7 +52,4 @@ public interface ReplicatedStateMachine<R> {
     default Levels levels() {
         return new Levels(FeatureLevel.FIRST, FeatureLevel.FIRST);
     }
-
-    /** A digest of the whole state, equal on every node that has applied the same entries. Any thread; may be slow. */
-    String digest();
 }

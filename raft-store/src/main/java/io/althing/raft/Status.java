@@ -32,13 +32,7 @@ public record Status(NodeId self, Role role, Optional<Member> leader, long term,
     /**
      * Log indices: the last entry on disk here, the last known committed, the last applied here.
      */
-    public record Positions(long last, long committed, long applied) {
-
-        /** Committed entries not applied here yet. */
-        public long lag() {
-            return Math.max(0, committed - applied);
-        }
-    }
+    public record Positions(long last, long committed, long applied) {}
 
     /** A member and whether it votes. */
     public record MemberStatus(Member member, boolean voter) {}

@@ -76,10 +76,5 @@ public final class ClosedFiles {
         public List<Entry> range(byte[] fromInclusive, byte[] toExclusive, int limit) {
             return reading(() -> reads.range(fromInclusive, toExclusive, limit));
         }
-
-        @Override
-        public List<Entry> rangeDescending(byte[] fromInclusive, byte[] toExclusive, int limit) {
-            return reading(() -> reads.rangeDescending(fromInclusive, toExclusive, limit));
-        }
     }
 }

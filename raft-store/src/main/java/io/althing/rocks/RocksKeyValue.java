@@ -107,11 +107,6 @@ public final class RocksKeyValue implements KeyValue {
     }
 
     @Override
-    public List<KeyValue.Entry> rangeDescending(byte[] fromInclusive, byte[] toExclusive, int limit) {
-        return using(() -> reads.rangeDescending(fromInclusive, toExclusive, limit));
-    }
-
-    @Override
     public void write(WriteSet batch) {
         if (failed.isPresent()) {
             throw failed.get();
@@ -243,11 +238,6 @@ public final class RocksKeyValue implements KeyValue {
         @Override
         public List<KeyValue.Entry> range(byte[] fromInclusive, byte[] toExclusive, int limit) {
             return using(() -> live().range(fromInclusive, toExclusive, limit));
-        }
-
-        @Override
-        public List<KeyValue.Entry> rangeDescending(byte[] fromInclusive, byte[] toExclusive, int limit) {
-            return using(() -> live().rangeDescending(fromInclusive, toExclusive, limit));
         }
 
         @Override

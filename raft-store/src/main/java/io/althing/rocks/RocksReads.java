@@ -37,24 +37,25 @@ final class RocksReads implements AutoCloseable {
         return Optional.ofNullable(db.get(single, key));
     }
 
-    List<Entry> range(byte[] fromInclusive, byte[] toExclusive, int limit) throws RocksDBException {
-        return bounded(fromInclusive, toExclusive, iterator -> {
-            List<Entry> found = new ArrayList<>();
-            for (iterator.seek(fromInclusive); found.size() < limit && iterator.isValid(); iterator.next()) {
-                found.add(new Entry(iterator.key(), iterator.value()));
+    List<Entry> range(byte[] from, byte[] to, int limit) throws RocksDBException {
+        boolean ends = to.length > 0;
+        if (ends && Arrays.compareUnsigned(from, to) >= 0) {
+            return List.of();
+        }
+        try (ReadOptions options = options(); Slice lower = new Slice(from); Slice upper = new Slice(to)) {
+            options.setIterateLowerBound(lower);
+            if (ends) {
+                options.setIterateUpperBound(upper);
             }
-            return found;
-        });
-    }
-
-    List<Entry> rangeDescending(byte[] fromInclusive, byte[] toExclusive, int limit) throws RocksDBException {
-        return bounded(fromInclusive, toExclusive, iterator -> {
-            List<Entry> found = new ArrayList<>();
-            for (iterator.seekToLast(); found.size() < limit && iterator.isValid(); iterator.prev()) {
-                found.add(new Entry(iterator.key(), iterator.value()));
+            try (RocksIterator iterator = db.newIterator(options)) {
+                List<Entry> found = new ArrayList<>();
+                for (iterator.seek(from); found.size() < limit && iterator.isValid(); iterator.next()) {
+                    found.add(new Entry(iterator.key(), iterator.value()));
+                }
+                iterator.status();
+                return found;
             }
-            return found;
-        });
+        }
     }
 
     @Override
@@ -66,27 +67,5 @@ final class RocksReads implements AutoCloseable {
         ReadOptions options = new ReadOptions().setVerifyChecksums(true);
         asOf.accept(options);
         return options;
-    }
-
-    private List<Entry> bounded(byte[] from, byte[] to, Walk walk) throws RocksDBException {
-        boolean ends = to.length > 0;
-        if (ends && Arrays.compareUnsigned(from, to) >= 0) {
-            return List.of();
-        }
-        try (ReadOptions options = options(); Slice lower = new Slice(from); Slice upper = new Slice(to)) {
-            options.setIterateLowerBound(lower);
-            if (ends) {
-                options.setIterateUpperBound(upper);
-            }
-            try (RocksIterator iterator = db.newIterator(options)) {
-                List<Entry> found = walk.over(iterator);
-                iterator.status();
-                return found;
-            }
-        }
-    }
-
-    private interface Walk {
-        List<Entry> over(RocksIterator iterator);
     }
 }

@@ -72,10 +72,6 @@ final class BatchState implements RegistryState {
         overlay.put(key, value);
     }
 
-    Optional<byte[]> raw(byte[] key) {
-        return overlay.get(key);
-    }
-
     WriteSet toWriteSet() {
         return overlay.toWriteSet();
     }

@@ -5,7 +5,6 @@ import java.util.Optional;
 
 /** Something to read keys from, in the order of {@link KeyValue}. */
 public interface KeyValueView {
-
     Optional<byte[]> get(byte[] key);
 
     /**
@@ -14,7 +13,4 @@ public interface KeyValueView {
      * @param toExclusive the end; empty for no end
      */
     List<KeyValue.Entry> range(byte[] fromInclusive, byte[] toExclusive, int limit);
-
-    /** The last {@code limit} entries of the same range, in descending order. */
-    List<KeyValue.Entry> rangeDescending(byte[] fromInclusive, byte[] toExclusive, int limit);
 }

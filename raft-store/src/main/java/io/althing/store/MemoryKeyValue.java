@@ -57,11 +57,6 @@ public final class MemoryKeyValue implements KeyValue {
     }
 
     @Override
-    public List<KeyValue.Entry> rangeDescending(byte[] fromInclusive, byte[] toExclusive, int limit) {
-        return reading(view -> view.rangeDescending(fromInclusive, toExclusive, limit));
-    }
-
-    @Override
     public void write(WriteSet batch) {
         lock.writeLock().lock();
         try {
@@ -158,12 +153,6 @@ public final class MemoryKeyValue implements KeyValue {
         public List<KeyValue.Entry> range(byte[] fromInclusive, byte[] toExclusive, int limit) {
             requireOpen();
             return first(KeyOrder.slice(entries, fromInclusive, toExclusive), limit);
-        }
-
-        @Override
-        public List<KeyValue.Entry> rangeDescending(byte[] fromInclusive, byte[] toExclusive, int limit) {
-            requireOpen();
-            return first(KeyOrder.slice(entries, fromInclusive, toExclusive).descendingMap(), limit);
         }
 
         @Override

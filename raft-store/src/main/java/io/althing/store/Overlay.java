@@ -2,7 +2,6 @@ package io.althing.store;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -38,16 +37,7 @@ public final class Overlay implements KeyValueView {
     @Override
     public List<KeyValue.Entry> range(byte[] fromInclusive, byte[] toExclusive, int limit) {
         NavigableMap<byte[], Optional<byte[]>> changes = KeyOrder.slice(pending, fromInclusive, toExclusive);
-        return merge(changes, base.range(fromInclusive, toExclusive, withHidden(changes, limit)), limit,
-                Arrays::compareUnsigned);
-    }
-
-    @Override
-    public List<KeyValue.Entry> rangeDescending(byte[] fromInclusive, byte[] toExclusive, int limit) {
-        NavigableMap<byte[], Optional<byte[]>> changes = KeyOrder.slice(pending, fromInclusive, toExclusive)
-                .descendingMap();
-        return merge(changes, base.rangeDescending(fromInclusive, toExclusive, withHidden(changes, limit)), limit,
-                (a, b) -> Arrays.compareUnsigned(b, a));
+        return merge(changes, base.range(fromInclusive, toExclusive, withHidden(changes, limit)), limit);
     }
 
     /** The last change of each key, in key order: the same bytes for the same changes on every replica. */
@@ -64,7 +54,7 @@ public final class Overlay implements KeyValueView {
     }
 
     private static List<KeyValue.Entry> merge(NavigableMap<byte[], Optional<byte[]>> changes,
-            List<KeyValue.Entry> below, int limit, Comparator<byte[]> order) {
+            List<KeyValue.Entry> below, int limit) {
         if (changes.isEmpty()) {
             return below;
         }
@@ -72,7 +62,7 @@ public final class Overlay implements KeyValueView {
         int next = 0;
         for (Map.Entry<byte[], Optional<byte[]>> change : changes.entrySet()) {
             byte[] key = change.getKey();
-            while (next < below.size() && order.compare(below.get(next).key(), key) < 0) {
+            while (next < below.size() && Arrays.compareUnsigned(below.get(next).key(), key) < 0) {
                 merged.add(below.get(next++));
             }
             if (next < below.size() && Arrays.equals(below.get(next).key(), key)) {

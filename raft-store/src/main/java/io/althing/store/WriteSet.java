@@ -54,10 +54,6 @@ public final class WriteSet {
         return Collections.unmodifiableList(changes);
     }
 
-    public boolean isEmpty() {
-        return changes.isEmpty();
-    }
-
     /** Bytes of all keys and values: what to cut a long batch by. */
     public long bytes() {
         return bytes;

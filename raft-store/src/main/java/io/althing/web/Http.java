@@ -6,7 +6,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLContext;
 
 /** The clients of this project's processes. Each keeps connections and a thread; close what is not kept for the process's life. */
@@ -46,12 +45,6 @@ public final class Http {
     public static <T> HttpResponse<T> send(HttpClient client, HttpRequest request, HttpResponse.BodyHandler<T> body)
             throws IOException, InterruptedException {
         return client.send(request, watched(request, body));
-    }
-
-    /** As {@link #send}, without waiting. */
-    public static <T> CompletableFuture<HttpResponse<T>> sendAsync(HttpClient client, HttpRequest request,
-            HttpResponse.BodyHandler<T> body) {
-        return client.sendAsync(request, watched(request, body));
     }
 
     private static <T> HttpResponse.BodyHandler<T> watched(HttpRequest request, HttpResponse.BodyHandler<T> body) {

@@ -152,7 +152,6 @@ public final class HeapMachine implements ReplicatedStateMachine<String> {
         return index >= snapshotIndex;
     }
 
-    @Override
     public synchronized String digest() {
         return index + ":" + values.hashCode() + ":" + results.hashCode();
     }

@@ -85,15 +85,13 @@ public abstract class KeyValueContract {
         fill("a", "b", "c", "d");
 
         assertThat(store.range(key("b"), key("d"), 9)).containsExactly(entry("b", "b"), entry("c", "c"));
-        assertThat(store.rangeDescending(key("b"), key("d"), 9)).containsExactly(entry("c", "c"), entry("b", "b"));
     }
 
     @Test
-    void a_limit_keeps_the_entries_nearest_to_where_the_walk_begins() {
+    void a_limit_keeps_the_entries_nearest_to_the_start() {
         fill("a", "b", "c", "d");
 
         assertThat(store.range(key("a"), key("d"), 2)).containsExactly(entry("a", "a"), entry("b", "b"));
-        assertThat(store.rangeDescending(key("a"), key("d"), 2)).containsExactly(entry("c", "c"), entry("b", "b"));
         assertThat(store.range(key("a"), key("d"), 0)).isEmpty();
     }
 
@@ -102,9 +100,8 @@ public abstract class KeyValueContract {
         fill("a", "b", "c");
 
         assertThat(store.range(key("b"), new byte[0], 9)).containsExactly(entry("b", "b"), entry("c", "c"));
-        assertThat(store.rangeDescending(key("b"), new byte[0], 1)).containsExactly(entry("c", "c"));
         assertThat(store.range(key("c"), key("a"), 9)).isEmpty();
-        assertThat(store.rangeDescending(key("b"), key("b"), 9)).isEmpty();
+        assertThat(store.range(key("b"), key("b"), 9)).isEmpty();
     }
 
     @Test
@@ -125,7 +122,6 @@ public abstract class KeyValueContract {
             store.write(new WriteSet().delete(key("a")).put(key("b"), key("new")).put(key("c"), key("c")));
 
             assertThat(all(before)).containsExactly(entry("a", "a"), entry("b", "b"));
-            assertThat(before.rangeDescending(new byte[0], new byte[0], 1)).containsExactly(entry("b", "b"));
             assertThat(before.get(key("a"))).hasValue(key("a"));
             assertThat(all(store)).containsExactly(entry("b", "new"), entry("c", "c"));
         }

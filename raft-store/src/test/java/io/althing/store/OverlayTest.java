@@ -63,7 +63,6 @@ class OverlayTest {
 
         for (int limit : new int[]{0, 1, 2, 3, Integer.MAX_VALUE}) {
             assertThat(overlay.range(from, to, limit)).isEqualTo(written.range(from, to, limit));
-            assertThat(overlay.rangeDescending(from, to, limit)).isEqualTo(written.rangeDescending(from, to, limit));
         }
         under.write(overlay.toWriteSet());
         assertThat(under.range(OPEN, OPEN, 99)).isEqualTo(written.range(OPEN, OPEN, 99));

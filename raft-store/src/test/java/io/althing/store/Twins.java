@@ -104,8 +104,4 @@ final class Twins {
     RegistryState state() {
         return new StoredState(values, ROWS);
     }
-
-    Applier applier() {
-        return one;
-    }
 }

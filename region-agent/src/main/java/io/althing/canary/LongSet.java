@@ -10,7 +10,6 @@ import java.util.function.LongPredicate;
 
 /** A set of non-zero longs, eight to sixteen bytes each; a compact memory of units by their hash. Not thread-safe. */
 public final class LongSet {
-
     private long[] slots = new long[64];
     private int size;
 
@@ -84,12 +83,7 @@ public final class LongSet {
         }
     }
 
-    /** Writes the members, none of them negative, by the gaps between them: a million hashes of 40 bits take 3 MB. */
-    public void save(DataOutput out) throws IOException {
-        save(members(), out);
-    }
-
-    /** Writes a copy of the {@link #members} as {@link #save(DataOutput)} does; the copy is sorted in place. */
+    /** Writes a copy of the {@link #members}, none negative, by their gaps: a million hashes of 40 bits take 3 MB. Sorts the copy in place. */
     public static void save(long[] members, DataOutput out) throws IOException {
         Arrays.sort(members);
         Packed.write(members.length, out);

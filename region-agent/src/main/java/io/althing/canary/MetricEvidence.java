@@ -30,9 +30,4 @@ public record MetricEvidence(String metric, ComponentWealth rollback, Optional<C
      *            largest promotion evidence at any check
      */
     public record Peak(LogWealth rollback, LogWealth promote) {}
-
-    /** The running p-value against "no harm beyond the boundary": at most 1. */
-    public double runningP() {
-        return Math.min(1, Math.exp(-peak.rollback().toDouble()));
-    }
 }

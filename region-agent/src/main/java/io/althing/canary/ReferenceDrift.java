@@ -19,7 +19,6 @@ import org.apache.commons.math3.special.Gamma;
  * power. Whether a value is missing is bet on in the same way, where the sketch tells. Evidence may be read after every value. Values must be of independent units. Not thread-safe.
  */
 public final class ReferenceDrift {
-
     private static final double[] CONCENTRATIONS = {30, 100, 300, 1_000, 3_000, 10_000};
     private static final double[] TIMES_OUTSIDE = {1, 10, 100, 1_000};
     private static final double[] OUTSIDE_WEIGHTS = {0.7, 0.1, 0.1, 0.1};
@@ -110,11 +109,6 @@ public final class ReferenceDrift {
     /** The largest evidence that was read. */
     public LogWealth peak() {
         return peak;
-    }
-
-    /** How many live values. */
-    public long n() {
-        return n;
     }
 
     private LogWealth current() {

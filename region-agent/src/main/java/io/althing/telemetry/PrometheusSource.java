@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * counts, as {@link CounterGrowth} says. The first call for a rollout only takes note of where the counters stand; a series that is
  * missing then may come back as that of a new process, so its earlier values are no base. If the query fails nothing is taken, so the next check has it all.
  */
-public final class PrometheusSource implements MetricSource {
+public final class PrometheusSource {
     /** More than Prometheus' default time between two scrapes. */
     public static final Duration LATEST = Duration.ofSeconds(90);
 
@@ -143,7 +143,11 @@ public final class PrometheusSource implements MetricSource {
         return delay;
     }
 
-    @Override
+    /**
+     * What was seen of a rollout since the last call for it. One reader per rollout.
+     *
+     * @throws UncheckedIOException if the numbers cannot be had; they are then in the next check
+     */
     public ArmWindows drain(ModelName model, RolloutId rollout) {
         ArmWindows counted = windows(rollout, model, List.of(STABLE, CANARY));
         standstill.read(model, rollout, counted.canary().requests() > 0, times.next());

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * counts for neither split, and the time that a request waited for others counts for no version. Safe for use by several threads; the hot path takes no lock but the join's, the visitors' and the units',
  * each held for one map entry.
  */
-public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSource {
+public final class Telemetry implements TrafficObserver, FeedbackSink {
     private static final Logger LOG = LoggerFactory.getLogger(Telemetry.class);
 
     private final FeedbackJoin.Settings standard;
@@ -233,8 +233,10 @@ public final class Telemetry implements TrafficObserver, FeedbackSink, MetricSou
         return units.computeIfAbsent(new Trial(model, rollout), trial -> new StepUnits());
     }
 
-    /** Requests that are under way are in it as arrivals. */
-    @Override
+    /**
+     * What was seen of a rollout since the last call for it; one reader per rollout. Requests that are under way are in it as arrivals.
+     * Testers and callers who named a version are not in it.
+     */
     public ArmWindows drain(ModelName model, RolloutId rollout) {
         return drain(model, Optional.of(rollout), Cohorts::drain);
     }

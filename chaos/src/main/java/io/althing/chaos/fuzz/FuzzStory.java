@@ -38,7 +38,7 @@ import java.util.Optional;
  * What callers of good will would ask next, by what they see: models and versions, policies and votes on them, rollouts, steps, rollback votes,
  * rollbacks and time. One thread.
  */
-final class FuzzStory implements Story {
+final class FuzzStory {
     private static final List<String> PEOPLES_RULES = List.of(StepGates.PERSON, StepGates.WINDOW);
 
     private final Dice dice;
@@ -64,8 +64,8 @@ final class FuzzStory implements Story {
         this.silent = dice.chance(0.3) ? Optional.of(dice.pick(Callers.REGIONS)) : Optional.empty();
     }
 
-    @Override
-    public Ask next(RegistryState state) {
+    /** The next request; always one that could make sense. */
+    Ask next(RegistryState state) {
         if (state.get(Table.GENESIS, Table.ONLY).isEmpty()) {
             return Ask.of(Callers.node(Callers.REGIONS.get(0)), Papers.genesis());
         }

@@ -39,11 +39,6 @@ final class Watched implements KeyValue {
     }
 
     @Override
-    public List<Entry> rangeDescending(byte[] fromInclusive, byte[] toExclusive, int limit) {
-        return values.rangeDescending(fromInclusive, toExclusive, limit);
-    }
-
-    @Override
     public void sync() {
         values.sync();
     }

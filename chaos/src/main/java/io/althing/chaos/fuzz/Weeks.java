@@ -15,7 +15,7 @@ import java.util.Optional;
  * Weeks of several regions: one version after the other, regions that joined later, stopped or went back alone, people who interfere, agents
  * that do what they are told as far as they can, and the real controller's plans. One thread.
  */
-final class Weeks implements Story {
+final class Weeks {
     private static final NodeId NODE = new NodeId("node-ap-south");
 
     private final Dice dice;
@@ -42,8 +42,8 @@ final class Weeks implements Story {
         willing = true;
     }
 
-    @Override
-    public Ask next(RegistryState state) {
+    /** The next request; always one that could make sense. */
+    Ask next(RegistryState state) {
         return wanted(state).orElseGet(FuzzStory::tick);
     }
 

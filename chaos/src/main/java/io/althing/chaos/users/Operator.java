@@ -25,7 +25,6 @@ final class Operator {
     private final RolloutId id;
     private final long slowness;
     private String saw = "";
-    private boolean away;
     private boolean typing;
     private final List<String> story = new ArrayList<>();
 
@@ -38,7 +37,7 @@ final class Operator {
 
     void begin() {
         town.agenda().after(APART, "operator", () -> {
-            if (!away && rollout().filter(r -> r.state().ended()).isEmpty()) {
+            if (rollout().filter(r -> r.state().ended()).isEmpty()) {
                 look();
                 begin();
             }
@@ -48,10 +47,6 @@ final class Operator {
     /** What was read, and when. */
     List<String> story() {
         return List.copyOf(story);
-    }
-
-    void leave() {
-        away = true;
     }
 
     /** The rollout as the registry shows it. */

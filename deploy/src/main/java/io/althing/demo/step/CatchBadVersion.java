@@ -31,7 +31,6 @@ public final class CatchBadVersion implements DemoStep {
                 PATIENCE);
         Figures.require(settled.data().path("result").asText().equals("rollback"),
                 "the rollback vote decides to roll back");
-        context.story().failedAt(Timeline.at(opened));
         for (Region region : context.cluster().regions()) {
             Rollouts.awaitEffective(context, region, "v2");
         }

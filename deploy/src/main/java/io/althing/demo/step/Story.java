@@ -1,16 +1,13 @@
 package io.althing.demo.step;
 
 import io.althing.demo.digits.DigitsModels;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /** What earlier steps found out. Written by the step in turn, read by later ones. */
 public final class Story {
     private Optional<DigitsModels> models = Optional.empty();
-    private Optional<String> goodRollout = Optional.empty();
     private Optional<String> badRollout = Optional.empty();
-    private Optional<Instant> failedAt = Optional.empty();
     private Optional<WriteLoad.Result> writes = Optional.empty();
 
     /** The trained versions. */
@@ -22,15 +19,6 @@ public final class Story {
         models = Optional.of(trained);
     }
 
-    /** The rollout of the harmless version. */
-    public Optional<String> goodRollout() {
-        return goodRollout;
-    }
-
-    void goodRollout(String rollout) {
-        goodRollout = Optional.of(rollout);
-    }
-
     /** The rollout of the bad version. */
     public Optional<String> badRollout() {
         return badRollout;
@@ -38,15 +26,6 @@ public final class Story {
 
     void badRollout(String rollout) {
         badRollout = Optional.of(rollout);
-    }
-
-    /** When the analysis of the bad version failed. */
-    public Optional<Instant> failedAt() {
-        return failedAt;
-    }
-
-    void failedAt(Instant at) {
-        failedAt = Optional.of(at);
     }
 
     /** Every write that was acknowledged while the leader was killed. */

@@ -106,12 +106,7 @@ final class GatewayUser {
         body.set("labels", batch);
         var unused = http
                 .request(post(place.operations(), "/v1/feedback").putHeader("Authorization", "Bearer " + place.token()))
-                .compose(request -> request.send(Buffer.buffer(body.toString())))
-                .onComplete(done -> {
-                    if (done.failed() || done.result().statusCode() >= 300) {
-                        log.labelsRefused(batch.size());
-                    }
-                });
+                .compose(request -> request.send(Buffer.buffer(body.toString())));
     }
 
     private static RequestOptions post(URI base, String path) {

@@ -21,7 +21,6 @@ public final class TrafficLog {
     private final Queue<Sample> samples = new ConcurrentLinkedQueue<>();
     private final AtomicLong added = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
-    private final AtomicLong labelsRefused = new AtomicLong();
 
     void add(Sample sample) {
         samples.add(sample);
@@ -31,10 +30,6 @@ public final class TrafficLog {
         if (sample.failed()) {
             failed.incrementAndGet();
         }
-    }
-
-    void labelsRefused(int count) {
-        labelsRefused.addAndGet(count);
     }
 
     /** All of them, in the order of their answers. */
@@ -50,11 +45,6 @@ public final class TrafficLog {
     /** How many users got no answer. */
     public long failed() {
         return failed.get();
-    }
-
-    /** How many labels a gateway did not take. */
-    public long labelsRefused() {
-        return labelsRefused.get();
     }
 
     /** Why requests failed, each reason once. */

@@ -85,11 +85,6 @@ public final class EntryRecord {
         return value.flatMap(EntryField::timeIn);
     }
 
-    /** What it can be looked up by. */
-    public Map<EntryField, Set<String>> fields() {
-        return fields(RolloutSubjects.NONE);
-    }
-
     /** What it can be looked up by if one knows what rollouts are about. */
     public Map<EntryField, Set<String>> fields(RolloutSubjects subjects) {
         return value.map(json -> EntryField.valuesIn(json, subjects)).orElse(Map.of());

@@ -48,11 +48,6 @@ public final class Cosigner {
         this.clock = clock;
     }
 
-    /** The key whose cosignatures these are. */
-    public NoteKey key() {
-        return signer.key();
-    }
-
     /**
      * Answers a request; a refusal is an answer too. 503 says that this region has not applied so much yet.
      *

@@ -7,7 +7,6 @@ import java.time.Duration;
  * carry checksums, reads ask a quorum.
  */
 public record RaftSettings(Timing timing, Snapshots snapshots, Limits limits) {
-
     /**
      * Must be equal on all members. Election timeout: at least ten round trips between the farthest voters.
      *
@@ -79,9 +78,5 @@ public record RaftSettings(Timing timing, Snapshots snapshots, Limits limits) {
 
     public RaftSettings with(Snapshots other) {
         return new RaftSettings(timing, other, limits);
-    }
-
-    public RaftSettings with(Limits other) {
-        return new RaftSettings(timing, snapshots, other);
     }
 }

@@ -170,11 +170,6 @@ final class RegistryStateMachine implements ReplicatedStateMachine<Receipt>, Aut
     }
 
     @Override
-    public String digest() {
-        return replica.applier().chainDigest().value();
-    }
-
-    @Override
     public Levels levels() {
         return replica.applier().levels();
     }

@@ -14,8 +14,10 @@ import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
  * a refusal before any message can be read.
  */
 public final class BoltTransport implements RaftTransport {
-    /** Bolt keeps its serializers for the whole process. */
-    private static final MessageTable TABLE = registerSerializers();
+    static {
+        // Bolt keeps its serializers for the whole process
+        registerSerializers();
+    }
 
     private final DialMap.Target listen;
     private final DialMap dialMap;
@@ -40,7 +42,7 @@ public final class BoltTransport implements RaftTransport {
         }
     }
 
-    private static MessageTable registerSerializers() {
+    private static void registerSerializers() {
         // AppendEntries must reach its executor in order of arrival
         System.setProperty(RpcConfigs.DISPATCH_MSG_LIST_IN_DEFAULT_EXECUTOR, "false");
         SerializerManager.addSerializer(SerializerManager.Hessian2, new RefusingSerializer());
@@ -49,11 +51,6 @@ public final class BoltTransport implements RaftTransport {
         for (MessageTable.Type type : table.all()) {
             CustomSerializerManager.registerCustomSerializer(type.className(), serializer);
         }
-        return table;
-    }
-
-    static MessageTable table() {
-        return TABLE;
     }
 
     @Override

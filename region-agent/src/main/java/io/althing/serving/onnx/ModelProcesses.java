@@ -63,11 +63,6 @@ public final class ModelProcesses implements ModelRuntime {
                 : Path.of("/tmp");
     }
 
-    /** Whether models are shut off from this machine's files and network. */
-    public boolean closed() {
-        return sandbox.closed();
-    }
-
     @Override
     public LoadedModel load(ModelName model, VersionId version, Path artifact, ModelSchema declared)
             throws ModelLoadException {

@@ -44,10 +44,6 @@ final class ReplicaDisk {
         return index == base ? baseTerm : log.get((int) (index - base - 1)).term();
     }
 
-    Entry entry(long index) {
-        return log.get((int) (index - base - 1));
-    }
-
     /** A copy of the entries from one index to another, both included, at most so many. */
     List<Entry> entries(long from, long to, int most) {
         long end = Math.min(to, from + most - 1);

@@ -43,11 +43,6 @@ public final class SimStore implements RegistryStore {
         this.audit = new StoredAudit(() -> replica.machine().applier());
     }
 
-    /** The replica it shows. */
-    public SimReplica replica() {
-        return replica;
-    }
-
     private static <T> CompletableFuture<T> failed(Reason reason, String why) {
         return CompletableFuture.failedFuture(new StoreFailure(reason, why));
     }

@@ -200,9 +200,4 @@ public final class ServingCheck {
                                         + silentNanos / 1_000_000 + " ms alone; its policy allows "
                                         + rule.afterMillis())));
     }
-
-    /** What the log says last a region should serve, if it ever said anything. */
-    public Optional<Event.TargetChanged> target(ModelName model, Region region) {
-        return Optional.ofNullable(known(model, region).lastEntry()).map(e -> e.getValue().said());
-    }
 }

@@ -17,7 +17,6 @@ public final class Agenda {
     private long entered;
     private long ran;
     private long fingerprint = 0xCBF29CE484222325L;
-    private String last = "nothing yet";
 
     private record Event(long at, long order, String label, Runnable act) implements Comparable<Event> {
         @Override
@@ -34,11 +33,6 @@ public final class Agenda {
     /** How many events have run. */
     public long ran() {
         return ran;
-    }
-
-    /** What ran last. */
-    public String last() {
-        return last;
     }
 
     /** Has it done after a while. */
@@ -63,7 +57,6 @@ public final class Agenda {
             return;
         }
         now = event.at();
-        last = event.label();
         ran++;
         mix(event.at());
         mix(event.label().hashCode());

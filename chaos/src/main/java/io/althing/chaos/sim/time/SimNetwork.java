@@ -49,13 +49,6 @@ public final class SimNetwork {
         }
     }
 
-    /** Opens one direction again. */
-    public void heal(String from, String to) {
-        if (cut.remove(new Link(from, to))) {
-            watchers.forEach(Runnable::run);
-        }
-    }
-
     /** Opens everything and loses nothing. */
     public void healAll() {
         loss = 0;

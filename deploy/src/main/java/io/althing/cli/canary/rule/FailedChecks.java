@@ -12,12 +12,6 @@ import java.util.List;
  *            failed checks at which it rolls back
  */
 public record FailedChecks(CanarySettings settings, int limit) implements RollbackRule {
-
-    @Override
-    public String name() {
-        return limit + " failed checks";
-    }
-
     @Override
     public Opinion judge(List<CheckCounts> checks) {
         FixedThresholds thresholds = new FixedThresholds(settings, Window.LAST);

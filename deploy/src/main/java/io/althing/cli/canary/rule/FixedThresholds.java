@@ -8,22 +8,15 @@ import io.althing.canary.MetricKind;
 import io.althing.canary.MetricSettings;
 import io.althing.canary.Readings;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The rules of thumb: an error rate above two per cent, an accuracy more than five points below stable's, a 95th percentile
  * above one and a half times stable's. Knows nothing of sample sizes.
  */
 public record FixedThresholds(CanarySettings settings, Window window) implements RollbackRule {
-
     private static final double ERRORS = 0.02;
     private static final double ACCURACY = 0.05;
     private static final double LATENCY = 1.5;
-
-    @Override
-    public String name() {
-        return "fixed thresholds, " + window.name().toLowerCase(Locale.ROOT);
-    }
 
     @Override
     public Opinion judge(List<CheckCounts> checks) {

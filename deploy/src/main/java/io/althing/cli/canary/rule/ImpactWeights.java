@@ -17,14 +17,8 @@ import java.util.Locale;
  * other. Mixes units, and which metrics are there decides what the limit means.
  */
 public record ImpactWeights(CanarySettings settings) implements RollbackRule {
-
     private static final double LIMIT = 0.5;
     private static final double MILLIS = 1_000;
-
-    @Override
-    public String name() {
-        return "anomaly and weighted impact above 0.5";
-    }
 
     @Override
     public Opinion judge(List<CheckCounts> checks) {

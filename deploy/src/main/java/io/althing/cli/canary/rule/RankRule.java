@@ -18,15 +18,9 @@ import java.util.List;
  * direction. Needs five checks.
  */
 public record RankRule(CanarySettings settings) implements RollbackRule {
-
     private static final int FEWEST = 5;
     private static final double CRITICAL = 2.326348;
     private static final double EFFECT = 0.25;
-
-    @Override
-    public String name() {
-        return "rank test on checks";
-    }
 
     @Override
     public Opinion judge(List<CheckCounts> checks) {

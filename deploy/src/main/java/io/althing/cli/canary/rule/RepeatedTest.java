@@ -9,13 +9,7 @@ import java.util.List;
 
 /** A classical two-sided two-proportion z-test at five per cent on the running totals, done anew at each check. */
 public record RepeatedTest(CanarySettings settings) implements RollbackRule {
-
     private static final double CRITICAL = 1.959964;
-
-    @Override
-    public String name() {
-        return "z-test repeated, 5 %";
-    }
 
     @Override
     public Opinion judge(List<CheckCounts> checks) {

@@ -5,10 +5,6 @@ import java.util.List;
 
 /** Says after each check whether to roll back. Stateless: the same checks give the same opinion. */
 public interface RollbackRule {
-
-    /** A short name for tables. */
-    String name();
-
     /**
      * @param checks
      *            all checks so far, at least one

@@ -16,13 +16,7 @@ import org.apache.commons.math3.special.Erf;
  * improvements as harm, and is looked at again and again. Rates by a two-proportion z; other kinds are left out.
  */
 public record SignificanceScore(CanarySettings settings, Window window) implements RollbackRule {
-
     private static final double LIMIT = 0.8;
-
-    @Override
-    public String name() {
-        return "significance above 0.8, " + window.name().toLowerCase(Locale.ROOT);
-    }
 
     @Override
     public Opinion judge(List<CheckCounts> checks) {

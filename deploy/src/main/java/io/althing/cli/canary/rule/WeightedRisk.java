@@ -13,13 +13,7 @@ import java.util.Locale;
  * threshold, cut off at one. Three unlike scales added up: no error probability belongs to the sum.
  */
 public record WeightedRisk(CanarySettings settings) implements RollbackRule {
-
     private static final double LIMIT = 0.7;
-
-    @Override
-    public String name() {
-        return "weighted risk above 0.7";
-    }
 
     @Override
     public Opinion judge(List<CheckCounts> checks) {
