@@ -16,6 +16,12 @@
       <artifactId>raft-store</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.althing</groupId>
+      <artifactId>raft-store</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-math3</artifactId>
     </dependency>

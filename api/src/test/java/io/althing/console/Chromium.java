@@ -1,5 +1,7 @@
 package io.althing.console;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -38,12 +40,14 @@ final class Chromium implements AutoCloseable {
     private final List<String> faults = new CopyOnWriteArrayList<>();
     private final String session;
 
-    /** The browser's program, if this machine has one. */
-    static Optional<Path> installed() {
-        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+    /** Starts this machine's browser; where there is none, the test is skipped. */
+    static Chromium started(Path profile) throws Exception {
+        Optional<Path> program = Stream.of(System.getenv("PATH").split(File.pathSeparator))
                 .flatMap(folder -> Stream.of("chromium", "chromium-browser", "google-chrome")
                         .map(name -> Path.of(folder, name)))
                 .filter(Files::isExecutable).findFirst();
+        assumeTrue(program.isPresent(), "no Chromium on the PATH; apt-get install chromium to try the pages");
+        return new Chromium(program.orElseThrow(), profile);
     }
 
     /** @param profile an empty directory */
@@ -222,7 +226,7 @@ final class Chromium implements AutoCloseable {
     /** Takes pictures of a running cluster's pages: the address to sign in at, a directory, and paths. */
     public static void main(String[] arguments) throws Exception {
         Path folder = Files.createDirectories(Path.of(arguments[1]));
-        try (var browser = new Chromium(installed().orElseThrow(), Files.createTempDirectory("chromium"))) {
+        try (var browser = started(Files.createTempDirectory("chromium"))) {
             browser.open(arguments[0]);
             browser.await("location.pathname === '/'");
             for (String path : Arrays.asList(arguments).subList(2, arguments.length)) {

@@ -2,8 +2,7 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.audit.Hash;
-import io.althing.audit.TreeHead;
+import io.althing.history.OldEntries;
 import io.althing.http.Settings;
 import io.althing.registry.Command;
 import io.althing.registry.RolloutId;
@@ -11,7 +10,6 @@ import io.althing.registry.Town;
 import io.althing.resource.Reply;
 import io.althing.resource.TestRegion;
 import io.althing.store.AuditReader;
-import io.althing.store.ColdStoreFault;
 import io.althing.store.ForwardingStore;
 import io.althing.store.RegistryStore;
 import java.nio.file.Path;
@@ -31,30 +29,7 @@ class ColdStoreAwayTest {
         return new ForwardingStore(store) {
             @Override
             public AuditReader audit() {
-                return new AuditReader() {
-                    @Override
-                    public long size() {
-                        return store.audit().size();
-                    }
-
-                    @Override
-                    public TreeHead head() {
-                        return store.audit().head();
-                    }
-
-                    @Override
-                    public Hash hash(int level, long index) {
-                        return store.audit().hash(level, index);
-                    }
-
-                    @Override
-                    public List<byte[]> entries(long from, int limit) {
-                        if (away) {
-                            throw new ColdStoreFault("tile/entries/000 is not there");
-                        }
-                        return store.audit().entries(from, limit);
-                    }
-                };
+                return new OldEntries(store, from -> away);
             }
         };
     }

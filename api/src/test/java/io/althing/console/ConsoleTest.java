@@ -1,7 +1,6 @@
 package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.http.Settings;
@@ -18,7 +17,6 @@ import io.althing.store.StoreStatus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
@@ -27,9 +25,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The pages in a real browser, where one is installed. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -40,10 +38,8 @@ class ConsoleTest {
 
     @BeforeAll
     static void start(@TempDir Path data, @TempDir Path profile) throws Exception {
-        Optional<Path> program = Chromium.installed();
-        assumeTrue(program.isPresent(), "no Chromium on the PATH; apt-get install chromium to try the pages");
+        browser = Chromium.started(profile);
         region = TestRegion.closed(data, ConsoleTest::watched, Settings.on("127.0.0.1", 0));
-        browser = new Chromium(program.orElseThrow(), profile);
     }
 
     @AfterAll

@@ -97,8 +97,7 @@ class ModelPageTest {
         town.live(Town.V2);
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
         town.confirm(Town.AP);
-        town.does(Town.agent(Town.US), new Command.ReportUnservable(Town.DIGITS, Town.US, town.target(Town.US).index(),
-                Town.V1, "its files are gone", Town.signed(Town.US)));
+        town.cannotServe(Town.US, Town.V1, "its files are gone");
 
         assertThat(page().where(Town.V2)).containsExactly("eu-west (may still serve it)",
                 "us-east (may still serve it)");

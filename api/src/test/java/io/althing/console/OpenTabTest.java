@@ -1,13 +1,11 @@
 package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.althing.http.Settings;
 import io.althing.registry.Town;
 import io.althing.resource.TestRegion;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,10 +22,8 @@ class OpenTabTest {
 
     @BeforeAll
     static void start(@TempDir Path data, @TempDir Path profile) throws Exception {
-        Optional<Path> program = Chromium.installed();
-        assumeTrue(program.isPresent(), "no Chromium on the PATH; apt-get install chromium to try the pages");
+        browser = Chromium.started(profile);
         region = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0));
-        browser = new Chromium(program.orElseThrow(), profile);
     }
 
     @AfterAll

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.AliasName;
 import io.althing.registry.Command;
-import io.althing.registry.Region;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
 import java.util.List;
@@ -15,24 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the overview says is left to do after a fault, a stop or a rollback. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
-class OverviewFaultsTest {
-    private final Town town = Town.serving();
-    private final PastRollouts past = new PastRollouts();
-
-    private Overview overview() {
-        var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
-        return Overview.of(town.state(), Optional.empty(), layout, past);
-    }
-
-    private List<String> needs() {
-        return overview().needs().stream().map(Overview.Need::words).toList();
-    }
-
-    private void cannotServeV1(Region region) {
-        town.does(Town.agent(region), new Command.ReportUnservable(Town.DIGITS, region, town.target(region).index(),
-                Town.V1, "the file is damaged", Town.signed(region)));
-    }
-
+class OverviewFaultsTest extends OverviewSetUp {
     @Test
     void a_stop_that_is_not_confirmed_is_not_hidden_by_the_fault_before_it() {
         cannotServeV1(Town.AP);

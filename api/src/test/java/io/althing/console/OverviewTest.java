@@ -24,24 +24,7 @@ import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
-class OverviewTest {
-    private Town town = Town.serving();
-    private final PastRollouts past = new PastRollouts();
-
-    private Overview overview() {
-        var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
-        return Overview.of(town.state(), Optional.empty(), layout, past);
-    }
-
-    private List<String> needs() {
-        return overview().needs().stream().map(Overview.Need::words).toList();
-    }
-
-    private void cannotServeV1(Region region) {
-        town.does(Town.agent(region), new Command.ReportUnservable(Town.DIGITS, region, town.target(region).index(),
-                Town.V1, "the file is damaged", Town.signed(region)));
-    }
-
+class OverviewTest extends OverviewSetUp {
     @Test
     void a_region_that_may_still_serve_what_was_rolled_back_needs_a_person() {
         town.live(Town.V2);
@@ -353,8 +336,7 @@ class OverviewTest {
         town.live(Town.V2);
         town.live(Town.V3);
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V3)));
-        town.does(Town.agent(Town.AP), new Command.ReportUnservable(Town.DIGITS, Town.AP, town.target(Town.AP).index(),
-                Town.V2, "the router is stuck", Town.signed(Town.AP)));
+        town.cannotServe(Town.AP, Town.V2, "the router is stuck");
         town.confirmAll();
         assertThat(needs()).containsExactly("ap-south went back to digits v1, because it could not serve v2: the router"
                 + " is stuck. Once that is mended: althing rollout start digits v2 --regions ap-south");
@@ -366,9 +348,7 @@ class OverviewTest {
     void a_pause_that_only_a_person_ends_needs_a_person() {
         List<RegionPolicy.Step> steps = List.of(new RegionPolicy.Step.SetWeight(1_000),
                 new RegionPolicy.Step.Pause(Optional.empty()), new RegionPolicy.Step.SetWeight(10_000));
-        town = Town.serving(p -> new RegionPolicy(p.region(), p.owner(), p.strategy(), steps, p.analysis(),
-                p.gates(), p.rollback(), p.partition(), p.accepts(), p.validation(), p.testers(), p.monitoring(),
-                p.retention(), p.signals(), p.selector(), p.forModels()), global -> global);
+        town = Town.serving(p -> p.withSteps(steps), global -> global);
         RolloutId id = town.rollout(Town.V2);
         assertThat(needs()).isEmpty();
         town.advance(id, Town.AP);

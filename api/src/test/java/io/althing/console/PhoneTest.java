@@ -1,10 +1,8 @@
 package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.althing.http.Settings;
-import io.althing.resource.TestRegion;
 import io.althing.registry.Blob;
 import io.althing.registry.Command;
 import io.althing.registry.JournalRef;
@@ -12,9 +10,9 @@ import io.althing.registry.Papers;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
+import io.althing.resource.TestRegion;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -25,10 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 class PhoneTest {
     @Test
     void a_postmortem_shows_the_failures_of_both_versions(@TempDir Path data, @TempDir Path profile) throws Exception {
-        Optional<Path> program = Chromium.installed();
-        assumeTrue(program.isPresent(), "no Chromium on the PATH; apt-get install chromium to try the pages");
         try (TestRegion region = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0));
-                var browser = new Chromium(program.orElseThrow(), profile)) {
+                var browser = Chromium.started(profile)) {
             String rollout = failsItsAnalysis(region);
             browser.open(region.base().resolve("/console/signin#" + Town.OPERATOR.id()).toString());
             browser.await("location.pathname === '/' && document.readyState === 'complete'");

@@ -22,17 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** The overview tells of a policy file that does not count, for as long as it is the region's file. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
-class RefusedPoliciesTest {
-    private final Town town = Town.serving();
-    private final PastRollouts past = new PastRollouts();
-    private final PageLayout layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true,
-            Optional.empty());
-
-    private List<String> needs() {
-        return Overview.of(town.state(), Optional.empty(), layout, past).needs().stream().map(Overview.Need::words)
-                .toList();
-    }
-
+class RefusedPoliciesTest extends OverviewSetUp {
     @Test
     void a_rejected_file_needs_a_person_until_the_former_one_is_saved_again() {
         town.proposes(Papers.regionPolicy(Town.AP, RegionPolicy.Strategy.ALL_AT_ONCE));

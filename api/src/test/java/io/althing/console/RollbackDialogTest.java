@@ -1,7 +1,6 @@
 package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.althing.http.Settings;
 import io.althing.registry.Command;
@@ -15,7 +14,6 @@ import io.althing.resource.TestRegion;
 import io.althing.store.Consistency;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -40,9 +38,7 @@ class RollbackDialogTest {
 
     @BeforeAll
     static void startBrowser(@TempDir Path profile) throws Exception {
-        Optional<Path> program = Chromium.installed();
-        assumeTrue(program.isPresent(), "no Chromium on the PATH; apt-get install chromium to try the pages");
-        browser = new Chromium(program.orElseThrow(), profile);
+        browser = Chromium.started(profile);
     }
 
     @AfterAll

@@ -89,9 +89,7 @@ class RolloutPageTest {
     private static Town withPausesAndInEu(List<Window> windows) {
         List<RegionPolicy.Step> steps = List.of(new RegionPolicy.Step.SetWeight(1_000),
                 new RegionPolicy.Step.Pause(Optional.empty()), new RegionPolicy.Step.SetWeight(10_000));
-        Town town = Town.serving(p -> new RegionPolicy(p.region(), p.owner(), p.strategy(), steps, p.analysis(),
-                p.gates(), p.rollback(), p.partition(), p.accepts(), p.validation(), p.testers(), p.monitoring(),
-                p.retention(), p.signals(), p.selector(), p.forModels()), global -> global);
+        Town town = Town.serving(p -> p.withSteps(steps), global -> global);
         town.agrees(Papers.regionPolicy(Town.EU).with(new RegionPolicy.Gates(0, 70_000, List.of(), Actor.Role.APPROVER,
                 List.of(), Optional.empty(), windows)));
         return town;

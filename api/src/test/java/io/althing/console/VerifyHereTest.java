@@ -1,7 +1,6 @@
 package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.althing.http.Settings;
 import io.althing.raft.RaftTestCluster;
@@ -13,7 +12,6 @@ import io.althing.store.Read;
 import io.althing.store.RegistryStore;
 import io.althing.store.StoreFailure;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -37,10 +35,8 @@ class VerifyHereTest {
     @Test
     void a_region_that_is_cut_off_verifies_an_entry_that_it_shows(@TempDir Path data, @TempDir Path profile)
             throws Exception {
-        Optional<Path> program = Chromium.installed();
-        assumeTrue(program.isPresent(), "no Chromium on the PATH; apt-get install chromium to try the pages");
         try (TestRegion region = TestRegion.start(data, VerifyHereTest::withoutQuorum, Settings.on("127.0.0.1", 0));
-                Chromium browser = new Chromium(program.orElseThrow(), profile)) {
+                Chromium browser = Chromium.started(profile)) {
             RaftTestCluster.await("a checkpoint", () -> region.checkpoints().published().isPresent());
             browser.open(region.base().resolve("/console/audit/0").toString());
             browser.press("Verify here");

@@ -2,8 +2,6 @@ package io.althing.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.audit.Hash;
-import io.althing.audit.TreeHead;
 import io.althing.codec.Codecs;
 import io.althing.registry.Command;
 import io.althing.registry.ModelName;
@@ -13,8 +11,6 @@ import io.althing.registry.Town;
 import io.althing.registry.rules.Registry;
 import io.althing.search.AuditIndex;
 import io.althing.search.StateSubjects;
-import io.althing.store.AuditReader;
-import io.althing.store.ColdStoreFault;
 import io.althing.store.Consistency;
 import io.althing.store.MemoryKeyValue;
 import io.althing.store.MemoryStore;
@@ -37,35 +33,11 @@ class OldEntriesAwayTest {
     private boolean away;
     private final MemoryStore store = new MemoryStore(new NodeId("node-a"),
             new Registry((key, statement, signature) -> true), Codecs.create(), () -> now);
-    private final AuditIndex index = new AuditIndex(new Cold(), new StateSubjects(store), new MemoryKeyValue(),
+    private final AuditIndex index = new AuditIndex(new OldEntries(store, from -> away && from < BUNDLE),
+            new StateSubjects(store), new MemoryKeyValue(),
             System::nanoTime);
     private final History history = new History(store, index, () -> now);
     private final RolloutId rollout = new RolloutId(town.ulid());
-
-    private final class Cold implements AuditReader {
-        @Override
-        public long size() {
-            return store.audit().size();
-        }
-
-        @Override
-        public TreeHead head() {
-            return store.audit().head();
-        }
-
-        @Override
-        public Hash hash(int level, long at) {
-            return store.audit().hash(level, at);
-        }
-
-        @Override
-        public List<byte[]> entries(long from, int limit) {
-            if (away && from < BUNDLE) {
-                throw new ColdStoreFault("tile/entries/000 is not there");
-            }
-            return store.audit().entries(from, limit);
-        }
-    }
 
     @BeforeEach
     void lives() {

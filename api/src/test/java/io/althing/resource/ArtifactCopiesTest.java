@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.althing.artifacts.ArtifactReplicator;
 import io.althing.artifacts.ArtifactSweep;
 import io.althing.artifacts.Upload;
+import io.althing.raft.RaftTestCluster;
 import io.althing.registry.Artifact;
 import io.althing.registry.Command;
 import io.althing.registry.FeatureLevel;
@@ -306,11 +307,7 @@ class ArtifactCopiesTest extends ArtifactSetUp {
     }
 
     private static void awaitFile(TestRegion place) throws InterruptedException {
-        long end = System.nanoTime() + Duration.ofSeconds(10).toNanos();
-        while (place.artifacts().find(DIGEST).isEmpty() && System.nanoTime() < end) {
-            Thread.sleep(10);
-        }
-        assertThat(place.artifacts().find(DIGEST)).isPresent();
+        RaftTestCluster.await("the file", () -> place.artifacts().find(DIGEST).isPresent());
     }
 
     /** Replicates into that place's artifacts until the test is over. */

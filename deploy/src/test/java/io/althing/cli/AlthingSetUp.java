@@ -1,6 +1,5 @@
 package io.althing.cli;
 
-import io.althing.client.Endpoints;
 import io.althing.client.Tokens;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -9,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,8 +30,7 @@ abstract class AlthingSetUp {
     void start() throws IOException {
         us = new FakeRegion("us-east");
         eu = new FakeRegion("eu-west");
-        new Endpoints("test", List.of(us.endpoint(), eu.endpoint()), Optional.empty(), Optional.empty())
-                .write(target());
+        FakeRegion.endpoints(us, eu).write(target());
         new Tokens(Map.of("operator", "op-secret", "approver-1", "ap-secret")).write(dir.resolve("tokens.json"));
     }
 

@@ -2,14 +2,11 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -29,7 +26,7 @@ class AnsweredPauseTest {
 
     AnsweredPauseTest(@TempDir Path dir) throws IOException {
         endpoints = dir.resolve("endpoints.json");
-        new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty()).write(endpoints);
+        FakeRegion.endpoints(us).write(endpoints);
     }
 
     @AfterEach
@@ -40,8 +37,7 @@ class AnsweredPauseTest {
     private int rollout(String... command) {
         String[] words = Stream.of(List.of("rollout"), List.of(command), List.of("--token=t", "--target=" + endpoints))
                 .flatMap(List::stream).toArray(String[]::new);
-        return Althing.commandLine(List.of(), words).setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
-                .execute(words);
+        return Cli.run(said, words);
     }
 
     @ParameterizedTest

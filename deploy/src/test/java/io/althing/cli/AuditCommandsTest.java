@@ -376,7 +376,7 @@ class AuditCommandsTest {
     void an_export_that_could_not_be_written_is_not_done() throws Exception {
         var closed = new PrintWriter(out);
         closed.close();
-        assertThat(Althing.commandLine(List.of(), "audit").setOut(closed).setErr(new PrintWriter(err)).execute("audit",
+        assertThat(Cli.run(closed, err, "audit",
                 "export", "--dir", log.toString(), "--target", at("endpoints.json"))).isEqualTo(ExitCode.REFUSED);
         assertThat(err.toString()).contains("not whole");
     }

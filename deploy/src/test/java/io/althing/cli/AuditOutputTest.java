@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,10 +28,9 @@ class AuditOutputTest {
     }
 
     private int audit(StringWriter out, String... words) {
-        return Althing.commandLine(List.of(), "audit").setOut(new PrintWriter(out)).setErr(new PrintWriter(err))
-                .execute(Stream
-                        .of(List.of("audit"), List.of(words), List.of("--unsigned", "--dir=" + home.resolve("log")))
-                        .flatMap(List::stream).toArray(String[]::new));
+        return Cli.run(out, err, Stream
+                .of(List.of("audit"), List.of(words), List.of("--unsigned", "--dir=" + home.resolve("log")))
+                .flatMap(List::stream).toArray(String[]::new));
     }
 
     @Test

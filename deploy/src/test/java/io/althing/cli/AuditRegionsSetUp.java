@@ -4,7 +4,6 @@ import io.althing.audit.proof.AuditLog;
 import io.althing.cli.AuditCommandsTest.Site;
 import io.althing.client.Endpoints;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Files;
@@ -54,10 +53,8 @@ abstract class AuditRegionsSetUp {
 
     int audit(String... args) {
         said.getBuffer().setLength(0);
-        return Althing.commandLine(List.of(), "audit").setOut(new PrintWriter(said, true))
-                .setErr(new PrintWriter(said, true))
-                .execute(Stream.of(Stream.of("audit"), Stream.of(args), Stream.of("--target", at("endpoints.json")))
-                        .flatMap(words -> words).toArray(String[]::new));
+        return Cli.run(said, Stream.of(Stream.of("audit"), Stream.of(args), Stream.of("--target", at("endpoints.json")))
+                .flatMap(words -> words).toArray(String[]::new));
     }
 
     String at(String name) {

@@ -7,11 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.cli.AuditCommandsTest.Site;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -61,8 +59,7 @@ class BalancedCheckpointTest {
         String[] all = Stream.of(Stream.of("audit"), Stream.of(words),
                 Stream.of("--url=" + balancer.address() + "/audit", "--policy=" + home.resolve("policy")))
                 .flatMap(part -> part).toArray(String[]::new);
-        var out = new PrintWriter(said, true);
-        return Althing.commandLine(List.of(), all).setOut(out).setErr(out).execute(all);
+        return Cli.run(said, all);
     }
 
     @Test

@@ -13,14 +13,11 @@ import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -41,8 +38,7 @@ class BehindProxiesTest {
     private final StringWriter said = new StringWriter();
     private final FakeRegion us = new FakeRegion("us-east");
     private final FakeRegion eu = new FakeRegion("eu-west");
-    private final Endpoints endpoints = new Endpoints("test", List.of(us.endpoint(), eu.endpoint()), Optional.empty(),
-            Optional.empty());
+    private final Endpoints endpoints = FakeRegion.endpoints(us, eu);
     private final Path model;
     private final String artifact;
     private final String files;
@@ -64,11 +60,7 @@ class BehindProxiesTest {
 
     private int run(String... words) {
         said.getBuffer().setLength(0);
-        String[] all = Stream
-                .concat(Stream.of(words), Stream.of("--token=secret", "--target=" + dir.resolve("endpoints.json")))
-                .toArray(String[]::new);
-        return Althing.commandLine(List.of(), all).setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
-                .execute(all);
+        return Cli.ask(dir.resolve("endpoints.json"), said, words);
     }
 
     @ParameterizedTest

@@ -50,8 +50,7 @@ class ContextCommandsTest {
                 {"cluster": "town", "regions": [{"region": "us-east", "api": "https://127.0.0.1:7701"}]}""");
         String[] args = Stream.concat(Stream.of("context", "set", "town", file.toString()), Stream.of(options))
                 .toArray(String[]::new);
-        var out = new PrintWriter(told, true);
-        assertThat(Althing.commandLine(List.of(), args).setOut(out).setErr(out).execute(args)).isZero();
+        assertThat(Cli.run(told, args)).isZero();
         return Contexts.read().chosen(Optional.empty()).orElseThrow().tokenFile();
     }
 

@@ -3,7 +3,6 @@ package io.althing.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.client.ArtifactFile;
-import io.althing.client.Endpoints;
 import io.althing.client.Tokens;
 import io.althing.local.ClusterHome;
 import io.althing.local.Ports;
@@ -15,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -33,8 +31,7 @@ class DotsBehindLinksTest {
         this.dir = dir.toRealPath();
         above = Files.createSymbolicLink(dir.resolve("link"), Files.createDirectories(dir.resolve("srv/work")))
                 .resolve("..");
-        new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty())
-                .write(dir.resolve("srv/endpoints.json"));
+        FakeRegion.endpoints(us).write(dir.resolve("srv/endpoints.json"));
     }
 
     @AfterEach
@@ -44,8 +41,7 @@ class DotsBehindLinksTest {
 
     private static void run(String... words) {
         var said = new StringWriter();
-        int exit = Althing.commandLine(List.of(), words).setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
-                .execute(words);
+        int exit = Cli.run(said, words);
         assertThat(exit).as(said.toString()).isZero();
     }
 

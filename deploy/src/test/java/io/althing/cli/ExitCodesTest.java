@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ArtifactFile;
-import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import io.althing.client.Tokens;
 import java.io.IOException;
@@ -16,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -40,8 +38,7 @@ class ExitCodesTest {
     ExitCodesTest(@TempDir Path dir) throws IOException {
         this.dir = dir;
         us = new FakeRegion("us-east").answer("GET /v1/models", 200, "{\"items\":[]}");
-        new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty())
-                .write(dir.resolve("endpoints.json"));
+        FakeRegion.endpoints(us).write(dir.resolve("endpoints.json"));
         new Tokens(Map.of("operator", "secret")).write(dir.resolve("tokens.json"));
     }
 
@@ -56,7 +53,7 @@ class ExitCodesTest {
     }
 
     private int execute(String... args) {
-        return Althing.commandLine(List.of(), args).setOut(out).setErr(new PrintWriter(told, true)).execute(args);
+        return Cli.run(out, told, args);
     }
 
     @Test
@@ -345,8 +342,7 @@ class ExitCodesTest {
             eu.answer("GET /v1/events?tags=false", 200, "").answer(read, 200,
                     "{\"rollout\": {\"state\": \"aborted\"}}");
             Path file = dir.resolve("endpoints.json");
-            new Endpoints("test", List.of(us.endpoint(), eu.endpoint()), Optional.empty(), Optional.empty())
-                    .write(file);
+            FakeRegion.endpoints(us, eu).write(file);
             assertThat(new CommandLine(new QuickWatch()).setOut(out).setErr(out).execute("--target", file.toString()))
                     .isEqualTo(ExitCode.REFUSED);
             assertThat(told.toString()).contains("watching at eu-west", "was aborted");

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 
 /** A region's API that gives fixed answers and remembers what it was asked. */
 final class FakeRegion implements AutoCloseable {
@@ -62,6 +63,12 @@ final class FakeRegion implements AutoCloseable {
     FakeRegion answerOnce(String line, int status, String json) {
         once.put(line, new Reply(status, json));
         return this;
+    }
+
+    /** A cluster of these regions. */
+    static Endpoints endpoints(FakeRegion... regions) {
+        return new Endpoints("test", Stream.of(regions).map(FakeRegion::endpoint).toList(), Optional.empty(),
+                Optional.empty());
     }
 
     Endpoints.RegionEndpoint endpoint() {

@@ -2,7 +2,6 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.client.Endpoints;
 import io.althing.client.Tokens;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -14,7 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -101,7 +99,7 @@ class FilesNotSentTest {
         var told = new StringWriter();
         Path endpoints = directory.resolve("endpoints.json");
         try (var region = new FakeRegion("us-east")) {
-            new Endpoints("test", List.of(region.endpoint()), Optional.empty(), Optional.empty()).write(endpoints);
+            FakeRegion.endpoints(region).write(endpoints);
             new Tokens(Map.of("operator", "secret")).write(directory.resolve("tokens.json"));
             String[] args = Stream.concat(Stream.of(words), Stream.of("--target", endpoints.toString()))
                     .toArray(String[]::new);

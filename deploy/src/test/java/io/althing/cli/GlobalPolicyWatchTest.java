@@ -3,13 +3,11 @@ package io.althing.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.client.ApiClient;
-import io.althing.client.Endpoints;
 import io.althing.local.GlobalPolicyProposal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +15,7 @@ class GlobalPolicyWatchTest extends PolicyWatchSetUp {
     @Test
     void a_first_start_that_was_cut_off_after_it_proposed_the_global_policy_goes_on() {
         us.answer("PUT /v1/policies/global", 409, "{\"title\":\"Not now\",\"rule\":\"unchanged\"}");
-        var endpoints = new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty());
+        var endpoints = FakeRegion.endpoints(us);
         GlobalPolicyProposal.ensure(ApiClient.of(endpoints, Optional.of("secret")), Path.of("policies", "global.yaml"));
         assertThat(sent("PUT /v1/policies/global")).isEqualTo(1);
     }

@@ -6,7 +6,6 @@ import io.althing.client.ApiClient;
 import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,8 +65,7 @@ class IdleRegionFilesTest {
         Path target = dir.resolve("endpoints.json");
         endpoints.write(target);
         String[] all = {"rollout", "start", "--target", target.toString(), "--token", "secret", "-f", file.toString()};
-        var writer = new PrintWriter(told, true);
-        return Althing.commandLine(List.of(), all).setOut(writer).setErr(writer).execute(all);
+        return Cli.run(told, all);
     }
 
     private PolicyWatch watch() {

@@ -3,11 +3,9 @@ package io.althing.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.client.ArtifactFile;
-import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import io.althing.client.Tokens;
 import io.althing.local.Processes;
-import java.io.PrintWriter;
 import java.io.RandomAccessFile;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -15,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Tag;
@@ -41,8 +38,7 @@ class LargeFileTest {
             region.answer("GET /v1/models/large", 200, "{}");
             region.answer("PUT /v1/artifacts/" + digest, 201, "{}").answer("POST /v1/models/large/versions", 201,
                     "{\"model\":\"large\",\"version\":\"1.0\"}");
-            new Endpoints("test", List.of(region.endpoint()), Optional.empty(), Optional.empty())
-                    .write(dir.resolve("endpoints.json"));
+            FakeRegion.endpoints(region).write(dir.resolve("endpoints.json"));
             new Tokens(Map.of("operator", "secret")).write(dir.resolve("tokens.json"));
             int exit = new ProcessBuilder(
                     Processes.java(List.of("-Xmx48m", "-XX:+UseSerialGC"), "io.althing.cli.Althing", "version",
@@ -80,10 +76,8 @@ class LargeFileTest {
         try (var region = new FakeRegion("us-east")) {
             region.answer("GET /v1/models/m", 200, "{}").answer(upload, 201, "{}")
                     .answer("POST /v1/models/m/versions", 201, "{}").answer(question, status, "{}");
-            new Endpoints("test", List.of(region.endpoint()), Optional.empty(), Optional.empty())
-                    .write(dir.resolve("endpoints.json"));
-            int exit = Althing.commandLine(List.of(), args).setOut(new PrintWriter(told, true))
-                    .setErr(new PrintWriter(told, true)).execute(args);
+            FakeRegion.endpoints(region).write(dir.resolve("endpoints.json"));
+            int exit = Cli.run(told, args);
             assertThat(region.asked).filteredOn(asked -> asked.line().equals(upload)).hasSize(sent ? 1 : 0);
             assertThat(exit).as("%s", told).isEqualTo(sent ? ExitCode.OK : ExitCode.REFUSED);
         }

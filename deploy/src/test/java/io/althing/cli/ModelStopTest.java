@@ -3,13 +3,11 @@ package io.althing.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.althing.client.Endpoints;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -27,7 +25,7 @@ class ModelStopTest {
 
     ModelStopTest(@TempDir Path dir) throws IOException {
         endpoints = dir.resolve("endpoints.json");
-        new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty()).write(endpoints);
+        FakeRegion.endpoints(us).write(endpoints);
         us.answer("POST /v1/models/m/stop", 200, "{\"regions\": [\"us-east\"]}");
         // the refusal of the second read ends the wait early
         us.answer(SERVING, 401, "{}").answerOnce(SERVING, 200, """

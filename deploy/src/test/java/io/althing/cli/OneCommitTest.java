@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.cli.options.FollowedEndpoints;
 import io.althing.client.ApiClient;
 import io.althing.client.ArtifactFile;
-import io.althing.client.Endpoints;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +34,7 @@ class OneCommitTest {
 
     OneCommitTest(@TempDir Path dir) throws IOException {
         this.dir = dir;
-        var endpoints = new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty());
+        var endpoints = FakeRegion.endpoints(us);
         endpoints.write(dir.resolve("endpoints.json"));
         watch = new PolicyWatch(dir, new FollowedEndpoints(dir.resolve("endpoints.json"), Optional.empty(),
                 ApiClient.of(endpoints, Optional.of("secret"))), InstantSource.system(), said::add);
@@ -146,7 +145,7 @@ class OneCommitTest {
         try (var fresh = new FakeRegion("us-east").answer(START, 201, "{}")
                 .answer("GET /v1/rollouts?consistency=linearizable&model=digits", 200, "{}")) {
             Path file = dir.resolve("endpoints.json");
-            new Endpoints("test", List.of(fresh.endpoint()), Optional.empty(), Optional.empty()).write(file);
+            FakeRegion.endpoints(fresh).write(file);
             watch.look();
             Files.writeString(file, "{\"cluster\": ");
             ask("before.yaml");

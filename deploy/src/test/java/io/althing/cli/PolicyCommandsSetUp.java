@@ -2,7 +2,6 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.client.Endpoints;
 import io.althing.codec.RecordJson;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.GlobalPolicy;
@@ -15,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -40,8 +38,7 @@ abstract class PolicyCommandsSetUp {
 
     @BeforeEach
     void begin() throws IOException {
-        new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty())
-                .write(dir.resolve("endpoints.json"));
+        FakeRegion.endpoints(us).write(dir.resolve("endpoints.json"));
         var active = new ActivePolicies(1, global(), List.of(region("ap-south"), region("eu-west"), region("us-east")));
         isActive(active);
         us.answer("GET /v1/models/digits/versions/v2", 200, "{}").answer("GET /v1/models/digits/tags", 200,

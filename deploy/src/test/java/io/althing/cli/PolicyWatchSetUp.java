@@ -1,7 +1,6 @@
 package io.althing.cli;
 
 import io.althing.client.ApiClient;
-import io.althing.client.Endpoints;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -41,7 +40,7 @@ abstract class PolicyWatchSetUp {
     }
 
     PolicyWatch watch(Path directory) {
-        var endpoints = new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty());
+        var endpoints = FakeRegion.endpoints(us);
         ApiClient client = ApiClient.of(endpoints, Optional.of("secret"));
         return new PolicyWatch(directory, () -> client, InstantSource.system(), said::add);
     }

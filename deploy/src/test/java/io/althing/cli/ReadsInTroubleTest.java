@@ -10,14 +10,12 @@ import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import io.althing.local.Await;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -40,8 +38,7 @@ class ReadsInTroubleTest {
 
     ReadsInTroubleTest(@TempDir Path dir) throws IOException {
         this.dir = dir;
-        new Endpoints("test", List.of(us.endpoint(), eu.endpoint()), Optional.empty(), Optional.empty())
-                .write(dir.resolve("endpoints.json"));
+        FakeRegion.endpoints(us, eu).write(dir.resolve("endpoints.json"));
     }
 
     @AfterEach
@@ -52,11 +49,7 @@ class ReadsInTroubleTest {
 
     private int run(String... words) {
         said.getBuffer().setLength(0);
-        String[] all = Stream
-                .concat(Stream.of(words), Stream.of("--token=secret", "--target=" + dir.resolve("endpoints.json")))
-                .toArray(String[]::new);
-        return Althing.commandLine(List.of(), all).setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
-                .execute(all);
+        return Cli.ask(dir.resolve("endpoints.json"), said, words);
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.althing.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.client.ApiClient;
-import io.althing.client.Endpoints;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +49,7 @@ class ReasonsAgeTest {
     @BeforeEach
     void a_file_has_started_v2() throws IOException {
         ApiClient client = ApiClient.of(
-                new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty()),
+                FakeRegion.endpoints(us),
                 Optional.of("secret"));
         watch = Optional.of(new PolicyWatch(dir, () -> client, InstantSource.system(), told::add));
         assertThat(save("v2", "weekly retraining")).contains("started rollout");

@@ -7,11 +7,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.althing.canary.ReferenceProfile;
 import io.althing.canary.ReferenceSketch;
 import io.althing.client.ArtifactFile;
-import io.althing.client.Endpoints;
 import io.althing.client.Tokens;
 import io.althing.codec.RecordJson;
 import io.althing.earlywarning.ReferenceBlob;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,7 +18,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,15 +38,13 @@ class RegisterTest {
     private final StringWriter told = new StringWriter();
 
     private int register(FakeRegion region, Path model, String... options) throws Exception {
-        new Endpoints("test", List.of(region.endpoint()), Optional.empty(), Optional.empty())
-                .write(directory.resolve("endpoints.json"));
+        FakeRegion.endpoints(region).write(directory.resolve("endpoints.json"));
         new Tokens(Map.of("operator", "secret")).write(directory.resolve("tokens.json"));
         List<String> words = new ArrayList<>(List.of("version", "register", "m", "v1", model.toString(),
                 "--target", directory.resolve("endpoints.json").toString()));
         words.addAll(List.of(options));
         String[] args = words.toArray(String[]::new);
-        return Althing.commandLine(List.of(), args).setOut(new PrintWriter(told, true))
-                .setErr(new PrintWriter(told, true)).execute(args);
+        return Cli.run(told, args);
     }
 
     @Test

@@ -2,14 +2,10 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.client.Endpoints;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -32,7 +28,7 @@ class RolloutAbortTest {
 
     RolloutAbortTest(@TempDir Path dir) throws IOException {
         endpoints = dir.resolve("endpoints.json");
-        new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty()).write(endpoints);
+        FakeRegion.endpoints(us).write(endpoints);
         us.answer("POST /v1/rollouts/" + ID + "/abort", 200, ROLLOUT).answer("GET /v1/rollouts/" + ID, 200, """
                 {"rollout": %s, "parts": [{"region": "us-east", "phase": "rolled-back", "step": 0, "revision": 9}]}"""
                 .formatted(ROLLOUT));
@@ -51,10 +47,7 @@ class RolloutAbortTest {
 
     private String run(String... command) {
         var said = new StringWriter();
-        String[] words = Stream.concat(Stream.of(command), Stream.of("--token=secret", "--target=" + endpoints))
-                .toArray(String[]::new);
-        assertThat(Althing.commandLine(List.of(), words).setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
-                .execute(words)).isZero();
+        assertThat(Cli.ask(endpoints, said, command)).isZero();
         return said.toString();
     }
 

@@ -10,7 +10,6 @@ import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +44,7 @@ class RolloutFilesTest {
     RolloutFilesTest() throws IOException {
         us = new FakeRegion("us-east").answer("POST /v1/rollouts", 201, "{\"id\":\"" + ID + "\"}").answer(ROLLOUTS,
                 200, "{\"items\":[]}");
-        endpoints = new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty());
+        endpoints = FakeRegion.endpoints(us);
     }
 
     @AfterEach
@@ -81,8 +80,7 @@ class RolloutFilesTest {
         var args = new ArrayList<>(List.of("rollout", "start", "--target", target.toString(), "--token", "secret"));
         args.addAll(List.of(more));
         String[] all = args.toArray(String[]::new);
-        var writer = new PrintWriter(told, true);
-        return Althing.commandLine(List.of(), all).setOut(writer).setErr(writer).execute(all);
+        return Cli.run(told, all);
     }
 
     private List<JsonNode> requests() throws IOException {

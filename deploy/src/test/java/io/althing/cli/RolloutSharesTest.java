@@ -2,13 +2,11 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.client.Endpoints;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -29,7 +27,7 @@ class RolloutSharesTest {
 
     RolloutSharesTest(@TempDir Path dir) throws IOException {
         endpoints = dir.resolve("endpoints.json");
-        new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty()).write(endpoints);
+        FakeRegion.endpoints(us).write(endpoints);
     }
 
     @AfterEach

@@ -2,14 +2,11 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.client.Endpoints;
 import io.althing.local.Await;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -28,10 +25,10 @@ class RolloutWatchTest {
         try (var us = new FakeRegion("us-east")) {
             us.answer(EVENTS, 200, "").answer("GET /v1/rollouts/" + ID, 200, "{\"rollout\": {\"state\": \"running\"}}");
             Path file = dir.resolve("endpoints.json");
-            new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty()).write(file);
+            FakeRegion.endpoints(us).write(file);
             var said = new PrintWriter(new StringWriter());
-            Thread watch = Thread.ofPlatform().start(() -> Althing.commandLine(List.of(), "rollout").setOut(said)
-                    .setErr(said).execute("rollout", "watch", ID, "--target", file.toString()));
+            Thread watch = Thread.ofPlatform()
+                    .start(() -> Cli.run(said, "rollout", "watch", ID, "--target", file.toString()));
             LongSupplier streams = () -> us.asked.stream().filter(asked -> asked.line().equals(EVENTS)).count();
             try {
                 Await.fixed().until("a pause", Duration.ofSeconds(30), () -> streams.getAsLong() > 10
@@ -54,7 +51,7 @@ class RolloutWatchTest {
         try (var us = new FakeRegion("us-east")) {
             us.answer(EVENTS, FakeRegion.SILENT_STREAM, "").answer(read, 503, "{}").answerOnce(read, 200,
                     "{\"rollout\": {\"state\": \"running\"}}");
-            new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty()).write(file);
+            FakeRegion.endpoints(us).write(file);
             watch.start();
 
             Await.fixed().until("several reads", Duration.ofSeconds(30),
@@ -71,11 +68,10 @@ class RolloutWatchTest {
             us.answerOnce(EVENTS, 503, "{}").answer(EVENTS, 200, "").answer("GET /v1/rollouts/" + ID, 200,
                     "{\"rollout\": {\"state\": \"aborted\"}}");
             Path file = dir.resolve("endpoints.json");
-            new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty()).write(file);
+            FakeRegion.endpoints(us).write(file);
             var said = new StringWriter();
 
-            Althing.commandLine(List.of(), "rollout").setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
-                    .execute("rollout", "watch", ID, "--target", file.toString());
+            Cli.run(said, "rollout", "watch", ID, "--target", file.toString());
 
             assertThat(said.toString()).contains("was aborted");
         }
@@ -89,10 +85,10 @@ class RolloutWatchTest {
                     .answerOnce(read, 200, "{\"rollout\": {\"state\": \"running\"}}")
                     .answer(read, 200, "{\"rollout\": {\"state\": \"aborted\"}}");
             Path file = dir.resolve("endpoints.json");
-            new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty()).write(file);
+            FakeRegion.endpoints(us).write(file);
             var said = new PrintWriter(new StringWriter());
 
-            Althing.commandLine(List.of(), "rollout").setOut(said).setErr(said).execute("rollout", "watch", ID,
+            Cli.run(said, "rollout", "watch", ID,
                     "--target", file.toString());
 
             assertThat(us.asked).filteredOn(asked -> asked.line().equals(EVENTS))

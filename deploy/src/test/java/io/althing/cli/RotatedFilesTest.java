@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -35,8 +33,7 @@ class RotatedFilesTest {
     }
 
     private void run(String... words) {
-        var out = new PrintWriter(said, true);
-        assertThat(Althing.commandLine(List.of(), words).setOut(out).setErr(out).execute(words)).as("%s", said)
+        assertThat(Cli.run(said, words)).as("%s", said)
                 .isZero();
     }
 

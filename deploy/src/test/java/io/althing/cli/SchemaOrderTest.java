@@ -2,7 +2,6 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.client.Endpoints;
 import io.althing.client.Tokens;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -10,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -35,7 +33,7 @@ class SchemaOrderTest {
         Path endpoints = directory.resolve("endpoints.json");
         var told = new StringWriter();
         try (var region = new FakeRegion("us-east")) {
-            new Endpoints("test", List.of(region.endpoint()), Optional.empty(), Optional.empty()).write(endpoints);
+            FakeRegion.endpoints(region).write(endpoints);
             new Tokens(Map.of("operator", "secret")).write(directory.resolve("tokens.json"));
             String[] args = {"version", "register", "m", "v1", MODEL, "--io-schema", schema.toString(),
                     "--reference-profile", profile.toString(), "--target", endpoints.toString()};

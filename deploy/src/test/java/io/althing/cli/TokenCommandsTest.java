@@ -2,16 +2,12 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -28,7 +24,7 @@ class TokenCommandsTest {
 
     TokenCommandsTest(@TempDir Path dir) throws IOException {
         target = dir.resolve("endpoints.json");
-        new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty()).write(target);
+        FakeRegion.endpoints(us).write(target);
         us.answer("GET /v1/tokens", 200,
                 """
                         {"items": [{"holder": "ada", "sha256": "aaa", "ofThisRequest": true}, {"holder": "ada", "sha256": "bbb"}]}""")
@@ -41,10 +37,7 @@ class TokenCommandsTest {
     }
 
     private int run(String... words) {
-        String[] all = Stream.concat(Stream.of(words), Stream.of("--token=secret", "--target=" + target))
-                .toArray(String[]::new);
-        return Althing.commandLine(List.of(), all).setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
-                .execute(all);
+        return Cli.ask(target, said, words);
     }
 
     @Test

@@ -6,14 +6,12 @@ import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
-import io.althing.client.Endpoints;
 import io.althing.client.EventStream;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -29,7 +27,7 @@ class UnknownOutcomeTest {
     private final FakeRegion us = new FakeRegion("us-east");
     private final FakeRegion eu = new FakeRegion("eu-west");
     private final ApiClient client = ApiClient.of(
-            new Endpoints("test", List.of(us.endpoint(), eu.endpoint()), Optional.empty(), Optional.empty()),
+            FakeRegion.endpoints(us, eu),
             Optional.empty());
 
     UnknownOutcomeTest() throws IOException {}

@@ -11,7 +11,6 @@ import io.althing.web.OwnCertificate;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Path;
@@ -53,8 +52,7 @@ class UntrustedServerTest {
 
     private static String complaint(String... words) {
         var said = new StringWriter();
-        assertThat(Althing.commandLine(List.of(), words).setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
-                .execute(words))
+        assertThat(Cli.run(said, words))
                 .isEqualTo(ExitCode.UNREACHABLE);
         return said.toString();
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.client.ApiClient;
-import io.althing.client.Endpoints;
 import io.althing.client.JsonNodes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +36,7 @@ class WaitingFilesTest {
 
     WaitingFilesTest(@TempDir Path dir) throws IOException {
         ApiClient client = ApiClient.of(
-                new Endpoints("test", List.of(us.endpoint()), Optional.empty(), Optional.empty()),
+                FakeRegion.endpoints(us),
                 Optional.of("secret"));
         watch = new PolicyWatch(dir, () -> client, InstantSource.fixed(Instant.parse("2026-03-01T12:00:00Z")),
                 said::add);

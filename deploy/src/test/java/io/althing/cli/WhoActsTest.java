@@ -33,8 +33,7 @@ class WhoActsTest {
     private final Path dir;
     private final StringWriter said = new StringWriter();
     private final FakeRegion us = new FakeRegion("us-east");
-    private final Endpoints endpoints = new Endpoints("test", List.of(us.endpoint()), Optional.empty(),
-            Optional.empty());
+    private final Endpoints endpoints = FakeRegion.endpoints(us);
 
     WhoActsTest(@TempDir Path dir) throws IOException {
         this.dir = dir;
@@ -121,8 +120,7 @@ class WhoActsTest {
     @Test
     void a_value_that_begins_with_an_at_sign_names_no_file() throws IOException {
         String value = "@" + Files.writeString(dir.resolve("team"), "somebody-else");
-        Althing.commandLine(List.of(), "model").setOut(new PrintWriter(said)).setErr(new PrintWriter(said)).execute(
-                "model", "create", "fraud", "--owner", value, "--token", "secret", "--target",
+        Cli.run(said, "model", "create", "fraud", "--owner", value, "--token", "secret", "--target",
                 dir.resolve("endpoints.json").toString());
         assertThat(us.asked).extracting(FakeRegion.Asked::body).singleElement().asString().contains(value);
     }

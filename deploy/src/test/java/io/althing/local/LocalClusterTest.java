@@ -9,6 +9,7 @@ import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
+import io.althing.files.Trees;
 import io.althing.node.DataLock;
 import io.althing.node.ProcessExit;
 import io.althing.raft.transport.PemFiles;
@@ -21,10 +22,8 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -74,7 +73,7 @@ class LocalClusterTest {
             cluster.tellEnds(told::complete);
             node.kill();
             assertThat(told).succeedsWithin(PATIENCE).asString().contains("node of eu-west", "137", "node.log");
-            wipe(files.region(EU).resolve("node"));
+            Trees.delete(files.region(EU).resolve("node"));
             cluster.startNode(EU);
             Processes.Running wiped = cluster.node(EU).orElseThrow();
             assertThat(wiped.exitCode(PATIENCE)).hasValue(ProcessExit.WIPED.code());
@@ -116,7 +115,7 @@ class LocalClusterTest {
         files.prepare("test", policies());
         assertThat(files.certificate(EU).certificate()).isEqualTo(first);
 
-        wipe(files.authority());
+        Trees.delete(files.authority());
         files.prepare("test", policies());
 
         List<X509Certificate> trusted = PemFiles.certificates(files.authority().resolve("authorities.pem"));
@@ -155,13 +154,5 @@ class LocalClusterTest {
 
     private static JsonNode status(LocalCluster cluster, Region region) {
         return cluster.client("").only(region.value()).need(ApiRequest.get("/v1/cluster?consistency=local")).json();
-    }
-
-    private static void wipe(Path directory) throws IOException {
-        try (Stream<Path> all = Files.walk(directory)) {
-            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        }
     }
 }

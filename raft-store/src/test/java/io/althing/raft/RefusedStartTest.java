@@ -7,21 +7,18 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import io.althing.files.Trees;
 import io.althing.raft.formation.RaftNodeConfig;
 import io.althing.raft.proto.IdentityRequest;
 import io.althing.raft.transport.LinkFaults;
-import io.althing.raft.transport.RaftTransport;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -77,7 +74,7 @@ class RefusedStartTest {
             cluster.startAll();
             cluster.put(cluster.awaitLeader(), "r1", "a", "1");
             cluster.stop(REFUSING);
-            wipe(cluster.dir(REFUSING));
+            Trees.delete(cluster.dir(REFUSING));
             cluster.forgetState(REFUSING);
             cluster.transport(config -> {
                 wiped[0] = new HeldTransport(Transports.standard(config, LinkFaults.none()),
@@ -116,14 +113,6 @@ class RefusedStartTest {
             var unused = latch.await(millis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private static void wipe(Path path) throws IOException {
-        try (Stream<Path> all = Files.walk(path)) {
-            for (Path p : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(p);
-            }
         }
     }
 }

@@ -126,8 +126,7 @@ class AbsencesStoryTest {
             town.passes(2_000);
             town.passed(id, AP, true);
         }
-        town.does(Town.agent(AP), new Command.ReportUnservable(DIGITS, AP, town.target(AP).index(), V1,
-                "the model server is away", Town.signed(AP)));
+        town.cannotServe(AP, V1, "the model server is away");
         town.advance(id, AP);
         town.confirm(AP);
         town.does(OPERATOR, town.rollback(Optional.of(V2)));

@@ -2,7 +2,6 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.rules.StepGates;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,7 +23,7 @@ class ApproversStoryTest {
         Outcome own = town.asks(both, Optional.of(town.rollout(id).revision()),
                 new Command.ApproveRollout(id, Command.ApprovalMeaning.APPROVE, ""));
         assertThat(own).isInstanceOf(Outcome.Rejected.class);
-        assertThat(waits(id, Town.AP)).isEqualTo("approval");
+        assertThat(town.waits(id, Town.AP)).isEqualTo("approval");
     }
 
     @Test
@@ -92,9 +91,5 @@ class ApproversStoryTest {
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ABORTED);
         assertThat(town.rollout(id).why()).isEqualTo("rejected by anna: the data is stale");
         town.rollout(Town.V3);
-    }
-
-    private String waits(RolloutId id, Region region) {
-        return StepGates.next(town.state(), id, region, town.agreed()).map(StepGates.Wait::rule).orElse("nothing");
     }
 }

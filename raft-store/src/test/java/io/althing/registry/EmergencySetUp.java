@@ -22,8 +22,7 @@ abstract class EmergencySetUp {
     }
 
     static void cannotServe(Town town, Region region, VersionId version) {
-        town.does(Town.agent(region), new Command.ReportUnservable(Town.DIGITS, region, town.target(region).index(),
-                version, "the file is damaged", Town.signed(region)));
+        town.cannotServe(region, version, "the file is damaged");
     }
 
     static void abort(Town town, RolloutId id) {

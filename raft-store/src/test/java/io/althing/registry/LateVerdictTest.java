@@ -97,10 +97,7 @@ class LateVerdictTest {
 
     private static Town wary() {
         return Town.serving(p -> p.with(new RegionPolicy.Monitoring(200, 86_400_000)),
-                g -> new GlobalPolicy(g.waves(), g.barrier(), g.bakeMillis(), g.maxConcurrentRollouts(),
-                        g.policyQuorum(), new GlobalPolicy.RollbackVoteRules(g.rollbackVote().quorum(),
-                                g.rollbackVote().votes(), g.rollbackVote().veto(), g.rollbackVote().alpha(),
-                                g.rollbackVote().alphaVote(), 30_000, g.rollbackVote().onSilence(), 1)));
+                g -> Papers.untrusting(g, 1));
     }
 
     @Test
@@ -134,7 +131,7 @@ class LateVerdictTest {
     @Test
     void a_region_that_is_left_with_nothing_gets_the_version_that_waited_for_approval() {
         Town plain = withoutWayBack();
-        RolloutId next = requested(plain, Town.V3);
+        RolloutId next = plain.requests(Town.V3);
         failsLate(plain);
         assertThat(Regions.leftWithNothing(plain.state(), plain.target(Town.AP))).isTrue();
 
@@ -150,7 +147,7 @@ class LateVerdictTest {
     @Test
     void a_canary_is_not_approved_once_none_of_its_regions_has_a_version_to_compare_it_with() {
         Town plain = withoutWayBack();
-        RolloutId next = requested(plain, Town.V3, Town.AP);
+        RolloutId next = plain.requests(Town.V3, Town.AP);
         failsLate(plain);
 
         assertThat(plain.asks(Town.APPROVER, Optional.of(plain.rollout(next).revision()), approval(next)))
@@ -163,7 +160,7 @@ class LateVerdictTest {
     void a_rollout_of_the_way_back_goes_on_waiting_for_approval() {
         Town plain = Town.serving();
         plain.live(Town.V2);
-        RolloutId next = requested(plain, Town.V1, Town.AP);
+        RolloutId next = plain.requests(Town.V1, Town.AP);
         failsLate(plain);
         assertThat(plain.rollout(next).state()).isEqualTo(Rollout.State.AWAITING_APPROVAL);
 
@@ -176,14 +173,14 @@ class LateVerdictTest {
     void a_cluster_at_an_earlier_level_takes_the_region_out_of_a_rollout_that_waits_for_approval() {
         Town old = belowReach(Town.old(p -> p, g -> g));
         old.live(Town.V2);
-        RolloutId next = requested(old, Town.V1);
+        RolloutId next = old.requests(Town.V1);
         failsLate(old);
         assertThat(old.part(next, Town.AP).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
     }
 
     @Test
     void a_region_does_not_begin_after_a_resume_if_the_region_that_it_requires_went_back() {
-        Town wary = Town.serving(LateVerdictTest::europeRequiresAsia, LateVerdictTest::untrusting);
+        Town wary = Town.serving(LateVerdictTest::europeRequiresAsia, g -> Papers.untrusting(g, 1));
         RolloutId next = resumedAfterHarm(wary);
         assertThat(wary.part(next, Town.EU).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
         assertThat(wary.part(next, Town.EU).why()).contains("requires that ap-south serves v2");
@@ -192,7 +189,7 @@ class LateVerdictTest {
 
     @Test
     void nor_does_it_begin_if_the_quarantine_was_lifted_before_the_resume() {
-        Town wary = Town.serving(LateVerdictTest::europeRequiresAsia, LateVerdictTest::untrusting);
+        Town wary = Town.serving(LateVerdictTest::europeRequiresAsia, g -> Papers.untrusting(g, 1));
         RolloutId first = wary.rollout(Town.V2, Town.AP);
         wary.promote(first, Town.AP);
         RolloutId next = wary.rollout(Town.V2, Town.EU);
@@ -205,7 +202,7 @@ class LateVerdictTest {
 
     @Test
     void a_cluster_at_an_earlier_level_lets_that_region_begin() {
-        Town old = belowReach(Town.old(LateVerdictTest::europeRequiresAsia, LateVerdictTest::untrusting));
+        Town old = belowReach(Town.old(LateVerdictTest::europeRequiresAsia, g -> Papers.untrusting(g, 1)));
         assertThat(old.part(resumedAfterHarm(old), Town.EU).phase()).isEqualTo(RegionRollout.Phase.WAITING);
     }
 
@@ -223,13 +220,6 @@ class LateVerdictTest {
                 p.partition(), p.accepts());
     }
 
-    private static GlobalPolicy untrusting(GlobalPolicy g) {
-        GlobalPolicy.RollbackVoteRules v = g.rollbackVote();
-        return new GlobalPolicy(g.waves(), g.barrier(), g.bakeMillis(), 1, g.policyQuorum(),
-                new GlobalPolicy.RollbackVoteRules(v.quorum(), v.votes(), v.veto(), v.alpha(), v.alphaVote(),
-                        v.deadlineMillis(), v.onSilence(), 1));
-    }
-
     private static Town withoutWayBack() {
         Town town = Town.serving();
         town.live(Town.V2);
@@ -242,12 +232,6 @@ class LateVerdictTest {
             town.does(Town.node(Town.AP), new Command.RaiseFeatureLevel(level));
         }
         return town;
-    }
-
-    private static RolloutId requested(Town town, VersionId version, Region... regions) {
-        var id = new RolloutId(town.ulid());
-        town.does(Town.OPERATOR, new Command.RequestRollout(id, Town.DIGITS, version, List.of(regions), "better"));
-        return id;
     }
 
     private static Command approval(RolloutId id) {
@@ -306,7 +290,7 @@ class LateVerdictTest {
 
     @Test
     void harm_from_the_journal_ends_a_way_back_that_is_tried_again_as_a_canary() {
-        Town later = Town.serving(p -> p, LateVerdictTest::untrusting);
+        Town later = Town.serving(p -> p, g -> Papers.untrusting(g, 1));
         RolloutId harmful = later.live(Town.V2);
         later.live(Town.V3);
         RolloutId again = later.rollout(Town.V2);

@@ -96,7 +96,7 @@ class LeavingStoryTest {
         RolloutId id = loading();
         town.does(OPERATOR, town.rollback(Optional.of(V2)));
         assertThat(RegionView.of(town.state(), AP, 0).back()).containsEntry(Town.DIGITS, V3);
-        cannotLoad(Town.V1);
+        town.cannotServe(AP, Town.V1, "gone");
         assertThat(town.target(AP).words()).isEqualTo("v3");
         assertThat(town.part(id, AP).phase()).isEqualTo(RegionRollout.Phase.PROMOTED);
         assertThat(Leftovers.of(town.state(), Town.DIGITS, AP).skipped()).as("nobody is told to bring v1 back")
@@ -108,7 +108,7 @@ class LeavingStoryTest {
         RolloutId id = loading();
         town.does(OPERATOR, town.rollback(Optional.of(V2)));
         town.does(OPERATOR, new Command.PauseRollout(id, "doubts"));
-        cannotLoad(Town.V1);
+        town.cannotServe(AP, Town.V1, "gone");
         assertThat(town.target(AP).words()).isEqualTo("v1 and v3 at 98 %");
     }
 
@@ -164,10 +164,7 @@ class LeavingStoryTest {
     }
 
     private RollbackVoteId ofAbsentOpener(UnaryOperator<GlobalPolicy> global) {
-        town = Town.serving(p -> new RegionPolicy(p.region(), p.owner(), p.strategy(), p.steps(), p.analysis(),
-                p.gates(), p.rollback(), p.partition(), p.accepts(), p.validation(), p.testers(), p.monitoring(),
-                p.retention(), List.of(new RegionPolicy.SignalRule(Finding.RISK, RegionPolicy.Reaction.VOTE)),
-                p.selector(), List.of()), global);
+        town = Town.serving(p -> Papers.reacting(p, Finding.RISK, RegionPolicy.Reaction.VOTE), global);
         RolloutId id = town.rollout(V2);
         town.advance(id, AP);
         town.does(Town.agent(AP), new Command.ReportFinding(id, AP, Finding.RISK, "losses", Town.signed(AP)));
@@ -241,7 +238,7 @@ class LeavingStoryTest {
         town.passes(2_000);
         assertThat(StepGates.next(town.state(), id, AP, town.agreed()).orElseThrow().detail())
                 .contains("if its agent stays away");
-        cannotLoad(Town.V1);
+        town.cannotServe(AP, Town.V1, "gone");
         assertThat(StepGates.next(town.state(), id, AP, town.agreed()).orElseThrow().detail())
                 .startsWith("ap-south cannot serve v1, which it needs beside v3 (gone); it may still serve v2.")
                 .contains("go on without it: althing rollback digits v3 --regions ap-south", "allAtOnce")
@@ -299,11 +296,6 @@ class LeavingStoryTest {
         town.passes(1_000);
         town.promote(id, EU);
         return id;
-    }
-
-    private void cannotLoad(VersionId version) {
-        town.does(Town.agent(AP), new Command.ReportUnservable(Town.DIGITS, AP, town.target(AP).index(), version,
-                "gone", Town.signed(AP)));
     }
 
     private List<String> targets() {

@@ -89,12 +89,8 @@ class LimitedTokenStoryTest {
     }
 
     private static Town voting(GlobalPolicy.AbortScope scope) {
-        return Town.serving(p -> Papers.approvedBy(0, p), g -> {
-            GlobalPolicy.RollbackVoteRules v = g.rollbackVote();
-            return new GlobalPolicy(g.waves(), g.barrier(), g.bakeMillis(), 1, g.policyQuorum(),
-                    new GlobalPolicy.RollbackVoteRules(v.quorum(), v.votes(), v.veto(), v.alpha(), v.alphaVote(),
-                            v.deadlineMillis(), GlobalPolicy.OnSilence.ROLLBACK, 0, Optional.empty(), scope));
-        });
+        return Town.serving(p -> Papers.approvedBy(0, p),
+                g -> Papers.voting(g, scope, GlobalPolicy.OnSilence.ROLLBACK, Optional.empty()));
     }
 
     private static void inAsia(Town town, VersionId version) {
@@ -193,9 +189,7 @@ class LimitedTokenStoryTest {
     }
 
     private static RegionPolicy gold(RegionPolicy p) {
-        return new RegionPolicy(p.region(), p.owner(), p.strategy(), p.steps(), p.analysis(), p.gates(), p.rollback(),
-                p.partition(), p.accepts(), p.validation(), p.testers(), p.monitoring(), p.retention(), p.signals(),
-                new RegionPolicy.Selector(List.of(), List.of("tier=gold")), List.of());
+        return Papers.only(p, new RegionPolicy.Selector(List.of(), List.of("tier=gold")));
     }
 
     @Test

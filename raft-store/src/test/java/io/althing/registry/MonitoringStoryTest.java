@@ -66,8 +66,7 @@ class MonitoringStoryTest {
     @Test
     void a_rollout_ends_once_the_region_that_left_it_confirms_although_the_next_one_waits_for_approval() {
         RolloutId id = town.live(Town.V2);
-        town.does(Town.agent(Town.US), new Command.ReportUnservable(Town.DIGITS, Town.US, town.target(Town.US).index(),
-                Town.V2, "the file is damaged", Town.signed(Town.US)));
+        town.cannotServe(Town.US, Town.V2, "the file is damaged");
         List.of(Town.AP, Town.EU).forEach(region -> town.monitored(id, region));
         town.confirm(Town.AP);
         town.confirm(Town.EU);

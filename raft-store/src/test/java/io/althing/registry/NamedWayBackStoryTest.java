@@ -312,8 +312,7 @@ class NamedWayBackStoryTest {
         town.promote(town.rollout(V2, AP), AP);
         town.advance(town.rollout(V3, AP), AP);
         town.does(OPERATOR, town.rollback(Optional.of(V2), AP));
-        town.does(Town.agent(AP),
-                new Command.ReportUnservable(DIGITS, AP, town.target(AP).index(), V3, "too large", Town.signed(AP)));
+        town.cannotServe(AP, V3, "too large");
         assertThat(town.target(AP).words()).isEqualTo("v1");
     }
 

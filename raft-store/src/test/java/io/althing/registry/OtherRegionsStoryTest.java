@@ -21,10 +21,7 @@ class OtherRegionsStoryTest {
     }
 
     static GlobalPolicy byWave(GlobalPolicy g) {
-        GlobalPolicy.RollbackVoteRules v = g.rollbackVote();
-        return new GlobalPolicy(g.waves(), g.barrier(), g.bakeMillis(), 1, g.policyQuorum(),
-                new GlobalPolicy.RollbackVoteRules(v.quorum(), v.votes(), v.veto(), v.alpha(), v.alphaVote(),
-                        v.deadlineMillis(), v.onSilence(), 0, Optional.empty(), GlobalPolicy.AbortScope.WAVE));
+        return Papers.voting(g, GlobalPolicy.AbortScope.WAVE, GlobalPolicy.OnSilence.ABSTAIN, Optional.empty());
     }
 
     @Test
@@ -54,8 +51,7 @@ class OtherRegionsStoryTest {
     void one_region_that_cannot_load_the_version_does_not_end_the_rollout_for_those_that_wait() {
         RolloutId id = town.rollout(Town.V2);
         town.advance(id, Town.AP);
-        town.does(Town.agent(Town.AP), new Command.ReportUnservable(Town.DIGITS, Town.AP, town.target(Town.AP).index(),
-                Town.V2, "no memory", Town.signed(Town.AP)));
+        town.cannotServe(Town.AP, Town.V2, "no memory");
         assertThat(town.part(id, Town.AP).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
         town.promote(id, Town.US);
         town.confirmAll();

@@ -55,6 +55,40 @@ public final class Papers {
                 p.gates(), p.rollback(), p.partition(), p.accepts());
     }
 
+    /** The same policy with one reaction to one finding. */
+    static RegionPolicy reacting(RegionPolicy p, Finding finding, RegionPolicy.Reaction reaction) {
+        return new RegionPolicy(p.region(), p.owner(), p.strategy(), p.steps(), p.analysis(), p.gates(), p.rollback(),
+                p.partition(), p.accepts(), p.validation(), p.testers(), p.monitoring(), p.retention(),
+                List.of(new RegionPolicy.SignalRule(finding, reaction)), p.selector(), p.forModels());
+    }
+
+    /** The same policy for certain models. */
+    static RegionPolicy only(RegionPolicy p, RegionPolicy.Selector selector) {
+        return new RegionPolicy(p.region(), p.owner(), p.strategy(), p.steps(), p.analysis(), p.gates(), p.rollback(),
+                p.partition(), p.accepts(), p.validation(), p.testers(), p.monitoring(), p.retention(), p.signals(),
+                selector, List.of());
+    }
+
+    /** The same policy with other rules for what a rollback vote reaches, for a silent region, and for the votes it needs. */
+    static GlobalPolicy voting(GlobalPolicy g, GlobalPolicy.AbortScope scope, GlobalPolicy.OnSilence silence,
+            Optional<Integer> needed) {
+        GlobalPolicy.RollbackVoteRules v = g.rollbackVote();
+        return voting(g, new GlobalPolicy.RollbackVoteRules(v.quorum(), v.votes(), v.veto(), v.alpha(), v.alphaVote(),
+                v.deadlineMillis(), silence, v.untrustedRegions(), needed, scope));
+    }
+
+    static GlobalPolicy voting(GlobalPolicy g, GlobalPolicy.RollbackVoteRules rules) {
+        return new GlobalPolicy(g.waves(), g.barrier(), g.bakeMillis(), g.maxConcurrentRollouts(), g.policyQuorum(),
+                rules);
+    }
+
+    /** The same policy where so many regions may lie. */
+    static GlobalPolicy untrusting(GlobalPolicy g, int regions) {
+        GlobalPolicy.RollbackVoteRules v = g.rollbackVote();
+        return voting(g, new GlobalPolicy.RollbackVoteRules(v.quorum(), v.votes(), v.veto(), v.alpha(), v.alphaVote(),
+                v.deadlineMillis(), v.onSilence(), regions));
+    }
+
     public static Command.ProposeRegionPolicy policy(Region region) {
         return policy(regionPolicy(region));
     }

@@ -2,7 +2,6 @@ package io.althing.registry;
 
 import static io.althing.registry.Town.ADMIN;
 import static io.althing.registry.Town.AP;
-import static io.althing.registry.Town.DIGITS;
 import static io.althing.registry.Town.EU;
 import static io.althing.registry.Town.OPERATOR;
 import static io.althing.registry.Town.US;
@@ -78,8 +77,7 @@ class PersonsWordStoryTest {
         RolloutId id = waitingForAPerson();
         town.does(OPERATOR, new Command.PauseRollout(id, "lunch"));
         long seen = town.rollout(id).revision();
-        town.does(Town.agent(AP), new Command.ReportUnservable(DIGITS, AP, town.target(AP).index(), V2,
-                "out of memory", Town.signed(AP)));
+        town.cannotServe(AP, V2, "out of memory");
         assertThat(town.asks(OPERATOR, Optional.of(seen), new Command.ResumeRollout(id, "")))
                 .isInstanceOf(Outcome.Rejected.class);
         assertThat(town.rollout(id).why()).startsWith("lunch");

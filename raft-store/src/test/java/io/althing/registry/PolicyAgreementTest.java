@@ -301,18 +301,12 @@ class PolicyAgreementTest {
                 v.deadlineMillis(), v.onSilence(), 0, Optional.of(4), v.abortScope());
         assertThat(refusal(new GlobalPolicy(g.waves(), g.barrier(), 0, 1, g.policyQuorum(), never)))
                 .isEqualTo("spec.rollbackVote.quorum.votes: can never be met; all regions together have 3 votes");
-        assertThat(refusal(untrusting(g, -1))).isEqualTo("spec.rollbackVote.untrustedRegions: must be from 0 to 100");
-        assertThat(refusal(untrusting(g, 2)))
+        assertThat(refusal(Papers.untrusting(g, -1)))
+                .isEqualTo("spec.rollbackVote.untrustedRegions: must be from 0 to 100");
+        assertThat(refusal(Papers.untrusting(g, 2)))
                 .startsWith("spec.rollbackVote.untrustedRegions: of 3 regions at most 1 may lie");
         assertThat(refusal(new GlobalPolicy(List.of(Town.REGIONS, List.of()), g.barrier(), 0, 1, g.policyQuorum(),
                 g.rollbackVote()))).isEqualTo("spec.waves: name the regions of each wave");
-    }
-
-    private static GlobalPolicy untrusting(GlobalPolicy g, int regions) {
-        GlobalPolicy.RollbackVoteRules b = g.rollbackVote();
-        return new GlobalPolicy(g.waves(), g.barrier(), g.bakeMillis(), g.maxConcurrentRollouts(), g.policyQuorum(),
-                new GlobalPolicy.RollbackVoteRules(b.quorum(), b.votes(), b.veto(), b.alpha(), b.alphaVote(),
-                        b.deadlineMillis(), b.onSilence(), regions));
     }
 
     private String refusal(GlobalPolicy policy) {

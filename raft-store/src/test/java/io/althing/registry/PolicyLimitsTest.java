@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.RegionPolicy.Step;
 import io.althing.registry.rules.PolicyRules;
-import io.althing.registry.rules.StepGates;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -16,10 +15,6 @@ import org.junit.jupiter.api.Test;
 /** Each number of a policy at its limit and just beyond. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class PolicyLimitsTest {
-    private static String waits(Town town, RolloutId id, Region region) {
-        return StepGates.next(town.state(), id, region, town.agreed()).map(StepGates.Wait::rule).orElse("nothing");
-    }
-
     private static UnaryOperator<GlobalPolicy> global(int rollouts, Optional<Integer> votes) {
         return g -> {
             GlobalPolicy.RollbackVoteRules v = g.rollbackVote();
@@ -123,9 +118,9 @@ class PolicyLimitsTest {
         town.passed(id, Town.AP, true);
         town.passes(1_500);
         town.passes(499);
-        assertThat(waits(town, id, Town.AP)).isEqualTo("pause");
+        assertThat(town.waits(id, Town.AP)).isEqualTo("pause");
         town.passes(1);
-        assertThat(waits(town, id, Town.AP)).isEqualTo("nothing");
+        assertThat(town.waits(id, Town.AP)).isEqualTo("nothing");
     }
 
     @Test
@@ -137,11 +132,11 @@ class PolicyLimitsTest {
         town.advance(id, Town.AP);
         town.confirmAll();
         town.passed(id, Town.AP, true);
-        assertThat(waits(town, id, Town.AP)).as("so the planner lets time pass").isEqualTo("pause");
+        assertThat(town.waits(id, Town.AP)).as("so the planner lets time pass").isEqualTo("pause");
         town.passes(2_000);
-        assertThat(waits(town, id, Town.AP)).isEqualTo("person");
+        assertThat(town.waits(id, Town.AP)).isEqualTo("person");
         town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.PromoteRollout(id, ""));
-        assertThat(waits(town, id, Town.AP)).isEqualTo("nothing");
+        assertThat(town.waits(id, Town.AP)).isEqualTo("nothing");
     }
 
     @Test

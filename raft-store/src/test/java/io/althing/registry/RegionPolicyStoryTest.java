@@ -68,10 +68,7 @@ class RegionPolicyStoryTest {
     }
 
     private static RegionPolicy forModels(RegionPolicy p, RegionPolicy.Selector selector, int weight) {
-        return new RegionPolicy(p.region(), p.owner(), p.strategy(),
-                List.of(new Step.SetWeight(weight), new Step.SetWeight(10_000)), p.analysis(), p.gates(),
-                p.rollback(), p.partition(), p.accepts(), p.validation(), p.testers(), p.monitoring(), p.retention(),
-                p.signals(), selector, List.of());
+        return Papers.only(p.withSteps(List.of(new Step.SetWeight(weight), new Step.SetWeight(10_000))), selector);
     }
 
     @Test
@@ -290,10 +287,7 @@ class RegionPolicyStoryTest {
     }
 
     private static GlobalPolicy withScope(GlobalPolicy g, GlobalPolicy.AbortScope scope, Optional<Integer> needed) {
-        GlobalPolicy.RollbackVoteRules v = g.rollbackVote();
-        return new GlobalPolicy(g.waves(), g.barrier(), g.bakeMillis(), 1, g.policyQuorum(),
-                new GlobalPolicy.RollbackVoteRules(v.quorum(), v.votes(), v.veto(), v.alpha(), v.alphaVote(),
-                        v.deadlineMillis(), v.onSilence(), 0, needed, scope));
+        return Papers.voting(g, scope, GlobalPolicy.OnSilence.ABSTAIN, needed);
     }
 
     @Test

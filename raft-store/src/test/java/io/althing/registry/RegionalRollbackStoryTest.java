@@ -25,7 +25,7 @@ class RegionalRollbackStoryTest {
         for (boolean approvedFirst : new boolean[]{false, true}) {
             town = Town.serving(RegionalRollbackStoryTest::requiring, g -> g);
             town.promote(town.rollout(V2, AP), AP);
-            RolloutId next = requested(V2, EU);
+            RolloutId next = town.requests(V2, EU);
             if (approvedFirst) {
                 approve(next);
             }
@@ -43,7 +43,7 @@ class RegionalRollbackStoryTest {
         town = Town.serving(p -> monitoring(requiring(p)), g -> g);
         RolloutId first = town.rollout(V2, AP);
         town.promote(first, AP);
-        RolloutId next = requested(V2, EU);
+        RolloutId next = town.requests(V2, EU);
         town.does(OPERATOR, new Command.AbortRollout(first, "doubts"));
         approve(next);
         assertThat(town.part(next, EU).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
@@ -102,7 +102,7 @@ class RegionalRollbackStoryTest {
         town.promote(town.rollout(V2, AP), AP);
         RolloutId newer = town.rollout(V3, AP);
         town.promote(newer, AP);
-        RolloutId again = requested(V2, AP);
+        RolloutId again = town.requests(V2, AP);
         town.monitored(newer, AP);
         town.does(OPERATOR, new Command.AbortRollout(again, "v2 is wrong"));
         assertThat(town.refused(OPERATOR,
@@ -142,7 +142,7 @@ class RegionalRollbackStoryTest {
     void a_hold_that_ends_a_rollout_before_its_approval_leaves_the_version_a_way_back() {
         town.promote(town.rollout(V2, AP), AP);
         town.promote(town.rollout(V3, AP), AP);
-        requested(V2, AP);
+        town.requests(V2, AP);
         town.does(OPERATOR, new Command.HoldRegion(AP, "new machines"));
 
         town.does(OPERATOR, town.rollback(Optional.of(V3)));
@@ -155,12 +155,6 @@ class RegionalRollbackStoryTest {
 
     private static RegionPolicy monitoring(RegionPolicy policy) {
         return policy.with(new RegionPolicy.Monitoring(200, 86_400_000));
-    }
-
-    private RolloutId requested(VersionId version, Region region) {
-        var id = new RolloutId(town.ulid());
-        town.does(OPERATOR, new Command.RequestRollout(id, DIGITS, version, List.of(region), "better"));
-        return id;
     }
 
     private void approve(RolloutId id) {

@@ -142,8 +142,7 @@ class RemovedRegionStoryTest {
         addedAgainAndMonitorsV2();
         Command.RequestRollout rest = everywhere(Town.V2);
         town.does(Town.OPERATOR, rest);
-        town.does(Town.agent(Town.EU), new Command.ReportUnservable(Town.DIGITS, Town.EU,
-                town.target(Town.EU).index(), Town.V2, "out of memory", Town.signed(Town.EU)));
+        town.cannotServe(Town.EU, Town.V2, "out of memory");
 
         assertThat(town.asks(Town.APPROVER, Optional.of(town.rollout(rest.rollout()).revision()),
                 new Command.ApproveRollout(rest.rollout(), Command.ApprovalMeaning.APPROVE, "")))

@@ -85,8 +85,7 @@ class RepeatedRollbackStoryTest {
         town.live(V2);
         town.does(OPERATOR, town.rollback(Optional.of(V2)));
         town.confirmAll();
-        town.does(Town.agent(EU),
-                new Command.ReportUnservable(DIGITS, EU, town.target(EU).index(), V1, "no file", Town.signed(EU)));
+        town.cannotServe(EU, V1, "no file");
         assertThat(again()).endsWith("An agent may still serve v2 in eu-west (cannot serve v1: no file)");
     }
 
@@ -96,8 +95,7 @@ class RepeatedRollbackStoryTest {
         town.does(OPERATOR, town.rollback(Optional.of(V2)));
         town.confirmAll();
         town.advance(town.rollout(Town.V3, EU), EU);
-        town.does(Town.agent(EU),
-                new Command.ReportUnservable(DIGITS, EU, town.target(EU).index(), V1, "no file", Town.signed(EU)));
+        town.cannotServe(EU, V1, "no file");
         assertThat(again()).endsWith("An agent may still serve v2 in eu-west (cannot serve v1: no file)");
     }
 

@@ -272,10 +272,7 @@ class RollbackVoteStoryTest {
 
     static GlobalPolicy reaching(GlobalPolicy g, GlobalPolicy.AbortScope scope,
             GlobalPolicy.OnSilence silence) {
-        GlobalPolicy.RollbackVoteRules v = g.rollbackVote();
-        return new GlobalPolicy(g.waves(), g.barrier(), g.bakeMillis(), 1, g.policyQuorum(),
-                new GlobalPolicy.RollbackVoteRules(v.quorum(), v.votes(), v.veto(), v.alpha(), v.alphaVote(),
-                        v.deadlineMillis(), silence, 0, Optional.empty(), scope));
+        return Papers.voting(g, scope, silence, Optional.empty());
     }
 
     /** The first wave has the version for good, and the last region, which has confirmed its way back, asks for a vote that reaches it alone. */
@@ -326,10 +323,7 @@ class RollbackVoteStoryTest {
 
     @Test
     void a_vote_that_a_signal_asked_for_reaches_the_wave_of_its_region() {
-        Town town = Town.serving(p -> new RegionPolicy(p.region(), p.owner(), p.strategy(), p.steps(), p.analysis(),
-                p.gates(), p.rollback(), p.partition(), p.accepts(), p.validation(), p.testers(), p.monitoring(),
-                p.retention(), List.of(new RegionPolicy.SignalRule(Finding.RISK, RegionPolicy.Reaction.VOTE)),
-                p.selector(), List.of()),
+        Town town = Town.serving(p -> Papers.reacting(p, Finding.RISK, RegionPolicy.Reaction.VOTE),
                 g -> reaching(g, GlobalPolicy.AbortScope.WAVE, GlobalPolicy.OnSilence.ABSTAIN));
         RolloutId id = town.rollout(Town.V2);
         town.promote(id, Town.AP);

@@ -23,26 +23,26 @@ class RolloutStoryTest {
     @Test
     void a_canary_goes_step_by_step_and_wave_by_wave() {
         RolloutId id = town.rollout(Town.V2);
-        assertThat(waits(id, Town.EU)).isEqualTo("wave");
+        assertThat(town.waits(id, Town.EU)).isEqualTo("wave");
         town.advance(id, Town.AP);
         town.advance(id, Town.US);
         assertThat(town.target(Town.AP).canary()).map(CanaryShare::weightBasisPoints).contains(1_000);
-        assertThat(waits(id, Town.AP)).isEqualTo("pause");
+        assertThat(town.waits(id, Town.AP)).isEqualTo("pause");
         town.passes(2_000);
-        assertThat(waits(id, Town.AP)).isEqualTo("unconfirmed");
+        assertThat(town.waits(id, Town.AP)).isEqualTo("unconfirmed");
         town.confirmAll();
-        assertThat(waits(id, Town.AP)).isEqualTo("evidence");
+        assertThat(town.waits(id, Town.AP)).isEqualTo("evidence");
         town.passed(id, Town.AP, false);
         town.advance(id, Town.AP);
         town.passes(2_000);
         town.passed(id, Town.AP, false);
-        assertThat(waits(id, Town.AP)).isEqualTo("promote-evidence");
+        assertThat(town.waits(id, Town.AP)).isEqualTo("promote-evidence");
         town.passed(id, Town.AP, true);
         town.advance(id, Town.AP);
         assertThat(town.target(Town.AP).stable()).contains(Town.V2);
         assertThat(town.target(Town.AP).canary()).isEmpty();
         town.climb(id, Town.US, 2);
-        assertThat(waits(id, Town.EU)).isEqualTo("bake");
+        assertThat(town.waits(id, Town.EU)).isEqualTo("bake");
         town.passes(1_000);
         town.advance(id, Town.EU);
         town.climb(id, Town.EU, 2);
@@ -262,8 +262,7 @@ class RolloutStoryTest {
     }
 
     private void cannot(Region region, VersionId version) {
-        town.does(Town.agent(region), new Command.ReportUnservable(Town.DIGITS, region, town.target(region).index(),
-                version, "the file is no ONNX model", Town.signed(region)));
+        town.cannotServe(region, version, "the file is no ONNX model");
     }
 
     @Test
@@ -320,9 +319,5 @@ class RolloutStoryTest {
 
     private static String rule(Rejection rejection) {
         return rejection instanceof Rejection.NotNow now ? now.rule() : rejection.toString();
-    }
-
-    private String waits(RolloutId id, Region region) {
-        return StepGates.next(town.state(), id, region, town.agreed()).map(StepGates.Wait::rule).orElse("nothing");
     }
 }

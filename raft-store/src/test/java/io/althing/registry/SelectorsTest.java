@@ -17,9 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class SelectorsTest {
     private static RegionPolicy only(RegionPolicy p, String... models) {
-        return new RegionPolicy(p.region(), p.owner(), p.strategy(), p.steps(), p.analysis(), p.gates(), p.rollback(),
-                p.partition(), p.accepts(), p.validation(), p.testers(), p.monitoring(), p.retention(), p.signals(),
-                new RegionPolicy.Selector(List.of(models), List.of()), List.of());
+        return Papers.only(p, new RegionPolicy.Selector(List.of(models), List.of()));
     }
 
     private static RegionPolicy file(String models) {

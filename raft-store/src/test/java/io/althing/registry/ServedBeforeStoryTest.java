@@ -50,8 +50,7 @@ class ServedBeforeStoryTest {
     void an_outage_while_others_catch_up_costs_a_region_no_version() {
         town.promote(town.rollout(V2, AP), AP);
         town.promote(town.rollout(V2), AP);
-        town.does(Town.agent(AP), new Command.ReportUnservable(DIGITS, AP, town.target(AP).index(), V2,
-                "the model server is away", Town.signed(AP)));
+        town.cannotServe(AP, V2, "the model server is away");
         assertThat(town.target(AP).words()).isEqualTo("v2");
     }
 
@@ -144,7 +143,7 @@ class ServedBeforeStoryTest {
         town.does(OPERATOR, town.rollback(Optional.of(V1)));
         RolloutId fix = town.rollout(V2, EU);
         town.advance(fix, EU);
-        euCannotServe(V2);
+        town.cannotServe(EU, V2, "the model server is away");
         assertThat(town.target(EU).words()).isEqualTo("v1");
         assertThat(town.rollout(fix).why()).contains("cannot serve digits v2", "it keeps v1");
         town.confirm(EU);
@@ -154,9 +153,9 @@ class ServedBeforeStoryTest {
     @Test
     void a_rollout_during_an_outage_does_not_take_the_model_from_a_region() {
         euGoesAllAtOnce();
-        euCannotServe(V1);
+        town.cannotServe(EU, V1, "the model server is away");
         town.advance(town.rollout(V2, EU), EU);
-        euCannotServe(V2);
+        town.cannotServe(EU, V2, "the model server is away");
         assertThat(town.target(EU).words()).isEqualTo("v1");
     }
 
@@ -166,7 +165,7 @@ class ServedBeforeStoryTest {
             euGoesAllAtOnce();
             town.advance(town.rollout(V2, EU), EU);
             town.does(OPERATOR, town.rollback(Optional.of(V1), regions));
-            euCannotServe(V2);
+            town.cannotServe(EU, V2, "the model server is away");
             assertThat(town.target(EU).stable()).isEmpty();
         }
     }
@@ -215,11 +214,6 @@ class ServedBeforeStoryTest {
     private void euGoesAllAtOnce() {
         town = Town.serving(
                 p -> p.region().equals(EU) ? p.withSteps(List.of(new RegionPolicy.Step.SetWeight(10_000))) : p, g -> g);
-    }
-
-    private void euCannotServe(VersionId version) {
-        town.does(Town.agent(EU), new Command.ReportUnservable(DIGITS, EU, town.target(EU).index(), version,
-                "the model server is away", Town.signed(EU)));
     }
 
     private RolloutId lateHarmWhileAnotherRegionCatchesUp() {

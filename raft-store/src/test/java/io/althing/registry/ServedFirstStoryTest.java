@@ -28,10 +28,9 @@ class ServedFirstStoryTest {
     @Test
     void no_wave_starts_after_one_that_went_all_at_once_and_could_not_load_the_version() {
         RolloutId id = firstWave();
-        assertThat(waits(id, EU)).isEqualTo("wave");
+        assertThat(town.waits(id, EU)).isEqualTo("wave");
         for (Region region : List.of(AP, US)) {
-            town.does(Town.agent(region), new Command.ReportUnservable(DIGITS, region, town.target(region).index(), V2,
-                    "fails its examples", Town.signed(region)));
+            town.cannotServe(region, V2, "fails its examples");
         }
         assertThat(town.part(id, EU).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
     }
@@ -41,7 +40,7 @@ class ServedFirstStoryTest {
         RolloutId id = firstWave();
         town.confirm(AP);
         town.absent(US);
-        assertThat(waits(id, EU)).isEqualTo("nothing");
+        assertThat(town.waits(id, EU)).isEqualTo("nothing");
     }
 
     @Test
@@ -50,7 +49,7 @@ class ServedFirstStoryTest {
         for (int level = FeatureLevel.RULES; level < FeatureLevel.SERVED_FIRST; level++) {
             town.does(Town.node(AP), new Command.RaiseFeatureLevel(level));
         }
-        assertThat(waits(firstWave(), EU)).isEqualTo("nothing");
+        assertThat(town.waits(firstWave(), EU)).isEqualTo("nothing");
     }
 
     @Test
@@ -60,9 +59,9 @@ class ServedFirstStoryTest {
                 g -> g);
         RolloutId id = town.rollout(V2);
         town.advance(id, AP);
-        assertThat(waits(id, US)).isEqualTo("requires");
+        assertThat(town.waits(id, US)).isEqualTo("requires");
         town.confirm(AP);
-        assertThat(waits(id, US)).isEqualTo("nothing");
+        assertThat(town.waits(id, US)).isEqualTo("nothing");
     }
 
     @Test
@@ -95,7 +94,7 @@ class ServedFirstStoryTest {
         town.doesAt(OPERATOR, town.rollout(id).revision(), new Command.PromoteRollout(id, ""));
         town.passes(5_000);
         town.passed(id, US, true);
-        assertThat(List.of(waits(id, AP), waits(id, US))).containsExactly("nothing", StepGates.PERSON);
+        assertThat(List.of(town.waits(id, AP), town.waits(id, US))).containsExactly("nothing", StepGates.PERSON);
     }
 
     @Test
@@ -107,7 +106,7 @@ class ServedFirstStoryTest {
         town.doesAt(OPERATOR, town.rollout(id).revision(), new Command.PromoteRollout(id, ""));
         town.passes(5_000);
         town.passed(id, US, true);
-        assertThat(waits(id, US)).isEqualTo("nothing");
+        assertThat(town.waits(id, US)).isEqualTo("nothing");
     }
 
     @Test
@@ -165,9 +164,5 @@ class ServedFirstStoryTest {
         town.advance(id, US);
         town.passes(1_000);
         return id;
-    }
-
-    private String waits(RolloutId id, Region region) {
-        return StepGates.next(town.state(), id, region, town.agreed()).map(StepGates.Wait::rule).orElse("nothing");
     }
 }

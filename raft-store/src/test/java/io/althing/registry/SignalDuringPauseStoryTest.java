@@ -2,7 +2,6 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -11,10 +10,7 @@ import org.junit.jupiter.api.Test;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class SignalDuringPauseStoryTest {
     private static RegionPolicy pausesOnAnomaly(RegionPolicy p) {
-        return new RegionPolicy(p.region(), p.owner(), p.strategy(), p.steps(), p.analysis(), p.gates(), p.rollback(),
-                p.partition(), p.accepts(), p.validation(), p.testers(), p.monitoring(), p.retention(),
-                List.of(new RegionPolicy.SignalRule(Finding.ANOMALY, RegionPolicy.Reaction.PAUSE)), p.selector(),
-                List.of());
+        return Papers.reacting(p, Finding.ANOMALY, RegionPolicy.Reaction.PAUSE);
     }
 
     @Test

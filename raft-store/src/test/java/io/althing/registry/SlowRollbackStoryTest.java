@@ -63,10 +63,8 @@ class SlowRollbackStoryTest extends EmergencySetUp {
     void a_rollback_that_a_tick_decides_is_waited_for_though_an_older_wait_ends_in_the_same_tick() {
         Town quiet = Town.serving(
                 p -> p.with(new RegionPolicy.Monitoring(200, 86_400_000)),
-                g -> new GlobalPolicy(g.waves(), g.barrier(), g.bakeMillis(), 1, g.policyQuorum(),
-                        new GlobalPolicy.RollbackVoteRules(g.rollbackVote().quorum(), g.rollbackVote().votes(),
-                                g.rollbackVote().veto(), g.rollbackVote().alpha(), g.rollbackVote().alphaVote(), 30_000,
-                                GlobalPolicy.OnSilence.ROLLBACK, 0)));
+                g -> Papers.voting(g, GlobalPolicy.AbortScope.FLEET, GlobalPolicy.OnSilence.ROLLBACK,
+                        Optional.empty()));
         RolloutId id = quiet.rollout(Town.V2, Town.AP, Town.US);
         quiet.promote(id, Town.AP);
         while (quiet.part(id, Town.US).open()) {
@@ -88,10 +86,8 @@ class SlowRollbackStoryTest extends EmergencySetUp {
     @Test
     void a_region_that_a_tick_sends_back_alone_is_not_given_up_in_the_same_tick() {
         Town quiet = Town.serving(p -> p,
-                g -> new GlobalPolicy(g.waves(), g.barrier(), g.bakeMillis(), 1, g.policyQuorum(),
-                        new GlobalPolicy.RollbackVoteRules(g.rollbackVote().quorum(), g.rollbackVote().votes(),
-                                g.rollbackVote().veto(), g.rollbackVote().alpha(), g.rollbackVote().alphaVote(), 30_000,
-                                GlobalPolicy.OnSilence.ROLLBACK, 0, Optional.empty(), GlobalPolicy.AbortScope.REGION)));
+                g -> Papers.voting(g, GlobalPolicy.AbortScope.REGION, GlobalPolicy.OnSilence.ROLLBACK,
+                        Optional.empty()));
         RolloutId id = quiet.rollout(Town.V2);
         quiet.promote(id, Town.AP);
         quiet.promote(id, Town.US);

@@ -175,10 +175,7 @@ class StuckRolloutsTest {
 
     @Test
     void a_rollout_can_stand_still_on_a_bad_sign_instead_of_going_back() {
-        Town careful = Town.serving(p -> new RegionPolicy(p.region(), p.owner(), p.strategy(), p.steps(), p.analysis(),
-                p.gates(), p.rollback(), p.partition(), p.accepts(), p.validation(), p.testers(), p.monitoring(),
-                p.retention(), List.of(new RegionPolicy.SignalRule(Finding.RISK, RegionPolicy.Reaction.PAUSE)),
-                p.selector(), p.forModels()), g -> g);
+        Town careful = Town.serving(p -> Papers.reacting(p, Finding.RISK, RegionPolicy.Reaction.PAUSE), g -> g);
         RolloutId id = careful.rollout(Town.V2);
         careful.advance(id, Town.AP);
         careful.does(Town.agent(Town.AP),

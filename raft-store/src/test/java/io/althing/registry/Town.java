@@ -200,10 +200,16 @@ public final class Town {
         }
     }
 
-    /** Requests a rollout of the version everywhere and, where it needs one, approves it. */
-    public RolloutId rollout(VersionId version, Region... regions) {
+    /** Requests a rollout of the version, everywhere unless regions are named. */
+    public RolloutId requests(VersionId version, Region... regions) {
         var id = new RolloutId(ulid());
         does(OPERATOR, new Command.RequestRollout(id, DIGITS, version, List.of(regions), "better"));
+        return id;
+    }
+
+    /** Requests a rollout and, where it needs one, approves it. */
+    public RolloutId rollout(VersionId version, Region... regions) {
+        RolloutId id = requests(version, regions);
         for (Actor approver : List.of(APPROVER, person("abel", Actor.Role.APPROVER))) {
             if (rollout(id).state() == Rollout.State.AWAITING_APPROVAL) {
                 doesAt(approver, rollout(id).revision(),
@@ -256,6 +262,17 @@ public final class Town {
         does(CONTROLLER, new Command.AssembleCandidate(now.active() + 1, 600_000));
         REGIONS.stream().limit(2)
                 .forEach(r -> does(agent(r), Papers.accept(r, now.active() + 1, now.attempts() + 1)));
+    }
+
+    /** The region reports that it cannot serve the version. */
+    public void cannotServe(Region region, VersionId version, String why) {
+        does(agent(region),
+                new Command.ReportUnservable(DIGITS, region, target(region).index(), version, why, signed(region)));
+    }
+
+    /** The rule by which the region's next step waits, or "nothing". */
+    public String waits(RolloutId rollout, Region region) {
+        return StepGates.next(state, rollout, region, agreed()).map(StepGates.Wait::rule).orElse("nothing");
     }
 
     /** Two people declare the region absent. */

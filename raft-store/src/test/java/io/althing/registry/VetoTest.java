@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class VetoTest {
     private static GlobalPolicy vetoOfEu(GlobalPolicy g) {
         GlobalPolicy.RollbackVoteRules v = g.rollbackVote();
-        return new GlobalPolicy(g.waves(), g.barrier(), g.bakeMillis(), 1, g.policyQuorum(),
+        return Papers.voting(g,
                 new GlobalPolicy.RollbackVoteRules(v.quorum(), v.votes(), List.of(Town.EU), v.alpha(), v.alphaVote(),
                         v.deadlineMillis(), v.onSilence(), 0, Optional.empty(), v.abortScope()));
     }
@@ -80,7 +80,7 @@ class VetoTest {
         Town town = Town.serving(p -> p, g -> {
             GlobalPolicy veto = vetoOfEu(g);
             GlobalPolicy.RollbackVoteRules v = veto.rollbackVote();
-            return new GlobalPolicy(g.waves(), g.barrier(), g.bakeMillis(), 1, g.policyQuorum(),
+            return Papers.voting(g,
                     new GlobalPolicy.RollbackVoteRules(v.quorum(), v.votes(), List.of(Town.AP, Town.EU), v.alpha(),
                             v.alphaVote(), v.deadlineMillis(), GlobalPolicy.OnSilence.KEEP, 0));
         });
@@ -95,7 +95,7 @@ class VetoTest {
     void replicas_of_a_cluster_that_is_not_yet_upgraded_decide_as_before() {
         Town town = Town.old(p -> p, g -> {
             GlobalPolicy.RollbackVoteRules v = vetoOfEu(g).rollbackVote();
-            return new GlobalPolicy(g.waves(), g.barrier(), g.bakeMillis(), 1, g.policyQuorum(),
+            return Papers.voting(g,
                     new GlobalPolicy.RollbackVoteRules(GlobalPolicy.QuorumRule.ALL, v.votes(), v.veto(), v.alpha(),
                             v.alphaVote(), v.deadlineMillis(), v.onSilence(), 0));
         });

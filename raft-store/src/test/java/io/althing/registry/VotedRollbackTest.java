@@ -12,12 +12,7 @@ import org.junit.jupiter.api.Test;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class VotedRollbackTest {
     private static Town reaching(GlobalPolicy.AbortScope scope) {
-        return Town.serving(p -> p, g -> {
-            GlobalPolicy.RollbackVoteRules v = g.rollbackVote();
-            return new GlobalPolicy(g.waves(), g.barrier(), g.bakeMillis(), 1, g.policyQuorum(),
-                    new GlobalPolicy.RollbackVoteRules(v.quorum(), v.votes(), v.veto(), v.alpha(), v.alphaVote(),
-                            v.deadlineMillis(), v.onSilence(), 0, Optional.of(2), scope));
-        });
+        return Town.serving(p -> p, g -> Papers.voting(g, scope, GlobalPolicy.OnSilence.ABSTAIN, Optional.of(2)));
     }
 
     private static RolloutId canary(Town town) {

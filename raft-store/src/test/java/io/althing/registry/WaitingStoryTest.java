@@ -19,10 +19,6 @@ import org.junit.jupiter.api.Test;
 /** No rollout waits for nobody: regions never wait for each other in a circle, nor for what cannot come. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class WaitingStoryTest {
-    private static String waits(Town town, RolloutId id, Region region) {
-        return StepGates.next(town.state(), id, region, town.agreed()).map(StepGates.Wait::rule).orElse("nothing");
-    }
-
     private static UnaryOperator<GlobalPolicy> barrier(GlobalPolicy.Barrier barrier) {
         return g -> new GlobalPolicy(g.waves(), barrier, 0, 1, g.policyQuorum(), g.rollbackVote());
     }
@@ -59,10 +55,10 @@ class WaitingStoryTest {
             RolloutId id = everywhere ? town.rollout(Town.V2) : town.rollout(Town.V2, Town.US, Town.EU);
             if (everywhere) {
                 town.promote(id, Town.AP);
-                assertThat(waits(town, id, Town.US)).isEqualTo("bake");
+                assertThat(town.waits(id, Town.US)).isEqualTo("bake");
                 town.passes(5_000);
             }
-            assertThat(waits(town, id, Town.EU)).isEqualTo("requires");
+            assertThat(town.waits(id, Town.EU)).isEqualTo("requires");
             town.promote(id, Town.US);
             town.promote(id, Town.EU);
             assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED);
@@ -84,7 +80,7 @@ class WaitingStoryTest {
             town.does(Town.agent(region), Papers.vote(vote, region, Vote.Choice.KEEP, RegionEvidence.none()));
         }
         assertThat(town.target(Town.AP).stable()).isEmpty();
-        assertThat(waits(town, id, Town.EU)).isEqualTo("bake");
+        assertThat(town.waits(id, Town.EU)).isEqualTo("bake");
     }
 
     @Test
@@ -112,9 +108,9 @@ class WaitingStoryTest {
         town.confirmAll();
         town.passes(2_000);
         town.passed(id, Town.US, true);
-        assertThat(waits(town, id, Town.US)).as("ap-south's users get nothing of it yet").isEqualTo("lockstep");
+        assertThat(town.waits(id, Town.US)).as("ap-south's users get nothing of it yet").isEqualTo("lockstep");
         town.passed(id, Town.AP, true);
-        assertThat(waits(town, id, Town.AP)).isEqualTo("nothing");
+        assertThat(town.waits(id, Town.AP)).isEqualTo("nothing");
     }
 
     @Test
@@ -169,10 +165,7 @@ class WaitingStoryTest {
 
     /** The same for models with the tag, with another approval. */
     private static RegionPolicy gold(RegionPolicy p) {
-        return new RegionPolicy(p.region(), p.owner(), p.strategy(), p.steps(), p.analysis(),
-                new RegionPolicy.Gates(2, 60_000, List.of()), p.rollback(), p.partition(), p.accepts(),
-                p.validation(), p.testers(), p.monitoring(), p.retention(), p.signals(),
-                new RegionPolicy.Selector(List.of(), List.of("tier=gold")), List.of());
+        return Papers.only(Papers.approvedBy(2, p), new RegionPolicy.Selector(List.of(), List.of("tier=gold")));
     }
 
     @Test
@@ -188,10 +181,7 @@ class WaitingStoryTest {
     }
 
     private static RegionPolicy pausesOnDrift(RegionPolicy p) {
-        return new RegionPolicy(p.region(), p.owner(), p.strategy(), p.steps(), p.analysis(), p.gates(), p.rollback(),
-                p.partition(), p.accepts(), p.validation(), p.testers(), p.monitoring(), p.retention(),
-                List.of(new RegionPolicy.SignalRule(Finding.DRIFT, RegionPolicy.Reaction.PAUSE)), p.selector(),
-                List.of());
+        return Papers.reacting(p, Finding.DRIFT, RegionPolicy.Reaction.PAUSE);
     }
 
     @Test
@@ -260,7 +250,7 @@ class WaitingStoryTest {
         assertThat(town.asks(Town.person("omar", Actor.Role.OPERATOR), Optional.of(seen), promote))
                 .isInstanceOf(Outcome.Rejected.class);
         town.passed(id, Town.AP, true);
-        assertThat(waits(town, id, Town.AP)).isEqualTo("person");
+        assertThat(town.waits(id, Town.AP)).isEqualTo("person");
     }
 
     @Test
@@ -286,9 +276,9 @@ class WaitingStoryTest {
         town.passes(1_500);
         town.monitored(id, Town.AP);
         town.monitored(id, Town.US);
-        assertThat(waits(town, id, Town.EU)).isEqualTo("bake");
+        assertThat(town.waits(id, Town.EU)).isEqualTo("bake");
         town.passes(500);
-        assertThat(waits(town, id, Town.EU)).isEqualTo("nothing");
+        assertThat(town.waits(id, Town.EU)).isEqualTo("nothing");
     }
 
     @Test
@@ -339,10 +329,10 @@ class WaitingStoryTest {
         town.passed(id, Town.AP, true);
         town.at(Town.NOON);
         town.passes(500);
-        assertThat(waits(town, id, Town.AP)).isEqualTo("person");
+        assertThat(town.waits(id, Town.AP)).isEqualTo("person");
         town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.PromoteRollout(id, ""));
-        assertThat(waits(town, id, Town.AP)).isEqualTo("nothing");
-        assertThat(waits(town, id, Town.US)).isEqualTo("window");
+        assertThat(town.waits(id, Town.AP)).isEqualTo("nothing");
+        assertThat(town.waits(id, Town.US)).isEqualTo("window");
     }
 
     @Test

@@ -27,11 +27,6 @@ class WayBackStoryTest {
         }
     }
 
-    private static void cannotServe(Town town, Region region, VersionId version) {
-        town.does(Town.agent(region), new Command.ReportUnservable(Town.DIGITS, region, town.target(region).index(),
-                version, "its server does not answer", Town.signed(region)));
-    }
-
     @Test
     void a_region_that_is_late_to_confirm_the_rollback_of_its_holdback_keeps_the_newer_version() {
         Town monitored = Town.serving(p -> p.with(new RegionPolicy.Monitoring(200, 60_000)), g -> g);
@@ -50,7 +45,7 @@ class WayBackStoryTest {
         RolloutId id = town.rollout(Town.V2);
         town.promote(id, Town.AP);
         rollsBack(Town.V1);
-        cannotServe(town, Town.AP, Town.V2);
+        town.cannotServe(Town.AP, Town.V2, "its server does not answer");
         serves(Town.V2, Town.AP);
         assertThat(town.target(Town.AP).fault()).isPresent();
     }
@@ -63,7 +58,7 @@ class WayBackStoryTest {
         }
         mixed.promote(mixed.rollout(Town.V2), Town.AP);
         mixed.does(Town.OPERATOR, mixed.rollback(Optional.of(Town.V1)));
-        cannotServe(mixed, Town.AP, Town.V2);
+        mixed.cannotServe(Town.AP, Town.V2, "its server does not answer");
         assertThat(mixed.target(Town.AP).stable()).isEmpty();
     }
 

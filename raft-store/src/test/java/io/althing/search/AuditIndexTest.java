@@ -1,5 +1,6 @@
 package io.althing.search;
 
+import static io.althing.raft.RaftTestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.audit.Hash;
@@ -19,7 +20,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -66,14 +66,6 @@ class AuditIndexTest {
             Collections.reverse(all);
         }
         return all;
-    }
-
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + 60_000_000_000L;
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("a minute is over").isLessThan(deadline);
-            Thread.sleep(10);
-        }
     }
 
     /** A log with one more entry each time somebody looks. */
@@ -199,7 +191,7 @@ class AuditIndexTest {
         ListedAudit audit = ListedAudit.of(600);
         try (AuditIndex index = new AuditIndex(audit, RolloutSubjects.NONE, new MemoryKeyValue(), System::nanoTime)
                 .start()) {
-            await(() -> index.indexed() == 512);
+            await("the index", () -> index.indexed() == 512);
         }
     }
 
@@ -208,9 +200,9 @@ class AuditIndexTest {
         var growing = new Growing(ListedAudit.of(12 * 256), new AtomicInteger());
         try (AuditIndex index = new AuditIndex(growing, RolloutSubjects.NONE, new MemoryKeyValue(), System::nanoTime)
                 .start()) {
-            await(() -> index.indexed() == 4 * 256);
+            await("the index", () -> index.indexed() == 4 * 256);
             int then = growing.looks().get();
-            await(() -> growing.looks().get() > then + 1);
+            await("the index", () -> growing.looks().get() > then + 1);
             assertThat(index.indexed()).isEqualTo(4 * 256);
         }
     }

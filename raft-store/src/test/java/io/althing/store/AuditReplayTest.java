@@ -142,8 +142,7 @@ class AuditReplayTest {
         Town town = Town.serving();
         RolloutId id = town.rollout(Town.V3, Town.AP);
         town.advance(id, Town.AP);
-        town.does(Town.agent(Town.AP), new Command.ReportUnservable(Town.DIGITS, Town.AP, town.target(Town.AP).index(),
-                Town.V3, "the file is no ONNX model", Town.signed(Town.AP)));
+        town.cannotServe(Town.AP, Town.V3, "the file is no ONNX model");
         town.confirmAll();
         town.live(Town.V2);
         town.does(Town.OPERATOR, town.rollback(Optional.empty()));

@@ -4,6 +4,7 @@ import static io.althing.raft.RaftTestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.althing.files.Trees;
 import io.althing.raft.HeapMachine;
 import io.althing.raft.LeadershipListener;
 import io.althing.raft.RaftNode;
@@ -15,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -79,7 +79,7 @@ class FormationTest {
             cluster.put(cluster.awaitLeader(), "r1", "a", "1");
             String wiped = cluster.awaitFollower();
             cluster.stop(wiped);
-            wipe(cluster.dir(wiped));
+            Trees.delete(cluster.dir(wiped));
             cluster.forgetState(wiped);
             assertThatThrownBy(() -> cluster.start(wiped)).hasMessageContaining("has been part of this cluster before")
                     .hasMessageContaining("remove node '" + wiped + "'").hasMessageContaining("new node id");
@@ -198,14 +198,6 @@ class FormationTest {
             return Files.exists(file) ? Files.readString(file) : "";
         } catch (IOException e) {
             throw new IllegalStateException(e);
-        }
-    }
-
-    private static void wipe(Path path) throws IOException {
-        try (Stream<Path> all = Files.walk(path)) {
-            for (Path p : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(p);
-            }
         }
     }
 }

@@ -3,13 +3,11 @@ package io.althing.raft.transport;
 import static io.althing.raft.RaftTestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.althing.raft.RaftTestCluster;
 import io.althing.web.FreePorts;
 import io.netty.util.internal.PlatformDependent;
 import java.io.IOException;
@@ -130,19 +128,7 @@ class PeersTest {
     }
 
     private CompletableFuture<Object> call(TransportClient peer, Message message) {
-        CompletableFuture<Object> answer = new CompletableFuture<>();
-        try {
-            peer.invokeAsync(hub, message, null, (result, failure) -> {
-                if (failure == null) {
-                    answer.complete(result);
-                } else {
-                    answer.completeExceptionally(failure);
-                }
-            }, WirePair.PATIENCE.toMillis());
-        } catch (RemotingException e) {
-            answer.completeExceptionally(e);
-        }
-        return answer;
+        return WirePair.call(peer, hub, message, WirePair.PATIENCE);
     }
 
     private static AppendEntriesRequest append(int peer, int index) {

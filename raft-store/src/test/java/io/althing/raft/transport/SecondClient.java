@@ -1,6 +1,5 @@
 package io.althing.raft.transport;
 
-import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.option.RpcOptions;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -20,19 +19,7 @@ final class SecondClient implements AutoCloseable {
     }
 
     CompletableFuture<Object> call(Object request) {
-        CompletableFuture<Object> answer = new CompletableFuture<>();
-        try {
-            client.invokeAsync(pair.peer(), request, null, (result, failure) -> {
-                if (failure == null) {
-                    answer.complete(result);
-                } else {
-                    answer.completeExceptionally(failure);
-                }
-            }, WirePair.PATIENCE.toMillis());
-        } catch (RemotingException e) {
-            answer.completeExceptionally(e);
-        }
-        return answer;
+        return WirePair.call(client, pair.peer(), request, WirePair.PATIENCE);
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.althing.raft.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
@@ -235,19 +234,7 @@ class TlsAttackTest {
                 return made;
             });
             client = Optional.of(calling);
-            CompletableFuture<Object> answer = new CompletableFuture<>();
-            try {
-                calling.invokeAsync(peer, message, null, (result, failed) -> {
-                    if (failed == null) {
-                        answer.complete(result);
-                    } else {
-                        answer.completeExceptionally(failed);
-                    }
-                }, 2500);
-            } catch (RemotingException e) {
-                answer.completeExceptionally(e);
-            }
-            return answer;
+            return WirePair.call(calling, peer, message, Duration.ofMillis(2500));
         }
 
         Refusals refusals() {

@@ -76,14 +76,23 @@ final class WirePair implements AutoCloseable {
     }
 
     CompletableFuture<Object> call(Object request, Duration timeout) {
+        return call(client, peer, request, timeout);
+    }
+
+    /** A call of any client to any peer. */
+    static CompletableFuture<Object> call(TransportClient client, Endpoint peer, Object request, Duration timeout) {
         CompletableFuture<Object> answer = new CompletableFuture<>();
-        call(request, timeout, (result, failure) -> {
-            if (failure == null) {
-                answer.complete(result);
-            } else {
-                answer.completeExceptionally(failure);
-            }
-        });
+        try {
+            client.invokeAsync(peer, request, null, (result, failure) -> {
+                if (failure == null) {
+                    answer.complete(result);
+                } else {
+                    answer.completeExceptionally(failure);
+                }
+            }, timeout.toMillis());
+        } catch (RemotingException e) {
+            answer.completeExceptionally(e);
+        }
         return answer;
     }
 

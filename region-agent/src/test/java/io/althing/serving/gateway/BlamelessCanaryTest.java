@@ -10,6 +10,7 @@ import static io.althing.serving.route.TrafficRouterContract.stable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.canary.Arm;
+import io.althing.raft.RaftTestCluster;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.VersionId;
 import io.althing.serving.route.ArmOverride;
@@ -67,12 +68,8 @@ class BlamelessCanaryTest {
                 : "" + answer.statusCode();
     }
 
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (!condition.getAsBoolean() && System.nanoTime() < end) {
-            Thread.sleep(2);
-        }
-        assertThat(condition.getAsBoolean()).isTrue();
+    private static void await(BooleanSupplier condition) {
+        RaftTestCluster.await("the gateway", condition);
     }
 
     @Test

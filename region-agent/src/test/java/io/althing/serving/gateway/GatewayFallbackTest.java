@@ -1,5 +1,6 @@
 package io.althing.serving.gateway;
 
+import static io.althing.raft.RaftTestCluster.await;
 import static io.althing.serving.route.TrafficRouterContract.FIRST;
 import static io.althing.serving.route.TrafficRouterContract.V1;
 import static io.althing.serving.route.TrafficRouterContract.V2;
@@ -63,10 +64,7 @@ class GatewayFallbackTest {
     private void assertAnsweredByStable(String why) throws Exception {
         int before = bed.seen().size();
         assertRepliedByStable(why);
-        long end = System.nanoTime() + Duration.ofSeconds(10).toNanos();
-        while (bed.seen().size() == before && System.nanoTime() < end) {
-            Thread.sleep(2);
-        }
+        await("the report of the request", () -> bed.seen().size() > before);
         GatewayBed.Seen seen = bed.seen().getLast();
         assertThat(seen.key().version()).isEqualTo(V2);
         assertThat(seen.request().failed()).isTrue();

@@ -1,5 +1,6 @@
 package io.althing.serving.gateway;
 
+import static io.althing.raft.RaftTestCluster.await;
 import static io.althing.serving.route.TrafficRouterContract.DIGITS;
 import static io.althing.serving.route.TrafficRouterContract.FIRST;
 import static io.althing.serving.route.TrafficRouterContract.V1;
@@ -62,12 +63,13 @@ class MirroredRequestTest {
             assertThat(GatewayBed.header(answer, "althing-arm")).contains("stable");
             copied += Bucketing.bucket("salt", "user-" + i) < 5_000 ? 1 : 0;
         }
-        long end = System.nanoTime() + Duration.ofSeconds(10).toNanos();
-        while (seen(Arm.CANARY).size() < copied && System.nanoTime() < end) {
-            Thread.sleep(5);
-        }
+        awaitCopies(copied);
         assertThat(seen(Arm.CANARY)).hasSize(copied);
         return seen(Arm.CANARY);
+    }
+
+    private void awaitCopies(long copied) {
+        await("the copies", () -> seen(Arm.CANARY).size() >= copied);
     }
 
     private List<GatewayBed.Seen> seen(Arm arm) {
@@ -94,10 +96,7 @@ class MirroredRequestTest {
             each.get(20, TimeUnit.SECONDS);
         }
         long copied = seen(Arm.STABLE).stream().filter(s -> s.request().cause() == TrafficSplit.Cause.MIRRORED).count();
-        long end = System.nanoTime() + Duration.ofSeconds(10).toNanos();
-        while (seen(Arm.CANARY).size() < copied && System.nanoTime() < end) {
-            Thread.sleep(5);
-        }
+        awaitCopies(copied);
         assertThat(seen(Arm.CANARY)).hasSize((int) copied).anyMatch(copy -> !copy.request().failed());
     }
 

@@ -1,5 +1,6 @@
 package io.althing.serving.runtime;
 
+import static io.althing.raft.RaftTestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.serving.oip.InferRequest;
@@ -70,10 +71,7 @@ class RestartedModelTest {
     }
 
     private void awaitLives(int wanted) throws InterruptedException {
-        long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (lives.size() < wanted && System.nanoTime() < end) {
-            Thread.sleep(2);
-        }
+        await("a new life", () -> lives.size() >= wanted);
         assertThat(lives).hasSize(wanted);
     }
 
@@ -107,11 +105,7 @@ class RestartedModelTest {
         assertThat(model.restarting()).isTrue();
         letStart(() -> {});
         awaitLives(2);
-        long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (model.restarting() && System.nanoTime() < end) {
-            Thread.sleep(2);
-        }
-        assertThat(model.restarting()).isFalse();
+        await("the end of the restart", () -> !model.restarting());
 
         List.copyOf(lives).getLast().complete("signal 11 ended it");
         assertThat(model.restarting()).isFalse();
