@@ -13,22 +13,11 @@ public final class Level {
         }
         return OptionalDouble.of(switch (kind) {
             case MetricKind.Rate rate -> counts.bad() / (double) counts.n();
-            case MetricKind.Quantile quantile -> quantile(kind, counts, quantile.quantile().doubleValue());
+            case MetricKind.Quantile quantile -> Readings.quantile(counts, quantile.quantile().doubleValue());
             case MetricKind.Mean mean -> mean.cap().doubleValue() * mean(kind, counts);
             case MetricKind.Distribution d -> d.low().doubleValue()
                     + (d.high().doubleValue() - d.low().doubleValue()) * mean(kind, counts);
         });
-    }
-
-    private static double quantile(MetricKind kind, ArmCounts counts, double quantile) {
-        long below = 0;
-        for (ArmCounts.CellCount cell : counts.cells()) {
-            below += cell.count();
-            if (below >= quantile * counts.n()) {
-                return MixtureProcesses.scale(kind).value(cell.cell());
-            }
-        }
-        return 0;
     }
 
     private static double mean(MetricKind kind, ArmCounts counts) {
