@@ -17,10 +17,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.HashMap;
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -30,16 +30,12 @@ import org.junit.jupiter.api.io.TempDir;
 class RegionCosignerTest {
     private final Path dir;
     private final GrowingLog log = new GrowingLog("entry", 20);
+    @AutoClose
     private FileCosignStore memory;
 
     RegionCosignerTest(@TempDir Path dir) throws IOException {
         this.dir = dir;
         this.memory = FileCosignStore.create(dir.resolve("cosigned"));
-    }
-
-    @AfterEach
-    void close() throws IOException {
-        memory.close();
     }
 
     private RegionCosigner cosigner(List<Region> regions) {

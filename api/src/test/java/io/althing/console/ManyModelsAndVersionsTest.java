@@ -12,7 +12,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ManyModelsAndVersionsTest {
     private static final RolloutId FIRST = new RolloutId("01JDEMXAMP0000000000000000");
 
+    @AutoClose
     private TestRegion region;
 
     @BeforeEach
@@ -32,11 +33,6 @@ class ManyModelsAndVersionsTest {
         Moves.register(region, Town.V1);
         region.propose(Town.OPERATOR, new Command.RequestRollout(FIRST, Town.DIGITS, Town.V1, List.of(Town.AP), ""));
         Moves.moved(region, FIRST.value(), Town.AP, 0);
-    }
-
-    @AfterEach
-    void stop() {
-        region.close();
     }
 
     private String page(String path) throws IOException {

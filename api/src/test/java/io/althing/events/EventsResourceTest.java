@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(30)
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class EventsResourceTest {
+    @AutoClose
     private TestRegion region;
 
     @BeforeEach
@@ -40,11 +41,6 @@ class EventsResourceTest {
                 usual.deadline(), usual.readySilence(), usual.readyLag(), Duration.ofMillis(50),
                 usual.anonymous(), usual.certificate(), Optional.empty()));
         region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
-    }
-
-    @AfterEach
-    void stop() {
-        region.close();
     }
 
     private BufferedReader open(String path, String... headers) throws IOException, InterruptedException {

@@ -2,7 +2,6 @@ package io.althing.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.audit.entry.EntryFilter;
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.codec.AuditEntryCodec;
@@ -36,7 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -52,6 +51,7 @@ class LongHistoryTest {
     private final List<RolloutId> rollouts = new ArrayList<>();
     private final AtomicLong millis = new AtomicLong();
     private final InstantSource clock = () -> Town.NOON.plusMillis(millis.get());
+    @AutoClose
     private final MemoryStore store = new MemoryStore(new NodeId("node-a"),
             new Registry((key, statement, signature) -> true), Codecs.create(), clock);
     private final AuditSearch index = new AuditIndex(store.audit(), new StateSubjects(store), new MemoryKeyValue(),
@@ -63,11 +63,6 @@ class LongHistoryTest {
         return page;
     }, clock);
     private int proposed;
-
-    @AfterEach
-    void close() {
-        store.close();
-    }
 
     /** Every third version is rolled back after it has reached everybody. */
     private void lives(int versions) {

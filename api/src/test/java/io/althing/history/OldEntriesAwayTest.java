@@ -17,7 +17,7 @@ import io.althing.store.MemoryStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -31,6 +31,7 @@ class OldEntriesAwayTest {
     private final Town town = Town.formed();
     private Instant now = Town.NOON;
     private boolean away;
+    @AutoClose
     private final MemoryStore store = new MemoryStore(new NodeId("node-a"),
             new Registry((key, statement, signature) -> true), Codecs.create(), () -> now);
     private final AuditIndex index = new AuditIndex(new OldEntries(store, from -> away && from < BUNDLE),
@@ -59,11 +60,6 @@ class OldEntriesAwayTest {
             now = now.plusMillis(1);
             store.propose(proposal, Duration.ofSeconds(5)).join();
         });
-    }
-
-    @AfterEach
-    void close() {
-        store.close();
     }
 
     private RolloutRows rows() {

@@ -21,7 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ApiClientsTest {
     private static final byte[] ARTIFACT = "model".getBytes(StandardCharsets.UTF_8);
+    @AutoClose
     private static TestRegion region;
     private static String digest;
 
@@ -54,11 +55,6 @@ class ApiClientsTest {
         digest = Blob.of(ARTIFACT).digest().value();
         region.as(Town.OPERATOR).send("PUT", "/v1/artifacts/" + digest,
                 HttpRequest.BodyPublishers.ofByteArray(ARTIFACT));
-    }
-
-    @AfterAll
-    static void stop() {
-        region.close();
     }
 
     private static void set(String model, String key, String value) {

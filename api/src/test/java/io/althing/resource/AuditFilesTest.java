@@ -29,7 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class AuditFilesTest {
+    @AutoClose
     private static TestRegion region;
 
     @BeforeAll
@@ -65,11 +66,6 @@ class AuditFilesTest {
 
     private static TrustCheck policy() {
         return new TrustCheck(TrustPolicy.parse(region.anyone().get("/audit/policy").bytes()));
-    }
-
-    @AfterAll
-    static void stop() {
-        region.close();
     }
 
     @Test

@@ -9,7 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class AuditQueryTest {
     private static final String ENTRIES = "/v1/audit/entries";
+    @AutoClose
     private static TestRegion region;
 
     @BeforeAll
@@ -30,11 +31,6 @@ class AuditQueryTest {
         for (int i = 0; i < 12; i++) {
             region.propose(Town.OPERATOR, new Command.SetTag(i % 2 == 0 ? Town.DIGITS : fraud, "k" + i, "v"));
         }
-    }
-
-    @AfterAll
-    static void stop() {
-        region.close();
     }
 
     private static List<Long> found(String query) {

@@ -19,7 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -37,6 +37,7 @@ class BadInputTest {
             {"version": "v9", "artifacts": [{"name": "m", "format": "onnx", "digest": "%s", "size": 3}],
              "ioSchema": {"inputs": [{"name": "in", "datatype": "FP32", "shape": [-1, 64]}],
                           "outputs": [{"name": "out", "datatype": "FP32", "shape": [-1, 10]}]}}""";
+    @AutoClose
     private static TestRegion region;
 
     @BeforeAll
@@ -46,11 +47,6 @@ class BadInputTest {
         region = TestRegion.start(data, store -> store, small);
         region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
         region.propose(Town.OPERATOR, Town.version(Town.V1));
-    }
-
-    @AfterAll
-    static void stop() {
-        region.close();
     }
 
     private static Ask olga() {

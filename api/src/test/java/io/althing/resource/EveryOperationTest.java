@@ -30,7 +30,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -42,16 +42,12 @@ import org.junit.jupiter.api.io.TempDir;
 class EveryOperationTest {
     private static final String MODEL = "/v1/models/digits";
     private final RecordJson records = new RecordJson();
+    @AutoClose
     private TestRegion region;
 
     @BeforeEach
     void start(@TempDir Path data) {
         region = TestRegion.start(data);
-    }
-
-    @AfterEach
-    void stop() {
-        region.close();
     }
 
     @Test

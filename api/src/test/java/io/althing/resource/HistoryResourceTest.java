@@ -28,7 +28,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HistoryResourceTest {
     private static final String HISTORY = "/v1/models/digits/history";
     private static final String VOTE = "01JBBBBBBBBBBBBBBBBBBBBBB";
+    @AutoClose
     private TestRegion region;
     private int votes;
 
@@ -54,11 +55,6 @@ class HistoryResourceTest {
         Town.REGIONS.forEach(place -> region.propose(Town.agent(place), Papers.accept(place, 1, 1)));
         String first = rollout("v1", "the first");
         Town.REGIONS.forEach(place -> advance(first, place));
-    }
-
-    @AfterEach
-    void stop() {
-        region.close();
     }
 
     private void register(VersionId version) {

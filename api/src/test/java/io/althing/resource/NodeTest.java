@@ -9,20 +9,20 @@ import io.althing.registry.Town;
 import io.althing.registry.VersionId;
 import io.althing.store.ColdStoreFault;
 import io.althing.store.StoreFailure;
-import java.nio.file.Path;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Stream;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.AfterAll;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class NodeTest {
     private static FaultyStore faulty;
+    @AutoClose
     private static TestRegion region;
 
     @BeforeAll
@@ -45,11 +46,6 @@ class NodeTest {
         }, Settings.on("127.0.0.1", 0));
         faulty = Objects.requireNonNull(built.get());
         region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
-    }
-
-    @AfterAll
-    static void stop() {
-        region.close();
     }
 
     @BeforeEach

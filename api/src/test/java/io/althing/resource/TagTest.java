@@ -6,7 +6,7 @@ import io.althing.registry.Command;
 import io.althing.registry.ModelName;
 import io.althing.registry.Town;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -15,17 +15,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class TagTest {
+    @AutoClose
     private static TestRegion region;
 
     @BeforeAll
     static void start(@TempDir Path data) {
         region = TestRegion.start(data);
         region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
-    }
-
-    @AfterAll
-    static void stop() {
-        region.close();
     }
 
     private static Ask olga() {

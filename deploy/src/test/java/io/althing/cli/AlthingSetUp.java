@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -21,7 +21,9 @@ import picocli.CommandLine.Command;
 abstract class AlthingSetUp {
     @TempDir
     Path dir = Path.of("");
+    @AutoClose
     FakeRegion us;
+    @AutoClose
     FakeRegion eu;
     final StringWriter out = new StringWriter();
     final StringWriter err = new StringWriter();
@@ -32,12 +34,6 @@ abstract class AlthingSetUp {
         eu = new FakeRegion("eu-west");
         FakeRegion.endpoints(us, eu).write(target());
         new Tokens(Map.of("operator", "op-secret", "approver-1", "ap-secret")).write(dir.resolve("tokens.json"));
-    }
-
-    @AfterEach
-    void stop() {
-        us.close();
-        eu.close();
     }
 
     Path target() {

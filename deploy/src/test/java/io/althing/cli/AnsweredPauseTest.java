@@ -8,7 +8,7 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,17 +21,13 @@ class AnsweredPauseTest {
     private static final String PATH = "/v1/rollouts/" + ID;
 
     private final Path endpoints;
+    @AutoClose
     private final FakeRegion us = new FakeRegion("us-east");
     private final StringWriter said = new StringWriter();
 
     AnsweredPauseTest(@TempDir Path dir) throws IOException {
         endpoints = dir.resolve("endpoints.json");
         FakeRegion.endpoints(us).write(endpoints);
-    }
-
-    @AfterEach
-    void stop() {
-        us.close();
     }
 
     private int rollout(String... command) {

@@ -12,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class BalancedCheckpointTest {
     private final Path home;
+    @AutoClose
     private final Site balancer;
     private final StringWriter said = new StringWriter();
 
@@ -33,11 +34,6 @@ class BalancedCheckpointTest {
         publish(entries(3, "digits"), home.resolve("tiles"), REGIONS.subList(1, 3));
         publish(entries(5, "digits"), home.resolve("tiles"), REGIONS.subList(0, 2));
         balancer = new Site(home.resolve("tiles"));
-    }
-
-    @AfterEach
-    void stop() {
-        balancer.close();
     }
 
     private void inTurn(String... nodes) {

@@ -18,7 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,9 @@ class BehindProxiesTest {
 
     private final Path dir;
     private final StringWriter said = new StringWriter();
+    @AutoClose
     private final FakeRegion us = new FakeRegion("us-east");
+    @AutoClose
     private final FakeRegion eu = new FakeRegion("eu-west");
     private final Endpoints endpoints = FakeRegion.endpoints(us, eu);
     private final Path model;
@@ -50,12 +52,6 @@ class BehindProxiesTest {
         String digest = ArtifactFile.of(model).digest();
         artifact = "/v1/artifacts/" + digest;
         files = "{\"artifacts\": [{\"name\": \"model.onnx\", \"digest\": \"" + digest + "\"}]}";
-    }
-
-    @AfterEach
-    void stop() {
-        us.close();
-        eu.close();
     }
 
     private int run(String... words) {

@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code link/..} is the directory above the link's target, as for every other program. */
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class DotsBehindLinksTest {
+    @AutoClose
     private final FakeRegion us = new FakeRegion("us-east");
     private final Path dir;
     private final Path above;
@@ -32,11 +33,6 @@ class DotsBehindLinksTest {
         above = Files.createSymbolicLink(dir.resolve("link"), Files.createDirectories(dir.resolve("srv/work")))
                 .resolve("..");
         FakeRegion.endpoints(us).write(dir.resolve("srv/endpoints.json"));
-    }
-
-    @AfterEach
-    void stop() {
-        us.close();
     }
 
     private static void run(String... words) {

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -31,6 +31,7 @@ class ExitCodesTest {
     static final String ID = "01J00000000000000000000000";
 
     private final Path dir;
+    @AutoClose
     private final FakeRegion us;
     private final StringWriter told = new StringWriter();
     private final PrintWriter out = new PrintWriter(told, true);
@@ -40,11 +41,6 @@ class ExitCodesTest {
         us = new FakeRegion("us-east").answer("GET /v1/models", 200, "{\"items\":[]}");
         FakeRegion.endpoints(us).write(dir.resolve("endpoints.json"));
         new Tokens(Map.of("operator", "secret")).write(dir.resolve("tokens.json"));
-    }
-
-    @AfterEach
-    void stop() {
-        us.close();
     }
 
     private int run(String... args) {

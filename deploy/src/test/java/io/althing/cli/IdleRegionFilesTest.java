@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -28,6 +28,7 @@ class IdleRegionFilesTest {
     private static final String EU = "GET /v1/regions/eu-west";
 
     private final Path dir;
+    @AutoClose
     private final FakeRegion us;
     private final Endpoints endpoints;
     private final StringWriter told = new StringWriter();
@@ -40,11 +41,6 @@ class IdleRegionFilesTest {
         endpoints = new Endpoints("test",
                 List.of(one, new Endpoints.RegionEndpoint("eu-west", one.api(), one.gateway(), Optional.empty(), 0, 0)),
                 Optional.empty(), Optional.empty());
-    }
-
-    @AfterEach
-    void end() {
-        us.close();
     }
 
     private void stoppedInEurope() {

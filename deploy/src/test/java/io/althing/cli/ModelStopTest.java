@@ -9,7 +9,7 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -21,6 +21,7 @@ class ModelStopTest {
     private static final String SERVING = "GET /v1/models/m/serving";
 
     private final Path endpoints;
+    @AutoClose
     private final FakeRegion us = new FakeRegion("us-east");
 
     ModelStopTest(@TempDir Path dir) throws IOException {
@@ -31,11 +32,6 @@ class ModelStopTest {
         us.answer(SERVING, 401, "{}").answerOnce(SERVING, 200, """
                 {"items": [{"region": "ap-south", "confirmed": false, "actual": {"stable": "v1"}},
                   {"region": "us-east", "confirmed": true}]}""");
-    }
-
-    @AfterEach
-    void stop() {
-        us.close();
     }
 
     private String said(String... options) {

@@ -12,7 +12,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -28,6 +28,7 @@ class OneCommitTest {
 
     private final Path dir;
     private final List<String> said = new ArrayList<>();
+    @AutoClose
     private final FakeRegion us = new FakeRegion("us-east").answer(PROPOSE, 200, "{}").answer(START, 201, "{}")
             .answer("GET /v1/rollouts?consistency=linearizable&model=digits", 200, "{}");
     private final PolicyWatch watch;
@@ -40,11 +41,6 @@ class OneCommitTest {
                 ApiClient.of(endpoints, Optional.of("secret"))), InstantSource.system(), said::add);
         Files.copy(Path.of("policies", "global.yaml"), dir.resolve("global.yaml"));
         active("old");
-    }
-
-    @AfterEach
-    void end() {
-        us.close();
     }
 
     private void ask(String file) throws IOException {

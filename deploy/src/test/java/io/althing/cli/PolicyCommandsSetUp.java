@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -28,6 +28,7 @@ abstract class PolicyCommandsSetUp {
 
     @TempDir
     Path dir = Path.of("");
+    @AutoClose
     final FakeRegion us;
     final StringWriter out = new StringWriter();
     final StringWriter err = new StringWriter();
@@ -47,11 +48,6 @@ abstract class PolicyCommandsSetUp {
                 {"items": [{"region": "us-east", "serving": [{"model": "digits", "stable": "v1"}]},
                            {"region": "eu-west", "serving": [{"model": "digits", "stable": "v1"}]},
                            {"region": "ap-south", "serving": []}]}""");
-    }
-
-    @AfterEach
-    void end() {
-        us.close();
     }
 
     static RegionPolicy region(String name) {

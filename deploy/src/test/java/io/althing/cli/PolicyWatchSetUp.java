@@ -7,7 +7,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -20,6 +20,7 @@ abstract class PolicyWatchSetUp {
 
     @TempDir
     Path dir = Path.of("");
+    @AutoClose
     FakeRegion us;
     final List<String> said = new ArrayList<>();
 
@@ -28,11 +29,6 @@ abstract class PolicyWatchSetUp {
         us = new FakeRegion("us-east");
         us.answer("PUT /v1/policies/global", 200, "{}").answer("POST /v1/rollouts", 201, STARTED)
                 .answer(ROLLOUTS, 200, "{\"items\":[]}");
-    }
-
-    @AfterEach
-    void end() {
-        us.close();
     }
 
     PolicyWatch watch() {

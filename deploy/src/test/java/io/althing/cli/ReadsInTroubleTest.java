@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -33,18 +33,14 @@ class ReadsInTroubleTest {
 
     private final Path dir;
     private final StringWriter said = new StringWriter();
+    @AutoClose
     private final FakeRegion us = new FakeRegion("us-east").answer(REGIONS, 200, SERVES.formatted("bad"));
+    @AutoClose
     private final FakeRegion eu = new FakeRegion("eu-west").answer(REGIONS, 200, SERVES.formatted("good"));
 
     ReadsInTroubleTest(@TempDir Path dir) throws IOException {
         this.dir = dir;
         FakeRegion.endpoints(us, eu).write(dir.resolve("endpoints.json"));
-    }
-
-    @AfterEach
-    void stop() {
-        us.close();
-        eu.close();
     }
 
     private int run(String... words) {

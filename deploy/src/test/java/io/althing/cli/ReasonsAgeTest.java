@@ -10,7 +10,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ReasonsAgeTest {
     @TempDir
     Path dir = Path.of("");
+    @AutoClose
     private final FakeRegion us;
     private final List<String> told = new ArrayList<>();
     private Optional<PolicyWatch> watch = Optional.empty();
@@ -54,11 +55,6 @@ class ReasonsAgeTest {
         watch = Optional.of(new PolicyWatch(dir, () -> client, InstantSource.system(), told::add));
         assertThat(save("v2", "weekly retraining")).contains("started rollout");
         us.answer("POST /v1/rollouts", 201, "{\"id\":\"01JBBBBBBBBBBBBBBBBBBBBBBB\"}");
-    }
-
-    @AfterEach
-    void end() {
-        us.close();
     }
 
     /** What the watch says last. */

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -24,6 +24,7 @@ class RolloutAbortTest {
             {"id": "%s", "model": "m", "version": "v2", "state": "aborted", "scope": ["us-east"]}""".formatted(ID);
 
     private final Path endpoints;
+    @AutoClose
     private final FakeRegion us = new FakeRegion("us-east");
 
     RolloutAbortTest(@TempDir Path dir) throws IOException {
@@ -32,11 +33,6 @@ class RolloutAbortTest {
         us.answer("POST /v1/rollouts/" + ID + "/abort", 200, ROLLOUT).answer("GET /v1/rollouts/" + ID, 200, """
                 {"rollout": %s, "parts": [{"region": "us-east", "phase": "rolled-back", "step": 0, "revision": 9}]}"""
                 .formatted(ROLLOUT));
-    }
-
-    @AfterEach
-    void stop() {
-        us.close();
     }
 
     private String said(String command, String target) {

@@ -18,7 +18,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -37,6 +37,7 @@ class RolloutFilesTest {
 
     @TempDir
     Path dir = Path.of("");
+    @AutoClose
     private final FakeRegion us;
     private final Endpoints endpoints;
     private final StringWriter told = new StringWriter();
@@ -45,11 +46,6 @@ class RolloutFilesTest {
         us = new FakeRegion("us-east").answer("POST /v1/rollouts", 201, "{\"id\":\"" + ID + "\"}").answer(ROLLOUTS,
                 200, "{\"items\":[]}");
         endpoints = FakeRegion.endpoints(us);
-    }
-
-    @AfterEach
-    void end() {
-        us.close();
     }
 
     private Path write(String name, String version, String reason) throws IOException {

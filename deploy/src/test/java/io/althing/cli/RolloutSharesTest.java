@@ -7,7 +7,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -23,16 +23,12 @@ class RolloutSharesTest {
     private static final String STILL = "'actual': {'stable': 'v1', 'canary': 'v2', 'weightBasisPoints': 2500}";
 
     private final Path endpoints;
+    @AutoClose
     private final FakeRegion us = new FakeRegion("us-east");
 
     RolloutSharesTest(@TempDir Path dir) throws IOException {
         endpoints = dir.resolve("endpoints.json");
         FakeRegion.endpoints(us).write(endpoints);
-    }
-
-    @AfterEach
-    void stop() {
-        us.close();
     }
 
     private String shown(String part, String target) {

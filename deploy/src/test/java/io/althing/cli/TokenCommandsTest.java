@@ -8,7 +8,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TokenCommandsTest {
     private final Path target;
     private final StringWriter said = new StringWriter();
+    @AutoClose
     private final FakeRegion us = new FakeRegion("us-east");
 
     TokenCommandsTest(@TempDir Path dir) throws IOException {
@@ -29,11 +30,6 @@ class TokenCommandsTest {
                 """
                         {"items": [{"holder": "ada", "sha256": "aaa", "ofThisRequest": true}, {"holder": "ada", "sha256": "bbb"}]}""")
                 .answer("DELETE /v1/tokens/bbb", 200, "{}");
-    }
-
-    @AfterEach
-    void stop() {
-        us.close();
     }
 
     private int run(String... words) {

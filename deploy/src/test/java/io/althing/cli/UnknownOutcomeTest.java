@@ -13,7 +13,7 @@ import io.althing.client.UserError;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -24,19 +24,15 @@ class UnknownOutcomeTest {
     private static final String UNKNOWN = "{\"type\":\"x/outcome-unknown\",\"title\":\"Outcome unknown\"}";
     private static final ApiRequest CALL = ApiRequest.post("/v1/rollouts", JsonNodes.object()).withKey("key-1");
 
+    @AutoClose
     private final FakeRegion us = new FakeRegion("us-east");
+    @AutoClose
     private final FakeRegion eu = new FakeRegion("eu-west");
     private final ApiClient client = ApiClient.of(
             FakeRegion.endpoints(us, eu),
             Optional.empty());
 
     UnknownOutcomeTest() throws IOException {}
-
-    @AfterEach
-    void stop() {
-        us.close();
-        eu.close();
-    }
 
     @Test
     void a_change_of_unknown_outcome_is_asked_for_again_under_the_same_key() {

@@ -13,7 +13,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -30,6 +30,7 @@ class WaitingFilesTest {
             + "&model=digits&since=2026-03-01T12:00:00Z";
     private static final String START = "POST /v1/rollouts";
 
+    @AutoClose
     private final FakeRegion us = new FakeRegion("us-east").answer(START, 409, "{\"rule\":\"rollout-in-flight\"}");
     private final List<String> said = new ArrayList<>();
     private final PolicyWatch watch;
@@ -48,11 +49,6 @@ class WaitingFilesTest {
                 metadata: {name: digits}
                 spec: {model: digits, version: v2, regions: [eu-west], reason: better}
                 """);
-    }
-
-    @AfterEach
-    void end() {
-        us.close();
     }
 
     /** Long enough for a try. */

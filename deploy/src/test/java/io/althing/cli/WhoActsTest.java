@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WhoActsTest {
     private final Path dir;
     private final StringWriter said = new StringWriter();
+    @AutoClose
     private final FakeRegion us = new FakeRegion("us-east");
     private final Endpoints endpoints = FakeRegion.endpoints(us);
 
@@ -40,11 +41,6 @@ class WhoActsTest {
         endpoints.write(dir.resolve("endpoints.json"));
         new Tokens(Map.of("viewer", "viewer-secret")).write(dir.resolve("tokens.json"));
         us.answer("GET /v1/models", 200, "{\"items\":[]}");
-    }
-
-    @AfterEach
-    void stop() {
-        us.close();
     }
 
     /** A process of its own, since only one can be given other variables. */

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DamagedLogTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
+    @AutoClose
     private StoreCluster cluster;
     private Path log;
 
@@ -42,11 +43,6 @@ class DamagedLogTest {
             write("before-" + i);
         }
         cluster.stop(Town.AP);
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
     }
 
     @Test

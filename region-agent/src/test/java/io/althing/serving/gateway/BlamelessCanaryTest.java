@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -44,6 +44,7 @@ class BlamelessCanaryTest {
 
     @TempDir
     Path directory = Path.of("");
+    @AutoClose
     private final GatewayBed bed = new GatewayBed();
 
     @BeforeEach
@@ -54,11 +55,6 @@ class BlamelessCanaryTest {
         bed.gateway().place(DIGITS,
                 List.of(new ArmOverride(TESTER, "yes", Arm.CANARY), new ArmOverride(TESTER, "no", Arm.STABLE)));
         bed.models().asked.clear();
-    }
-
-    @AfterEach
-    void stop() {
-        bed.close();
     }
 
     private String asked(String... headers) throws Exception {

@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class GatewayFallbackTest {
     @TempDir
     Path directory = Path.of("");
+    @AutoClose
     private final GatewayBed bed = new GatewayBed();
 
     @BeforeEach
@@ -46,11 +47,6 @@ class GatewayFallbackTest {
         bed.start(directory);
         bed.gateway().apply(stable(1, V1));
         bed.gateway().apply(canary(2, FIRST, 10_000));
-    }
-
-    @AfterEach
-    void stop() {
-        bed.close();
     }
 
     private void assertRepliedByStable(String why) throws Exception {

@@ -36,7 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -50,16 +50,12 @@ import org.slf4j.LoggerFactory;
 class GatewayTest {
     @TempDir
     Path directory = Path.of("");
+    @AutoClose
     private final GatewayBed bed = new GatewayBed();
 
     @BeforeEach
     void start() throws Exception {
         bed.start(directory);
-    }
-
-    @AfterEach
-    void stop() {
-        bed.close();
     }
 
     @Test

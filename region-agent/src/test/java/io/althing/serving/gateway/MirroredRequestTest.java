@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -38,6 +38,7 @@ class MirroredRequestTest {
 
     @TempDir
     Path directory = Path.of("");
+    @AutoClose
     private final GatewayBed bed = new GatewayBed();
 
     @BeforeEach
@@ -46,11 +47,6 @@ class MirroredRequestTest {
         bed.gateway().apply(stable(1, V1));
         bed.gateway().apply(new RouteTarget(DIGITS, 2, Optional.of(V1),
                 Optional.of(new CanaryShare(FIRST, V2, 5_000, "salt", true))));
-    }
-
-    @AfterEach
-    void stop() {
-        bed.close();
     }
 
     /** Everybody asks once; then the copies are waited for. */
