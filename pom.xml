@@ -559,6 +559,7 @@
           <excludedGroups>${excluded.groups}</excludedGroups>
           <systemPropertyVariables>
             <java.awt.headless>true</java.awt.headless>
+            <junit.jupiter.displayname.generator.default>org.junit.jupiter.api.DisplayNameGenerator$ReplaceUnderscores</junit.jupiter.displayname.generator.default>
           </systemPropertyVariables>
         </configuration>
       </plugin>

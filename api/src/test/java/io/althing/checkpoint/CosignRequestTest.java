@@ -13,11 +13,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class CosignRequestTest {
     private final GrowingLog log = new GrowingLog("entry", 20);
     private final Deque<WitnessAnswer> answers = new ArrayDeque<>();

@@ -21,13 +21,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an open overview costs a node. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class BusyOverviewTest {
     @Test
     void the_rollouts_of_all_time_are_read_once_however_many_are_under_way_and_however_often_one_looks() {

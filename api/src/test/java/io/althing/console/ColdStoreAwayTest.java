@@ -14,12 +14,9 @@ import io.althing.store.ForwardingStore;
 import io.althing.store.RegistryStore;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ColdStoreAwayTest {
     private static final RolloutId FIRST = new RolloutId("01JDEMXAMP0000000000000000");
 

@@ -6,11 +6,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.althing.registry.RolloutId;
 import java.io.IOException;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class FiguresTest {
     private static final RolloutId ROLLOUT = new RolloutId("01JDEMXAMP0000000000000000");
 

@@ -18,8 +18,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +25,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /** What a browser gets that keeps a page as it is now. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class OpenPageTest {
     @Test
     void an_open_page_tells_of_an_agents_trouble_although_nothing_happens_in_the_log(@TempDir Path data) {

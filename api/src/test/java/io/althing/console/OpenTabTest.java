@@ -9,13 +9,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A tab that stays open. In a real browser, where one is installed. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class OpenTabTest {
     private static TestRegion region;
     private static Chromium browser;

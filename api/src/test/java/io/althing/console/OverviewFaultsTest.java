@@ -8,12 +8,9 @@ import io.althing.registry.Table;
 import io.althing.registry.Town;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** What the overview says is left to do after a fault, a stop or a rollback. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class OverviewFaultsTest extends OverviewSetUp {
     @Test
     void a_stop_that_is_not_confirmed_is_not_hidden_by_the_fault_before_it() {

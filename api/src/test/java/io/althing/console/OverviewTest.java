@@ -19,11 +19,8 @@ import io.althing.registry.Vote;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class OverviewTest extends OverviewSetUp {
     @Test
     void a_region_that_may_still_serve_what_was_rolled_back_needs_a_person() {

@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class PastRolloutsTest {
     @Test
     void an_escalation_is_named_once_while_the_next_rollout_goes_back_before_its_first_step() {

@@ -13,13 +13,10 @@ import io.althing.registry.Town;
 import io.althing.resource.TestRegion;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pages in a browser that is 390 px wide. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class PhoneTest {
     @Test
     void a_postmortem_shows_the_failures_of_both_versions(@TempDir Path data, @TempDir Path profile) throws Exception {

@@ -16,12 +16,9 @@ import io.althing.registry.Town;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** The overview tells of a policy file that does not count, for as long as it is the region's file. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RefusedPoliciesTest extends OverviewSetUp {
     @Test
     void a_rejected_file_needs_a_person_until_the_former_one_is_saved_again() {

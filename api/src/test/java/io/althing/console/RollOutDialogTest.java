@@ -10,15 +10,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A reason given to "Roll out" overrides a quarantine, so the dialog looks for one first. In a real browser, where one is installed. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RollOutDialogTest {
     private static final String CONFIRM = "document.querySelector('#ask-ok').click()";
     private static TestRegion region;

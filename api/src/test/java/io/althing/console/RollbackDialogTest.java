@@ -18,8 +18,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +25,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The buttons that take a version back. In a real browser, where one is installed. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RollbackDialogTest {
     private static final String CONFIRM = "document.querySelector('#ask-ok').click()";
     private static final String FAULT = "document.querySelector('#ask[open] #ask-fault')?.textContent";

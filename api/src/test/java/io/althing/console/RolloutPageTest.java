@@ -12,12 +12,9 @@ import io.althing.registry.Town;
 import io.althing.registry.Window;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** The console has the buttons that the reader's token allows. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RolloutPageTest {
     private static final PageLayout FRAME = new PageLayout("Rollout", "overview", Town.AP, Town.OPERATOR,
             Optional.empty(), true,

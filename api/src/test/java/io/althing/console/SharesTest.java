@@ -22,12 +22,9 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** A rollout's charts show the share of the traffic that its version had. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class SharesTest {
     private static final Pattern LAST_HEIGHT = Pattern.compile("376\\.0,(\\d+)\\.0 376\\.0,88");
 

@@ -9,14 +9,11 @@ import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What "Needs a person" says of users after a rollback in two regions. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class UnrecoveredUsersTest {
     private static final String IN_AP = "digits v2: users did not recover in ap-south after its rollback; a person must check";
 

@@ -14,12 +14,9 @@ import io.althing.store.StoreFailure;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class VerifyHereTest {
     private static RegistryStore withoutQuorum(RegistryStore store) {
         return new ForwardingStore(store) {

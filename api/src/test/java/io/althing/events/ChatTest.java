@@ -22,12 +22,9 @@ import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** What Slack is told of an entry. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ChatTest {
     private static final RolloutId DIGITS = new RolloutId("01ARZ3NDEKTSV4RRFFQ69G5FAV");
     private static final RolloutId FRAUD = new RolloutId("01ARZ3NDEKTSV4RRFFQ69G5FAW");

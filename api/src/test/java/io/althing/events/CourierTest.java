@@ -26,14 +26,11 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(30)
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class CourierTest {
     private static final Instant NOON = Instant.parse("2026-12-20T12:00:00Z");
     private static final byte[] KEY = "a key of 24 bytes or so.".getBytes(StandardCharsets.UTF_8);

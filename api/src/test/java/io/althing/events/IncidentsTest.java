@@ -29,14 +29,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What PagerDuty is told of a town's stories. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class IncidentsTest {
     private static final Sha256 ANY = new Sha256("ab".repeat(32));
     private static final Webhook PAGER = new Webhook("ops", URI.create("https://ops.example.com/x"), Format.PAGERDUTY,

@@ -21,10 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 abstract class MessagesSetUp {
     static final RolloutId ROLLOUT = new RolloutId("01ARZ3NDEKTSV4RRFFQ69G5FAV");
     static final RolloutId NEXT = new RolloutId("01ARZ3NDEKTSV4RRFFQ69G5FAW");

@@ -36,14 +36,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A model with many rollouts: what is told of it costs what it shows. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class LongHistoryTest {
     private static final long STEP = 10;
 

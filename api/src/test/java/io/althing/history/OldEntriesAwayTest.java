@@ -19,12 +19,9 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** The first bundle of the log has a region's removal and lies in a cold store; a model and its rollout came later. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class OldEntriesAwayTest {
     private static final int BUNDLE = 256;
 

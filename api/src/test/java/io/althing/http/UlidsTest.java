@@ -6,11 +6,8 @@ import io.althing.registry.RolloutId;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class UlidsTest {
     @Test
     void an_id_begins_with_its_time_and_serves_as_a_rollouts() {

@@ -23,8 +23,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -34,7 +32,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What clients that others wrote send to a region's API, byte for byte, and what they get. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ApiClientsTest {
     private static final byte[] ARTIFACT = "model".getBytes(StandardCharsets.UTF_8);
     @AutoClose

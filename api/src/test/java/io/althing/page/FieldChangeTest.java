@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.audit.json.CanonicalJson;
 import io.althing.audit.json.Json;
 import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class FieldChangeTest {
     private static Json json(String text) {
         return CanonicalJson.parse(text.getBytes(StandardCharsets.UTF_8));

@@ -10,11 +10,8 @@ import io.althing.store.DigestMark;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class DigestVoteTest {
     private static final NodeId B = new NodeId("b");
     private static final NodeId C = new NodeId("c");

@@ -34,15 +34,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A caller who reads much, within the limits, takes the node from nobody. */
 @Timeout(120)
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class BusyReaderTest {
     private static final ModelName MODEL = new ModelName("busy");
     private static final String SLOW = "/v1/audit/entries?from=1&consistency=local";

@@ -20,15 +20,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What strangers find closed; see SECURITY.md. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ClosedDoorsTest {
     private static final Set<String> OPEN = Set.of("/healthz", "/readyz", "/docs", "/openapi.yaml",
             "/audit/add-checkpoint");

@@ -6,11 +6,8 @@ import io.althing.http.Contract;
 import io.althing.page.Page;
 import io.vertx.core.json.JsonObject;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class DocumentTest {
     private final JsonObject schemas = Contract.tree().getJsonObject("components").getJsonObject("schemas");
 

@@ -32,13 +32,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A model's whole life over HTTP. Every answer is held against the OpenAPI document on the way. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class EveryOperationTest {
     private static final String MODEL = "/v1/models/digits";
     private final RecordJson records = new RecordJson();

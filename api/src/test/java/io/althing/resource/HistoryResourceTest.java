@@ -30,13 +30,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is told afterwards of rollouts that really happened in a registry. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class HistoryResourceTest {
     private static final String HISTORY = "/v1/models/digits/history";
     private static final String VOTE = "01JBBBBBBBBBBBBBBBBBBBBBB";

@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.Command;
 import io.althing.registry.Town;
 import java.nio.file.Path;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class OnBehalfTest {
     @Test
     void an_act_on_somebody_s_behalf_names_both_and_no_address(@TempDir Path data) {

@@ -30,8 +30,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +37,6 @@ import org.slf4j.LoggerFactory;
 
 /** How long a node waits for callers, and how many of one caller's requests. */
 @Timeout(60)
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class PatienceTest {
     private static final String FILE = "x".repeat(200_000);
     private static final String DIGEST = Blob.of(FILE.getBytes(StandardCharsets.US_ASCII)).digest().value();

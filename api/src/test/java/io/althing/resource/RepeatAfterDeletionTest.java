@@ -7,12 +7,9 @@ import io.althing.registry.Sha256;
 import io.althing.registry.Town;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RepeatAfterDeletionTest {
     private static final String ALIAS = "/v1/models/digits/aliases/champion";
     private static final String TOKEN = "/v1/tokens/" + Sha256.of("secret");

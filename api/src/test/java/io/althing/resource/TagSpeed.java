@@ -14,15 +14,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Prints what a tag costs over HTTP: CPU of the event loops alone, and of the whole process with the store in memory and the clients. */
 @Tag("soak")
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class TagSpeed {
     private static final int REQUESTS = 10_000;
     private static final int CONNECTIONS = 8;

@@ -25,12 +25,9 @@ import java.time.InstantSource;
 import java.util.Date;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** AD FS names one issuer in its ID tokens and another in its access tokens. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class AdFsTest {
     private static final String TRUST = "http://fs.example.com/adfs/services/trust";
 

@@ -15,12 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import no.nav.security.mock.oauth2.MockOAuth2Server;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** A node that starts while the identity provider does not answer. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ProviderDownTest {
     private static final Optional<String> ANY_TOKEN = Optional.of("Bearer a.b.c");
 

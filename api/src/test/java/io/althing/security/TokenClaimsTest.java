@@ -21,14 +21,11 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tokens as well-known providers write them. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class TokenClaimsTest {
     private static final String ISSUER = "https://id.example.com/";
     private static final Instant NOW = Instant.parse("2026-12-22T12:00:00Z");

@@ -12,12 +12,9 @@ import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** The links and commands of the pages at the top and under docs/ lead to something that exists. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ManualTest {
     private static final List<MarkdownPage> PAGES = Repository.manual();
     private static final String MONTH = "(January|February|March|April|May|June|July|August|September|October|November|December)";

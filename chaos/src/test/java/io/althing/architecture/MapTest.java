@@ -13,12 +13,9 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** The map in ARCHITECTURE.md shows every package, and the developers' pages name only code that exists. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class MapTest {
     private static final Pattern FOR_DEVELOPERS = Pattern.compile(
             "(ARCHITECTURE|CONTRIBUTING|SECURITY|docs/(DESIGN|GLOSSARY|BENCHMARKS|DRILLS|testing/\\w+))\\.md");

@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.cli.CommandGroup;
 import java.util.List;
 import java.util.ServiceLoader;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class CommandGroupsTest {
 
     @Test

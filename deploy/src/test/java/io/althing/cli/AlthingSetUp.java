@@ -11,13 +11,10 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 abstract class AlthingSetUp {
     @TempDir
     Path dir = Path.of("");

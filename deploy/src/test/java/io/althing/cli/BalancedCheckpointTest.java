@@ -13,13 +13,10 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A load balancer has two nodes answer for the checkpoint in turn. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class BalancedCheckpointTest {
     private final Path home;
     @AutoClose

@@ -19,8 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -29,7 +27,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The proxy before the first region answers in place of its node. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class BehindProxiesTest {
     private static final String QUORUM = "GET /v1/models?consistency=linearizable&pageSize=1";
     private static final String VERSION = "GET /v1/models/digits/versions/v1";

@@ -15,13 +15,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code link/..} is the directory above the link's target, as for every other program. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class DotsBehindLinksTest {
     @AutoClose
     private final FakeRegion us = new FakeRegion("us-east");

@@ -18,15 +18,12 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** What scripts rely on: the exit code says what happened, and no token is printed. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ExitCodesTest {
     static final String ID = "01J00000000000000000000000";
 

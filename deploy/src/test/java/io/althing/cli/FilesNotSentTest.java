@@ -14,15 +14,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code version register} and {@code artifact put} refuse before they ask a region. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class FilesNotSentTest {
     private static final Path EXPORTED = Path
             .of("../region-agent/src/test/resources/outside/models/torch-weights-beside/model.onnx");

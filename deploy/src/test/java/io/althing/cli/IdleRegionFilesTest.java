@@ -13,15 +13,12 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Files of the kind Rollout while eu-west is on hold or absent. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class IdleRegionFilesTest {
     private static final String START = "POST /v1/rollouts";
     private static final String ROLLOUTS = "GET /v1/rollouts?consistency=linearizable&model=digits";

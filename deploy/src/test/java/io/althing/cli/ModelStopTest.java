@@ -10,13 +10,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code model stop} says while ap-south has not confirmed an earlier stop. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ModelStopTest {
     private static final String SERVING = "GET /v1/models/m/serving";
 

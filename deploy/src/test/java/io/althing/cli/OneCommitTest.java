@@ -13,15 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code policy watch}, when one commit changes the global policy and asks for a rollout. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class OneCommitTest {
     private static final String START = "POST /v1/rollouts";
     private static final String PROPOSE = "PUT /v1/policies/global";

@@ -16,13 +16,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** A region that answers with the shipped policies as the active ones. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 abstract class PolicyCommandsSetUp {
     static final Path POLICIES = Path.of("policies");
 

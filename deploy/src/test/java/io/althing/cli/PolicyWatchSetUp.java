@@ -9,11 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 abstract class PolicyWatchSetUp {
     static final String ROLLOUTS = "GET /v1/rollouts?consistency=linearizable&model=digits";
     static final String STARTED = "{\"id\":\"01JAAAAAAAAAAAAAAAAAAAAAAA\"}";

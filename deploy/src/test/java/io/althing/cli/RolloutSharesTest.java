@@ -8,13 +8,10 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code rollout show} says that users get. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RolloutSharesTest {
     private static final String ID = "01J00000000000000000000000";
     private static final String CANARY = "'phase': 'canary', 'weightBasisPoints': 5000";

@@ -9,13 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code version register} with a schema that has another order than the model's file. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class SchemaOrderTest {
     private static final String MODEL = "../region-agent/src/test/resources/outside/models/sklearn-no-zipmap/model.onnx";
 

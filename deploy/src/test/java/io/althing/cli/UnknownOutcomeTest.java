@@ -14,11 +14,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class UnknownOutcomeTest {
     private static final String START = "POST /v1/rollouts";
     private static final String UNKNOWN = "{\"type\":\"x/outcome-unknown\",\"title\":\"Outcome unknown\"}";

@@ -14,15 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A file for v2 is added to a watched directory, and cannot start at once. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class WaitingFilesTest {
     private static final String ROLLOUTS = "GET /v1/rollouts?consistency=linearizable&model=digits";
     private static final String SERVING = "GET /v1/models/digits/serving?consistency=linearizable&pageSize=1000";

@@ -13,11 +13,8 @@ import io.althing.registry.Signature;
 import io.althing.registry.VersionId;
 import java.io.IOException;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class NarrationTest {
     private static final RolloutId ROLLOUT = new RolloutId("01JBBBBBBBBBBBBBBBBBBBBBBB");
     private static final Region US = new Region("us-east");

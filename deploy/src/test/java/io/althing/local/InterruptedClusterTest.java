@@ -13,13 +13,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster on one machine whose start is cut short. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class InterruptedClusterTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Region US = new Region("us-east");

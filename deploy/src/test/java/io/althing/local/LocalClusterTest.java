@@ -24,13 +24,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three real node processes behind relays. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class LocalClusterTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     /** A second, of all threads; JRaft's own timers alone woke more than a thousand times. */

@@ -31,14 +31,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
 import org.xml.sax.InputSource;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class AuditReportTest {
     private static final NoteSigner LOG = new NoteSigner("audit.example/log", KeyType.ED25519, seed(0));
     private static final NoteSigner EU = new NoteSigner("eu", KeyType.COSIGNATURE_V1, seed(1));

@@ -7,12 +7,9 @@ import io.althing.audit.proof.AuditLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ColdRefillTest {
     private final AuditLog log = new AuditLog();
     private final TileSource tiles = log.files("unsigned".getBytes(java.nio.charset.StandardCharsets.UTF_8));

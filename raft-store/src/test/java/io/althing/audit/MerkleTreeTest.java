@@ -6,11 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class MerkleTreeTest {
     private static final MemoryTree SMALL = MemoryTree.of(8, i -> Vectors.smallEntries().get((int) i));
     private static final MemoryTree LARGE = MemoryTree.large(70_000);

@@ -8,11 +8,8 @@ import io.althing.audit.json.MalformedException;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class TileTest {
     private static final JsonNode TILES = Vectors.ALL.get("tiles");
     private static final MemoryTree LARGE = MemoryTree.large(70_000);

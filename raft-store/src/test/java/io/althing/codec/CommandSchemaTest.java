@@ -11,11 +11,8 @@ import io.althing.registry.Town;
 import java.lang.reflect.Field;
 import java.util.Optional;
 import java.util.TreeSet;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class CommandSchemaTest {
     @Test
     void every_command_has_its_message_and_every_message_its_command() {

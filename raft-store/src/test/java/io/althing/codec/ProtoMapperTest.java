@@ -17,11 +17,8 @@ import io.althing.registry.ModelName;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ProtoMapperTest {
     private final ProtoMapper<Samples.SampleCommand> commands = new ProtoMapper<>(Samples.SampleCommand.class,
             SampleCommand.getDescriptor());

@@ -3,12 +3,9 @@ package io.althing.files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.attribute.PosixFilePermissions;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class MountedSecretTest {
     @ParameterizedTest
     @CsvSource({"r--r-----, 0, false, true", "rw-r-----, 0, false, true", "rw-r--r--, 0, false, false",

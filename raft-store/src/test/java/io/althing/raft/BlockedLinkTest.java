@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.raft.transport.LinkFaults;
 import java.nio.file.Path;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A link that works in one direction only. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class BlockedLinkTest {
     private final Path dir;
     private volatile Block block = new Block("nobody", "nobody");

@@ -6,11 +6,8 @@ import io.althing.raft.ClockReadings.Reading;
 import io.althing.registry.NodeId;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ClockReadingsTest {
     private static final NodeId A = new NodeId("a");
     private static final NodeId B = new NodeId("b");

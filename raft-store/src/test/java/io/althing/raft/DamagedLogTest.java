@@ -21,13 +21,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Raft log with a changed bit is never taken for a shorter one. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class DamagedLogTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 

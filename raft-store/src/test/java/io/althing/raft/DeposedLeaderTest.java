@@ -12,13 +12,10 @@ import io.althing.raft.formation.Member;
 import io.althing.registry.NodeId;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A leader that was replaced still has its certificate; it appends nothing with it, and is led by whoever came after. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class DeposedLeaderTest {
     private final Path dir;
 

@@ -30,8 +30,6 @@ import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,7 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Every build opens the first format that was promised. {@code first-format-node.zip} is what a node of commit 29b2b815 left after 23 rollouts of
  * 10 models with invented data: its identity, its state and its whole Raft log.
  */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class FirstFormatTest {
     private static final Codecs CODECS = Codecs.create();
 

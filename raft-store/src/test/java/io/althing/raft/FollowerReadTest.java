@@ -8,13 +8,10 @@ import io.althing.raft.formation.Member;
 import io.althing.registry.NodeId;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** After a change of leader a node may ask the one that led before where to read. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class FollowerReadTest {
     private final Path dir;
 

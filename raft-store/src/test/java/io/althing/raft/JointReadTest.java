@@ -19,13 +19,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** While two configurations are joint, reads go through the log, which both must confirm. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class JointReadTest {
     private static final int APPEND_ENTRIES = 3;
     /** Long enough to look at a joint configuration that cannot be committed before its leader gives up; lost calls are noticed soon. */

@@ -15,8 +15,6 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -25,7 +23,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A snapshot of many bytes goes to a node that lags, throttled and over TLS, while the others go on. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class LargeSnapshotTest {
     private static final Logger LOG = LoggerFactory.getLogger(LargeSnapshotTest.class);
     private static final int FILE_BYTES = 4 << 20;

@@ -10,11 +10,8 @@ import io.althing.raft.formation.Member;
 import io.althing.store.LogRecord;
 import java.nio.ByteBuffer;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class NamesTest {
     @Test
     void a_member_survives_the_way_through_jraft() {

@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alipay.sofa.jraft.error.RaftError;
 import io.althing.raft.ProposalClosure.Outcome;
 import io.althing.raft.ProposalClosure.Outcome.Reason;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ProposalOutcomeTest {
     @Test
     void what_jraft_refuses_before_it_appends_was_surely_not_written() {

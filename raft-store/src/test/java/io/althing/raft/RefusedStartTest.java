@@ -22,14 +22,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** A node that refuses to start lets go of everything in an order that leaves nobody with half an answer. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RefusedStartTest {
     private static final String REFUSING = "n3";
 

@@ -21,14 +21,11 @@ import io.althing.registry.NodeId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** A removed node's certificate is valid as long as it was issued for; it is heard no more all the same. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RemovedNodeTest {
     private final Path dir;
     private final ListAppender<ILoggingEvent> logged = new ListAppender<>();

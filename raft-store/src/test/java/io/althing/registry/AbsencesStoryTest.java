@@ -14,12 +14,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.rules.Regions;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** What a hold, an absence or an outage must not change for a version. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class AbsencesStoryTest {
     private Town town = Town.serving();
 

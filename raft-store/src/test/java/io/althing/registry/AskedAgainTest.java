@@ -2,12 +2,9 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** A person's word at one step does not leave a later step waiting without a question. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class AskedAgainTest {
     private static Command.ReportFinding askedAtTheStepBefore(Town town) {
         RolloutId id = town.rollout(Town.V2, Town.AP);

@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.rules.StepGates;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of a rollout that waits for approval when people or regions take a version back meanwhile. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class AwaitingApprovalStoryTest {
     private final Town town = Town.serving(p -> p.with(new RegionPolicy.Monitoring(200, 86_400_000)), g -> g);
 

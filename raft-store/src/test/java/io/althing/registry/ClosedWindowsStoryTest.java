@@ -7,12 +7,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Whom the closed windows of ap-south hold up, and until when. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ClosedWindowsStoryTest {
     private static final Instant SATURDAY = Instant.parse("2026-01-03T12:00:00Z");
     private static final Window WEEKEND = window(Window.Kind.DENY, "0 18 * * 5", Duration.ofHours(62), "weekend");

@@ -14,12 +14,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Rollouts of 32 regions go on where all that happens at once would not fit into an audit entry. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class FullEntryTest {
     private static final String CAUSE = "障\"\u0001😀".repeat(200);
 

@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.rules.Regions;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** A region was cut off when its analysis failed, and the next rollout has begun before it can say so. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class LateVerdictTest {
     private final Town town = Town.serving(p -> p.with(new RegionPolicy.Monitoring(200, 86_400_000)), g -> g);
     private final RolloutId failing = town.live(Town.V2);

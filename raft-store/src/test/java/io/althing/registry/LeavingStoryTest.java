@@ -15,12 +15,9 @@ import io.althing.registry.rules.StepGates;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** What follows for the others when a region or a version leaves. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class LeavingStoryTest {
     private Town town = Town.serving();
 

@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** A person whose roles hold in one region changes nothing in the others. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class LimitedTokenStoryTest {
     private static final Actor EMIL = new Actor("emil", Actor.Kind.PERSON, Optional.empty(),
             List.of(Actor.Role.OPERATOR), "token", Optional.empty(),

@@ -10,12 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** The way back fits into an audit entry with as many regions and as long a reason as are allowed. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class LongReasonTest {
     private static final AuditEntryCodec ENTRIES = Codecs.create().entries();
     private static final String REASON = "障\"\u0001😀".repeat(200);

@@ -3,11 +3,8 @@ package io.althing.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ModelsTest {
     @Test
     void a_version_is_ready_once_regions_forming_a_majority_hold_its_bytes() {

@@ -6,12 +6,9 @@ import io.althing.registry.RegionRollout.Phase;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** What can happen while a version that has all traffic is still compared with the one before. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class MonitoringStoryTest {
     private final Town town = Town.serving(p -> p.with(new RegionPolicy.Monitoring(200, 60_000)), g -> g);
 

@@ -14,12 +14,9 @@ import io.althing.registry.RegionPolicy.Step;
 import io.althing.registry.rules.StepGates;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Users go back as far as a person says, and no further. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class NamedWayBackStoryTest {
     private Town town = Town.serving();
 

@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** What it means for the other regions when some roll a version back. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class OtherRegionsStoryTest {
     private final Town town = Town.serving();
 

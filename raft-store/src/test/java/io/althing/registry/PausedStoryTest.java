@@ -2,12 +2,9 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** What regions may still do while a person has paused a rollout. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class PausedStoryTest {
     private final Town town = Town.serving(Papers::cautious, g -> g);
 

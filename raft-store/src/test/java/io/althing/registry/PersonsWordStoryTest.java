@@ -13,12 +13,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** A person's word holds for what that person saw. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class PersonsWordStoryTest {
     private static final Window OFFICE = window(Window.Kind.ALLOW, "0 9 * * 1-5", Duration.ofHours(8));
     private static final Window FREEZE = window(Window.Kind.DENY, "0 0 2 1 *", Duration.ofDays(14));

@@ -8,12 +8,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Each number of a policy at its limit and just beyond. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class PolicyLimitsTest {
     private static UnaryOperator<GlobalPolicy> global(int rollouts, Optional<Integer> votes) {
         return g -> {

@@ -15,12 +15,9 @@ import io.althing.registry.rules.Regions;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Proven harm counts whenever it is heard, and no rollback leads to a version that failed. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ProvenHarmStoryTest {
     private Town town = Town.serving();
 

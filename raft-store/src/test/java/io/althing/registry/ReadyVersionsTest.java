@@ -3,12 +3,9 @@ package io.althing.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** The holders of a version's files are counted again when a region goes or comes back. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ReadyVersionsTest {
     private final Town town = Town.serving();
 

@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.rules.Regions;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** What docs/REGIONS.md promises, at awkward moments. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RegionMomentsTest {
     private final Town town = Town.serving(p -> p, g -> lostAfter(300_000));
 

@@ -6,12 +6,9 @@ import io.althing.registry.rules.Regions;
 import io.althing.registry.rules.StepGates;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** What docs/REGIONS.md promises. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RegionStoryTest {
     private static final Region SA = new Region("sa-east");
 

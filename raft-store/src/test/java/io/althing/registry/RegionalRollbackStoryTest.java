@@ -11,12 +11,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** What going back in some regions means for the others, and for rollouts that wait. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RegionalRollbackStoryTest {
     private Town town = Town.serving(RegionalRollbackStoryTest::requiring, g -> g);
 

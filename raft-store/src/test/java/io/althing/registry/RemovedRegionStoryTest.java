@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A region that is removed leaves nothing waiting, and gets no version without a policy when it is added again. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RemovedRegionStoryTest {
     private Town town = Town.serving();
 

@@ -11,12 +11,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Whoever repeats a rollback or an abort learns who may still serve the version, and gets no advice that harms the others. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RepeatedRollbackStoryTest {
     private final Town town = Town.serving();
 

@@ -12,12 +12,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** A rollback is refused for want of a version, and the person types the command that the refusal gives. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RollbackAdviceStoryTest {
     private static final VersionId V4 = new VersionId("v4");
 

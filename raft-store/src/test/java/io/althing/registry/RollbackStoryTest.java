@@ -6,12 +6,9 @@ import io.althing.registry.rules.StepGates;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Where regions go back to, and what people can take back. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RollbackStoryTest {
     private static final Optional<VersionId> LATEST = Optional.empty();
 

@@ -6,15 +6,12 @@ import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.PolicyRules;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which models a policy of a file is for, and what a selector may say. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class SelectorsTest {
     private static RegionPolicy only(RegionPolicy p, String... models) {
         return Papers.only(p, new RegionPolicy.Selector(List.of(models), List.of()));

@@ -16,12 +16,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** A rollout, and a person's word in it, reach no further than they were meant to. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ServedBeforeStoryTest {
     private static final Window FREEZE = window(Window.Kind.DENY, "0 0 4 1 *", 24);
 

@@ -13,12 +13,9 @@ import io.althing.registry.rules.RegionView;
 import io.althing.registry.rules.StepGates;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** What a region waits for has happened before it goes on. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ServedFirstStoryTest {
     private static final Step FULL = new Step.SetWeight(10_000);
     private static final Step PERSON = new Step.Pause(Optional.empty());

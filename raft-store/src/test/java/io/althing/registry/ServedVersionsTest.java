@@ -6,11 +6,8 @@ import io.althing.registry.rules.Registry;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ServedVersionsTest {
     @Test
     void of_a_thousand_versions_served_in_a_region_the_newest_hundred_are_remembered() {

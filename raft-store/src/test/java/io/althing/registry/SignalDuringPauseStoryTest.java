@@ -3,11 +3,8 @@ package io.althing.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class SignalDuringPauseStoryTest {
     private static RegionPolicy pausesOnAnomaly(RegionPolicy p) {
         return Papers.reacting(p, Finding.ANOMALY, RegionPolicy.Reaction.PAUSE);

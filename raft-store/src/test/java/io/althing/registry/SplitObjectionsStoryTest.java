@@ -8,12 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.rules.Policies;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Two files change together, and their candidate falls before a majority has objected to either. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class SplitObjectionsStoryTest {
     private Town town = Town.serving();
 

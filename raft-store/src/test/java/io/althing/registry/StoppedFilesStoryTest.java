@@ -6,12 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.rules.Retention;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Regions keep the files of the newest version only, which is v3. They serve v1, and somebody stops the model. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class StoppedFilesStoryTest {
     private final Town town = Town.serving(
             p -> p.with(new RegionPolicy.Retention(1, 0)).with(new RegionPolicy.Monitoring(200, 86_400_000)), g -> g);

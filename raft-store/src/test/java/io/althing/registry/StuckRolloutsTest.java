@@ -7,12 +7,9 @@ import io.althing.registry.RegionRollout.Phase;
 import io.althing.registry.rules.StepGates;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** What users of other tools report of rollouts that hang and rollbacks that go wrong, each as it is here. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class StuckRolloutsTest {
     private final Town town = Town.serving();
 

@@ -9,12 +9,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Where one region may lie, one region never decides. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class UntrustedRegionTest {
     private static final RollbackVoteId ID = new RollbackVoteId("01JAAAAAAAAAAAAAAAAAAAAAAA");
     private static final RollbackVote ROLLBACK_VOTE = new RollbackVote(ID, new RolloutId(ID.value()), Town.DIGITS,

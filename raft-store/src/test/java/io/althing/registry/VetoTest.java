@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.rules.StepGates;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** A region with a veto keeps the version by its own vote; see {@code spec.rollbackVote.veto} in POLICIES.md. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class VetoTest {
     private static GlobalPolicy vetoOfEu(GlobalPolicy g) {
         GlobalPolicy.RollbackVoteRules v = g.rollbackVote();

@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.RegionRollout.Phase;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Where and how fast a version leaves when the regions vote for that. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class VotedRollbackTest {
     private static Town reaching(GlobalPolicy.AbortScope scope) {
         return Town.serving(p -> p, g -> Papers.voting(g, scope, GlobalPolicy.OnSilence.ABSTAIN, Optional.of(2)));

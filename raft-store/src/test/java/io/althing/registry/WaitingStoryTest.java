@@ -12,12 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** No rollout waits for nobody: regions never wait for each other in a circle, nor for what cannot come. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class WaitingStoryTest {
     private static UnaryOperator<GlobalPolicy> barrier(GlobalPolicy.Barrier barrier) {
         return g -> new GlobalPolicy(g.waves(), barrier, 0, 1, g.policyQuorum(), g.rollbackVote());

@@ -7,12 +7,9 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Where regions go when a version is rolled back: never to one that people stopped or that failed there. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class WayBackStoryTest {
     private final Town town = Town.serving();
 

@@ -18,8 +18,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +25,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One changed byte in any file that holds state: the store refuses to open and names the file. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class DamageTest {
     private static final int BATCHES = 60;
     private static final byte[] OPEN = {};

@@ -2,12 +2,9 @@ package io.althing.rocks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.rocksdb.RocksDB;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RocksVersionTest {
     @Test
     void rocksdb_is_the_version_whose_files_the_damage_checks_know() {

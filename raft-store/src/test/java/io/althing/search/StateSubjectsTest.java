@@ -15,11 +15,8 @@ import io.althing.store.MemoryStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class StateSubjectsTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 

@@ -9,11 +9,8 @@ import java.io.IOException;
 import io.althing.registry.Town;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class CommandCorpusTest {
     private final ProposalCodec codec = new ProposalCodec();
 

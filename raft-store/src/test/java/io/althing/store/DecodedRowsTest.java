@@ -9,11 +9,8 @@ import io.althing.registry.Blob;
 import io.althing.registry.Clock;
 import io.althing.registry.Table;
 import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class DecodedRowsTest {
     private static final StateCodec CODEC = Codecs.create().states();
 

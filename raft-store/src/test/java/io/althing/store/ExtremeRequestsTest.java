@@ -13,15 +13,12 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tells the stories in which every command is accepted, and before each command asks for the same with one value changed to an extreme: each
  * component of each command in turn, found by reflection.
  */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ExtremeRequestsTest {
     private static final Codecs CODECS = Codecs.create();
     private static final int AFTERWARDS = 5;

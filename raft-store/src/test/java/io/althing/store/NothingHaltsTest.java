@@ -30,12 +30,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** What a caller can ask is answered, never left to end a node. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class NothingHaltsTest {
     private static final RolloutId ROLLOUT = new RolloutId("01JAAAAAAAAAAAAAAAAAAAAA90");
     private static final RollbackVoteId ROLLBACK_VOTE = new RollbackVoteId("01JAAAAAAAAAAAAAAAAAAAAA91");

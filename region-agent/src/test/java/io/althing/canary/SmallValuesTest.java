@@ -8,14 +8,11 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Random;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Values of kind mean that are small beside a cap that only guards against outliers. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class SmallValuesTest {
     private static final Limits WITHIN_5_PERCENT = Limits.promoteWithin(new Relative(new BigDecimal("0.05")));
 

@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class WholeDistributionTest {
     private static Verdict slowerMedianAndBetterP95(Threshold rollbackBeyond) {
         var analysis = new CanaryAnalysis(CanarySettings.of(new MetricSettings("latency_p95",

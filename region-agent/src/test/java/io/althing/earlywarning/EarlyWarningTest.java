@@ -13,11 +13,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class EarlyWarningTest {
     private static final LogWealth BOUND = LogWealth.of(4.6);
     private static final Settings SETTINGS = new Settings(BOUND, 5, 40, 0.01, 3);

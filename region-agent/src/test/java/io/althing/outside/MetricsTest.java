@@ -17,13 +17,10 @@ import java.net.http.HttpClient;
 import java.time.InstantSource;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** Gives the answers in {@code outside/metrics} to the agent's reader, over HTTP. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class MetricsTest {
     private static final ModelName DIGITS = new ModelName("digits");
     private static final RolloutId ROLLOUT = new RolloutId("01JDEMXAMP0000000000000000");

@@ -48,15 +48,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Model files as other people's tools write them, each registered, installed and asked as a user would. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ModelsFromOutsideTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final VersionId V1 = new VersionId("v1");

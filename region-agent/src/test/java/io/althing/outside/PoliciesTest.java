@@ -6,13 +6,10 @@ import io.althing.policy.PolicyFile;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.Objects;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** Reads the files in {@code outside/policies} as an agent does. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class PoliciesTest {
     private static PolicyFile.Result read(String file) throws URISyntaxException {
         return PolicyFile.read(Path.of(Objects

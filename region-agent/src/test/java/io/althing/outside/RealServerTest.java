@@ -20,13 +20,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real MLServer behind a gateway, where one is installed. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RealServerTest {
     @TempDir
     Path directory = Path.of("");

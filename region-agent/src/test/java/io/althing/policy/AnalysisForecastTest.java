@@ -15,11 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class AnalysisForecastTest {
     private static final String HALF = """
             {strategy: {canary: {steps: [{setWeight: 50}, {pause: {duration: 1m}}, {setWeight: 100}]}}, analysis: {metrics: [

@@ -10,13 +10,10 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class PolicyRangesTest {
     private static final String HEAD = "apiVersion: althing.io/v1\nkind: RegionPolicy\nmetadata: {region: eu-west}\nspec: ";
     private static final String GLOBAL = "apiVersion: althing.io/v1\nkind: GlobalPolicy\nspec: ";

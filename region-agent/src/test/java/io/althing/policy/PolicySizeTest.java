@@ -3,11 +3,8 @@ package io.althing.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class PolicySizeTest {
     private static PolicyFile.Result read(int windows, String zone) {
         String window = "      - {kind: deny, schedule: 0 18 * * 5, duration: 62h, timeZone: " + zone + "}\n";

@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.RegionPolicy;
 import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class StrategiesTest {
     private static RegionPolicy read(String spec) {
         String file = "apiVersion: althing.io/v1\nkind: RegionPolicy\nmetadata: {region: eu-west}\nspec: " + spec;

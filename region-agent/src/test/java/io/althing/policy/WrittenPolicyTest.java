@@ -6,13 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.RegionPolicy;
 import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class WrittenPolicyTest {
     private static <T> T read(String text, Class<T> type) {
         PolicyFile.Result read = PolicyFile.read("policy.yaml", text.getBytes(StandardCharsets.UTF_8));

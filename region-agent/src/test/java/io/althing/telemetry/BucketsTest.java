@@ -11,11 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class BucketsTest {
     private static final Map<JsonNode, Double> OLD = histogram("a", "0.1", 90, "1", 100, "+Inf", 100);
     private static final Map<JsonNode, Double> NEW = histogram("b", "0.25", 90, "2.5", 100, "+Inf", 101);

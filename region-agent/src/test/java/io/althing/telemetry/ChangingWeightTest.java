@@ -16,14 +16,11 @@ import io.althing.serving.route.TrafficSplit.Cause;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Arrivals show how the traffic is split, however slow a version is and however often a bandit changes the weight. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ChangingWeightTest {
     private static final ModelName CHAT = new ModelName("chat");
     private static final VersionId V1 = new VersionId("v1");

@@ -16,12 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** The window is 100 nanoseconds. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class FeedbackJoinTest {
     private static final Optional<RolloutId> ROLLOUT = Optional.of(new RolloutId("01JDQY6M4T3V8Z5K2N7P9R1WXA"));
 

@@ -31,8 +31,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +38,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A real model behind a real gateway, with everything that listens to it. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class FeedbackOverHttpTest {
     private static final ModelName DIGITS = new ModelName("digits");
     private static final VersionId V1 = new VersionId("v1");

@@ -18,12 +18,9 @@ import io.althing.serving.route.TrafficSplit.Cause;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** A label counts for its user's first request, whichever request it names. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class FirstRequestTest {
     private static final ModelName SHOP = new ModelName("shop");
     private static final VersionId V2 = new VersionId("v2");

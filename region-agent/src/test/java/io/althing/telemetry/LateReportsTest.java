@@ -14,11 +14,8 @@ import io.althing.serving.route.TrafficSplit.Cause;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class LateReportsTest {
     private static final ModelName DIGITS = new ModelName("digits");
     private static final VersionId V1 = new VersionId("v1");

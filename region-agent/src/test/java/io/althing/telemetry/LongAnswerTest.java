@@ -15,12 +15,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.InstantSource;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** A metrics server whose answer does not end. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class LongAnswerTest {
     private static final byte[] BEGINNING = "{\"data\":{\"resultType\":\"vector\",\"result\":[".getBytes(UTF_8);
     private static final byte[] THOUSAND_SERIES = "{\"metric\":{\"path\":\"/a\"},\"value\":[1,\"1\"]},".repeat(1_000)

@@ -21,13 +21,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An agent beside a router of the user's own loads no version, so it unloads none either. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ManyRolloutsTest {
     private static final int DAYS = 12;
 

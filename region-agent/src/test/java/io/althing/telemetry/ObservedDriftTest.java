@@ -24,14 +24,11 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A router of the user's own reports predictions, and no inputs. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ObservedDriftTest {
     private static final RolloutId ROLLOUT = new RolloutId("01JDEMXAMP0000000000000000");
     private static final int USERS = 400;

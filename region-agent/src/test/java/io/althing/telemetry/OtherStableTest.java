@@ -8,12 +8,9 @@ import io.althing.registry.VersionId;
 import java.net.http.HttpClient;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** In each scrape the stable arm has 70 answers of v1, and 30 failures of v2 at an agent that missed its rollback. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class OtherStableTest {
     private static final ModelName DIGITS = new ModelName("digits");
     private static final RolloutId ROLLOUT = new RolloutId("01JDEMXAMP0000000000000000");

@@ -3,13 +3,10 @@ package io.althing.telemetry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whose business metrics are evidence while requests fail. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class OutageOfBothTest {
     private static ArmWindow arm(long users, long answered) {
         return new ArmWindow(0, 0, List.of(), new LabelCounts(answered, 0, 0), List.of(),

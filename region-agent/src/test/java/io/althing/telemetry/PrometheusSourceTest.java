@@ -30,13 +30,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Against a real Prometheus server. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class PrometheusSourceTest {
     private static final ModelName MODEL = new ModelName("digits");
     private static final RolloutId ROLLOUT = new RolloutId("01JDEMXAMP0000000000000000");

@@ -14,11 +14,8 @@ import io.althing.serving.route.TrafficSplit;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RecoveryWatchTest {
     private static final ModelName SHOP = new ModelName("shop");
     private static final RolloutId ROLLOUT = new RolloutId("01JDEMXAMP0000000000000000");

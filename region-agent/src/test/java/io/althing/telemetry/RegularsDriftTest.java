@@ -19,13 +19,10 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The same users come in every step, all within one check. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RegularsDriftTest {
     private static final ModelName MODEL = new ModelName("shop");
     private static final RolloutId ROLLOUT = new RolloutId("01JDEMXAMP0000000000000000");

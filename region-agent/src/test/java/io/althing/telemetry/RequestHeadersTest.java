@@ -18,12 +18,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** A metrics server that answers only a tenant with a token. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RequestHeadersTest {
     private static final String NOBODY = "{\"status\":\"success\",\"data\":{\"resultType\":\"vector\",\"result\":[]}}";
 

@@ -24,15 +24,12 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A router of the user's own lets one version answer where the other failed. Stable is v1, the canary v2. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RouterFallbackTest {
     private static final ModelName SHOP = new ModelName("shop");
     private static final RolloutId ROLLOUT = new RolloutId("01JDEMXAMP0000000000000000");

@@ -16,14 +16,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One process counts both versions. Its scrapes are stored, and it restarts, at awkward moments. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ScrapeTimingTest {
     private static final ModelName MODEL = new ModelName("digits");
     private static final RolloutId ROLLOUT = new RolloutId("01JDEMXAMP0000000000000000");

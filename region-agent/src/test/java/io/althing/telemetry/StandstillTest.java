@@ -2,13 +2,10 @@ package io.althing.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which series say whether the samples behind an expression still come. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class StandstillTest {
     @ParameterizedTest
     @ValueSource(strings = {"requests_total{app=\"$model\",track=\"$arm\"}", "requests_total {track='$arm'}",

@@ -10,11 +10,8 @@ import io.althing.serving.route.Bucketing;
 import io.althing.telemetry.StepUnits.Meeting;
 import java.util.List;
 import org.assertj.core.data.Offset;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class StepUnitsTest {
     private static final int USERS = 20_000;
 

@@ -15,11 +15,8 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class TrafficMetersTest {
     private static List<Double> edges(PrometheusMeterRegistry meters, String histogram) {
         return Pattern.compile(histogram + "_seconds_bucket.*le=\"([0-9.E-]+)\"").matcher(meters.scrape()).results()

@@ -12,11 +12,8 @@ import io.althing.serving.route.ArmKey;
 import io.althing.serving.route.TrafficSplit;
 import java.time.Duration;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class UnequalLabelTest {
     private static final ModelName PETS = new ModelName("pets");
     private static final VersionId V1 = new VersionId("v1");

@@ -17,12 +17,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Whose business metrics are evidence when all regular users first come while a version is down. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class WaitingUsersTest {
     private static final ModelName SHOP = new ModelName("shop");
     private static final RolloutId ROLLOUT = new RolloutId("01JDQY6M4T3V8Z5K2N7P9R1WXA");

@@ -6,13 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.JsonNodes;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class GatewayBenchTest {
     @Test
     @Tag("long")

@@ -6,12 +6,9 @@ import io.althing.chaos.sim.QuietLogs;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** The same commands each time, unless {@code -Dfuzz.seed} says otherwise; {@code althing chaos fuzz} draws others. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class FuzzerTest {
     private static final long COMMANDS = Long.getLong("fuzz.commands", 15_000);
     private static final long REQUESTS = 3_000;

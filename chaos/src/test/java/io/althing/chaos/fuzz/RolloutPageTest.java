@@ -21,12 +21,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Holds the page on rollouts to the code: its tables are what happens in the stories and on a long random walk. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RolloutPageTest {
     private static final Path PAGE = Path.of("..", "docs", "ROLLOUTS.md");
     private static final int LIVES = 60;

@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What ships loses nothing it said it keeps. With a bug planted: {@code MutantsTest}. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class PowerDrillTest {
     @TempDir
     Path directory;

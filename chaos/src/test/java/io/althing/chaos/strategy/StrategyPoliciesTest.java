@@ -6,12 +6,9 @@ import io.althing.policy.PolicyFile;
 import io.althing.registry.Region;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class StrategyPoliciesTest {
     @Test
     void agents_accept_the_files(@TempDir Path directory) throws IOException {

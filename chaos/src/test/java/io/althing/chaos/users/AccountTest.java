@@ -14,11 +14,8 @@ import io.althing.serving.gateway.FeedbackSink.Key.ByUnit;
 import io.althing.serving.route.ActualWeights;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class AccountTest {
     private static final ModelName DIGITS = new ModelName("digits");
     private static final CanaryShare TENTH = new CanaryShare(new RolloutId("01JDQY6M4T3V8Z5K2N7P9R1WXA"),

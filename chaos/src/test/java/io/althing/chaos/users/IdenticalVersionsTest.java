@@ -46,15 +46,12 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.DoubleUnaryOperator;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two versions that behave alike are counted alike, whatever hits both. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class IdenticalVersionsTest {
     private static final ModelName MODEL = new ModelName("shop");
     private static final RolloutId ROLLOUT = new RolloutId("01JAAAAAAAAAAAAAAAAAAAAAAA");

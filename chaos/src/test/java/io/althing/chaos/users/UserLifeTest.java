@@ -6,11 +6,8 @@ import io.althing.chaos.sim.Library;
 import io.althing.chaos.sim.QuietLogs;
 import io.althing.registry.Rollout;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class UserLifeTest {
     @BeforeAll
     static void quiet() {

@@ -24,8 +24,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Random;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +31,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** Files that a person names to {@code canary replay} and {@code canary profile}. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class CanaryFilesTest {
     @TempDir
     private Path directory = Path.of("");

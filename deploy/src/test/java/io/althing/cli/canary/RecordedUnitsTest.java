@@ -19,12 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RecordedUnitsTest {
     private static final Instant T0 = Instant.parse("2026-01-01T00:00:00Z");
     private static final Limits ANY_HARM = new Limits(Threshold.ZERO, Optional.empty(), Optional.empty());

@@ -13,11 +13,8 @@ import io.althing.audit.json.MalformedException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class SignedNoteTest {
     @Test
     void keys_are_written_as_published_and_read_back() {

@@ -13,11 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class TrustPolicyTest {
     private static final TrustPolicy LOG_ALONE = new TrustPolicy(
             List.of(new TrustPolicy.LogKey(Keys.LOG.key(), Optional.empty())), Map.of(), Optional.empty());

@@ -14,11 +14,8 @@ import io.althing.audit.note.TrustCheck;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class TlogProofTest {
     private static final TrustCheck TWO_OF_THREE = new TrustCheck(Keys.twoOfThree());
 

@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.audit.MemoryTree;
 import io.althing.audit.Vectors;
 import java.io.IOException;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class LogDiffTest {
     private static LogDiff.Side side(MemoryTree tree) throws IOException {
         return new LogDiff.Side(tree.files(), tree.checkpoint());

@@ -21,11 +21,8 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class CosignerTest {
     private static final Clock NEW_YEAR = Clock.fixed(Instant.ofEpochSecond(1_767_225_600), ZoneOffset.UTC);
     private static final NoteSigner EU = Keys.REGIONS.getFirst();

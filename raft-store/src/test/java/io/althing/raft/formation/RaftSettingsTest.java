@@ -15,13 +15,10 @@ import io.althing.raft.NoTransport;
 import io.althing.raft.transport.AlthingRpcFactory;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.rocksdb.WALRecoveryMode;
 
 /** Pins every setting in which JRaft's default is dangerous or wrong for us. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RaftSettingsTest {
     private final NodeOptions node = options(RaftSettings.defaults());
     private final RaftOptions raft = node.getRaftOptions();

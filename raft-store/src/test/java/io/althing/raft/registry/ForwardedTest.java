@@ -19,13 +19,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a member node may ask the leader to write. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ForwardedTest {
     private static final Codecs CODECS = Codecs.create();
     private static final Member SENDER = new Member(new NodeId("node-eu-west"), Town.EU, new HostPort("127.0.0.1", 1));

@@ -21,13 +21,10 @@ import java.util.Random;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Bytes from strangers: nothing crashes, stalls or leaks, and ordinary peers are served meanwhile. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class AttackTest {
     private static final long FUZZED_BYTES = 10L << 20;
 

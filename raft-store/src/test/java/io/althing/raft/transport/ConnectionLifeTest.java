@@ -21,13 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A connection does not outlive what it was accepted on. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ConnectionLifeTest {
     private static final PeerIdentity SERVER = new PeerIdentity("c", "here", "server");
     private static final PeerIdentity CLIENT = new PeerIdentity("c", "there", "client");

@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Numbers are on the wire: what one has meant, it means for good. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class MessageTableTest {
 
     @Test

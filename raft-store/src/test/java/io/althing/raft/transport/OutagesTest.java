@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alipay.sofa.jraft.util.Endpoint;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class OutagesTest {
     private static final Endpoint PEER = new Endpoint("eu-west-1.eu-west@10.0.1.5", 7000);
     private final IOException refused = new IOException("Connection refused");

@@ -21,8 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +28,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Two dozen peers, half of them busy, come and go over TLS: what one node holds for them does not grow. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class PeersTest {
     private static final Logger LOG = LoggerFactory.getLogger(PeersTest.class);
     private static final int PEERS = 24;

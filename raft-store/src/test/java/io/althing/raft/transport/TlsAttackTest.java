@@ -24,13 +24,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.bouncycastle.asn1.x509.GeneralName;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may connect to whom, and in whose name one may speak. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class TlsAttackTest {
     private static final PeerIdentity SERVER = new PeerIdentity("c", "here", "server");
     private static final PeerIdentity CLIENT = new PeerIdentity("c", "there", "client");

@@ -33,14 +33,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Callers that are no peers are refused before anything they say is read; it is logged once, with the reason. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class TlsRefusalTest {
     private static final PeerIdentity SERVER = new PeerIdentity("c", "here", "server");
     private static final PeerIdentity CLIENT = new PeerIdentity("c", "there", "client");

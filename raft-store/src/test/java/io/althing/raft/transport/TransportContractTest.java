@@ -37,12 +37,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** What JRaft relies on in a transport, one test for each promise. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class TransportContractTest {
 
     @Test

@@ -30,15 +30,12 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What is not the candidate's doing is not held against it. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class BlamelessCanaryTest {
     private static final String TESTER = "x-tester";
 

@@ -6,11 +6,8 @@ import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class BreakerTest {
     private final AtomicLong now = new AtomicLong(Long.MAX_VALUE - 10);
     private final Breaker breaker = new Breaker(new Breaker.Settings(3, Duration.ofNanos(100)), now::get);

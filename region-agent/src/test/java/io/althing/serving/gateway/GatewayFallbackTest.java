@@ -27,15 +27,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A candidate on all traffic that misbehaves in every way must not cost one request. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class GatewayFallbackTest {
     @TempDir
     Path directory = Path.of("");

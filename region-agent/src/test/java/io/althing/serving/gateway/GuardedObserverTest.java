@@ -8,11 +8,8 @@ import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.ArmKey;
 import io.althing.serving.route.TrafficSplit;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class GuardedObserverTest {
     private static final TrafficObserver FAULTY = new TrafficObserver() {
         @Override

@@ -9,12 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Bodies of labels and observations may have 16 MiB, so no more than one entry of them is in memory as a tree. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class LongBatchesTest {
     private static List<String> pieces(String body) throws IOException {
         List<String> pieces = new ArrayList<>();

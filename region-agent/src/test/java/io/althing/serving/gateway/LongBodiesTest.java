@@ -38,15 +38,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.zip.GZIPOutputStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Bodies take no more memory than the room for them allows. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class LongBodiesTest {
     private static final int PIXELS = 3 * 640 * 640;
 

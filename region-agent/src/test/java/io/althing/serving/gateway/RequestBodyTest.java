@@ -17,12 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Bodies up to 10,000 bytes, and 25,000 at once. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RequestBodyTest {
     private static final int ROOM = 25_000;
 

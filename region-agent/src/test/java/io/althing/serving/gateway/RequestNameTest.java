@@ -20,13 +20,10 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** By which ids a label finds its request. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RequestNameTest {
     private static final String JOINED = "{\"status\":\"joined\"}";
 

@@ -24,13 +24,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The model is stopped as soon as a request has its version. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class StoppedModelTest implements TrafficObserver, TrafficObserver.ArmObserver {
     private final List<RequestOutcome> counted = new CopyOnWriteArrayList<>();
     private final Vertx vertx = Vertx.vertx();

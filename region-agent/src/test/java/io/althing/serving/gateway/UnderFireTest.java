@@ -36,13 +36,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Both ports of a gateway before callers who mean no good. {@code -Dfire.requests=20000} sends more. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class UnderFireTest {
     private static final ModelName DIGITS = new ModelName("digits");
     private static final VersionId V1 = new VersionId("v1");

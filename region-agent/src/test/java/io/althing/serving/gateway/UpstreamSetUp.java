@@ -23,10 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 public abstract class UpstreamSetUp {
     public static final Path FILE = Path.of("MLmodel");
     public static final String ROW = "{'inputs':[{'name':'x','datatype':'FP32','shape':[1,1],'data':[1]}]}";

@@ -3,11 +3,8 @@ package io.althing.serving.oip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ModelSchemaTest {
     private static final TensorSpec IMAGE = new TensorSpec("image", "FP32", List.of(-1L, 64L));
     private static final TensorSpec SCORES = new TensorSpec("scores", "FP32", List.of(-1L, 10L));

@@ -7,13 +7,10 @@ import io.althing.serving.oip.InferenceException.Fault;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class OipReaderTest {
     private static InferRequest read(String json) throws InferenceException {
         return OipReader.request(OipMessage.json(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8))).question();

@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class PredictionTest {
     private static final TensorSpec LABEL = new TensorSpec("label", "BYTES", List.of(-1L));
     private static final TensorSpec SCORES = new TensorSpec("probabilities", "FP32", List.of(-1L, 3L));

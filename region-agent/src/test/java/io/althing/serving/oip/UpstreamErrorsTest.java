@@ -3,11 +3,8 @@ package io.althing.serving.oip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class UpstreamErrorsTest {
     @Test
     void of_a_traceback_callers_get_the_last_exception_and_no_paths() {

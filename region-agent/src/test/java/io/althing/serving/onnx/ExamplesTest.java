@@ -34,13 +34,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A forest of two classes, asked what scikit-learn answered. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ExamplesTest {
     private static final String ROWS = "\"inputs\": [[-1, 0.2, -1, -0.5], [1.5, -1, 2, 0.6]]";
 

@@ -25,13 +25,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The connections between an agent and a model's process, with both ends in this one. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ModelConnectionsTest {
     private static final ModelMessage TEN_SECONDS = new ModelMessage(10_000, new byte[1]);
 

@@ -28,13 +28,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** ONNX files of one or two operators; {@code graphs/make.py} writes them. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class SmallGraphsTest {
     private static Path file(String graph) throws Exception {
         return Path.of(Objects.requireNonNull(SmallGraphsTest.class.getResource("/graphs/" + graph + ".onnx")).toURI());

@@ -14,11 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.assertj.core.api.recursive.comparison.RecursiveComparisonConfiguration;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class TensorBytesTest {
     private static final List<Tensor> ALL = List.of(
             new Tensor.Floats("a", new long[]{1, 2}, new float[]{-0.0f, Float.POSITIVE_INFINITY}),

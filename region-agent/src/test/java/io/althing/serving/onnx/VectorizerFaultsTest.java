@@ -15,13 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Files that count one word, as scikit-learn's vectorizers are exported; {@code graphs/make.py} writes them. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class VectorizerFaultsTest {
     private static final String REMEDY = "\"tokenexp\": r\"[\\pL\\pN_]{2,}\"";
 

@@ -10,13 +10,10 @@ import io.althing.registry.VersionId;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What every router promises. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 public abstract class TrafficRouterContract {
     public static final ModelName DIGITS = new ModelName("digits");
     public static final VersionId V1 = new VersionId("v1");

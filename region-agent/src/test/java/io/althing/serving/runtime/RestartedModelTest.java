@@ -16,11 +16,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RestartedModelTest {
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final BlockingQueue<CompletableFuture<String>> lives = new LinkedBlockingQueue<>();

@@ -24,15 +24,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Versions whose files lie in folders, and directories in which a server has left something. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class VersionFilesTest {
     private static final ModelName MODEL = new ModelName("model");
     private static final VersionId V1 = new VersionId("v1");

@@ -24,13 +24,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server with a rate limit turns some of the agent's own questions away. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class BusyServerTest {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final String METADATA = "{'inputs':[{'name':'x','datatype':'FP32','shape':[-1,1]}],"

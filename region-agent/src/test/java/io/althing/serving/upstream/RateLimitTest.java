@@ -27,15 +27,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A proxy before the server counts all requests, GET too, and allows no burst. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RateLimitTest {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final String ANSWER = "{'outputs':[{'name':'y','datatype':'INT64','shape':[1,1],'data':[2]}]}";
