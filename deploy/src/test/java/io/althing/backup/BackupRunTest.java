@@ -20,13 +20,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The proxy of us-east shows a maintenance page; eu-west has only the file "held", and limits the first request for it. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class BackupRunTest {
     private final HttpServer proxies = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final AtomicInteger askedInVain = new AtomicInteger();

@@ -20,8 +20,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
@@ -29,7 +27,6 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** Places in which people tidy up, and a line to S3 that breaks. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class PlacesTest {
     private static final String JANUARY = "20260101T000000.000Z";
     private static final String JUNE = "20260601T000000.000Z";

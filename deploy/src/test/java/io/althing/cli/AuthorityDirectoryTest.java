@@ -26,8 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +33,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code althing certs} with an authority of two years and two nodes whose certificates have expired. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class AuthorityDirectoryTest {
     private static final List<String> STEPS = List.of("--authority begin ", "", "--authority finish ");
 

@@ -9,12 +9,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** A command of several requests, whose first region has no quorum and takes seconds to say so. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class CutOffRegionTest {
     private static final String MODELS = "GET /v1/models";
     private static final ApiRequest READ = ApiRequest.get("/v1/models");

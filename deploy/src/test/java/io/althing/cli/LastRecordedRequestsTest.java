@@ -17,13 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Machines come and go while few nodes hold the recorded requests that a policy names, or the oldest audit entries. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class LastRecordedRequestsTest {
     private static final String LACKING = "GET /v1/cluster/lacking";
     private static final String LACKS = "{\"items\": [], \"recordedRequests\": [\"abc\"]}";

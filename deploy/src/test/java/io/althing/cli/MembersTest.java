@@ -19,12 +19,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class MembersTest {
     private static final String NO_MEMBER = "{\"type\": \"problems/not-found\", \"detail\": \"there is no member\"}";
     private static final String CUT_OFF = "{\"type\": \"problems/unavailable\", \"title\": \"Unavailable\"}";

@@ -16,13 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All nodes are of one region, and the only one that {@code endpoints.json} names is no member any more. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class OneRegionTest {
     private static final String NO_LEADER = "{\"type\": \"problems/unavailable\", \"title\": \"Unavailable\"}";
 

@@ -18,13 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The agent {@code first} runs beside us-1, which is replaced; {@code standby} runs on a machine of its own. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ReplaceBesideStandbyTest {
     private final FakeRegion old = new FakeRegion("us");
     private final FakeRegion fresh = new FakeRegion("us");

@@ -10,12 +10,9 @@ import ch.qos.logback.core.spi.FilterReply;
 import io.althing.registry.Region;
 import io.althing.registry.RolloutId;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.KeyValuePair;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class LogLinesTest {
     private final Logger logger = new LoggerContext().getLogger("io.althing.agent.ActionExecutor");
     private final LogLines.Repeats repeats = new LogLines.Repeats();

@@ -7,11 +7,8 @@ import io.althing.registry.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RowCacheTest {
     private final RowCache cache = new RowCache();
     private final List<String> loaded = new ArrayList<>();

@@ -3,11 +3,8 @@ package io.althing.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class AgentMetersTest {
     @Test
     void a_canary_near_its_bound_is_not_hidden_by_a_model_with_a_higher_bound() {

@@ -15,10 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 abstract class AnalysisSetUp {
     static final RegionPolicy POLICY = ((PolicyFile.Result.ForRegion) PolicyFile
             .read(Path.of("src", "test", "resources", "policies", "ap-south.yaml"))).policy();

@@ -18,12 +18,9 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** The canary v3 follows v2 and gets 70 requests in each scrape, of which none fails. The canary's arm also has a series of v2, all errors. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class CountedFallbacksTest {
     private static final ModelName DIGITS = new ModelName("digits");
     private static final RolloutId EARLIER = new RolloutId("01JDEMXAMP0000000000000000");

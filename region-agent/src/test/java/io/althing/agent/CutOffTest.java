@@ -21,12 +21,9 @@ import io.althing.serving.route.RouteTarget;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class CutOffTest {
     @Test
     void a_version_that_failed_in_a_region_cut_off_never_returns_there_though_the_next_rollout_began_meanwhile(

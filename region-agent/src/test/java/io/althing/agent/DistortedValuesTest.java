@@ -13,12 +13,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Values that were counted as others prove no safety, also after the user has done what the status advises. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class DistortedValuesTest {
     private static final String STEPS = "{canary: {steps: [{setWeight: 50}, {setWeight: 100}]}}";
 

@@ -7,14 +7,11 @@ import io.althing.agent.plan.AnalysisState.AnalysisResult;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A router of the user's own that draws a version for each request. Users send five requests, and the last one gets the feedback. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class DrawingRouterTest {
     private static final String STEPS = "{canary: {steps: [{setWeight: 25}, {setWeight: 100}]}}";
 

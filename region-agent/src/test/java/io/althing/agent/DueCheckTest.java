@@ -15,12 +15,9 @@ import io.althing.telemetry.FeedbackJoin;
 import io.althing.telemetry.Telemetry;
 import java.time.Duration;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** A check has the requests that came before it was due, however long they took. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class DueCheckTest {
     private static final ModelName SHOP = new ModelName("shop");
     private static final RolloutId ROLLOUT = new RolloutId("01JAAAAAAAAAAAAAAAAAAAAAAA");

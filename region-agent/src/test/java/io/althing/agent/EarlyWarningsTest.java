@@ -23,12 +23,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Queue;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class EarlyWarningsTest {
     private static final RolloutAnalysis.Subject SUBJECT = new RolloutAnalysis.Subject(World.DIGITS,
             new RolloutId("01JDQY6M4T3V8Z5K2N7P9R1WXA"), World.AP, Policies.builtIn(World.AP));

@@ -16,14 +16,11 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A version is judged by what it did itself, wherever its users go and however their values arrive. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class FairVerdictsTest {
     private static final String STEPS = "{canary: {steps: [{setWeight: 25}, {pause: {duration: 1m}}, {setWeight: 75},"
             + " {pause: {duration: 1m}}, {setWeight: 100}]}}";

@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.AnalysisState.AnalysisResult;
 import java.util.Random;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A new process that is seldom asked takes one to three milliseconds longer than a busy one with the same model. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class FastModelTest {
     @ParameterizedTest
     @CsvSource({"0.3, 3, PROMOTE", "0.3, 7, ROLLBACK", "30, 39, ROLLBACK"})

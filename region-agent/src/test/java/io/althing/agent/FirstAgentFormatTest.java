@@ -15,13 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every build opens the first format that was promised: {@code first-format} is what an agent of commit 29b2b815 left, with invented data. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class FirstAgentFormatTest {
     private final Path data;
 

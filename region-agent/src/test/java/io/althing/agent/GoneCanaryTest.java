@@ -17,13 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Somebody takes the canary off at a router of their own. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class GoneCanaryTest {
     private final World world;
 

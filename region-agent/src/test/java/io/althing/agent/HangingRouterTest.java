@@ -18,13 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A named agent's router gives no answer about the model alpha, and works for digits. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class HangingRouterTest {
     private static final ModelName ALPHA = new ModelName("alpha");
 

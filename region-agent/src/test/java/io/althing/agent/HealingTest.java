@@ -8,12 +8,9 @@ import io.althing.registry.VersionId;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class HealingTest {
     @Test
     void rollbacks_made_alone_enter_the_log_once_and_in_order_though_the_link_breaks_again_while_it_heals(

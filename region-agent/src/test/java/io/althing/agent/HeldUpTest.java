@@ -7,13 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.RolloutId;
 import java.nio.file.Path;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An analysis that finds no result, and whose region then goes back. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class HeldUpTest {
     private static final long LONGER_THAN_THE_ANALYSIS = 30_000;
 

@@ -14,15 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verdicts stay right when a busy version, a restart or a new step comes between a user's requests. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class InterruptedUsersTest {
     private static final String STEPS = "{canary: {steps: [{setWeight: 25}, {pause: {duration: 1m}}, {setWeight: 50},"
             + " {pause: {duration: 1m}}, {setWeight: 100}]}}";

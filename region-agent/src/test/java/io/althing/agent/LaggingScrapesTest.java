@@ -27,15 +27,12 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Prometheus answers every question, but its samples are late or do not come. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class LaggingScrapesTest {
     private static final Duration INTERVAL = Duration.ofSeconds(30);
     private static final VersionId VERSION = new VersionId("v2");

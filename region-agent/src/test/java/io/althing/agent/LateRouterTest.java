@@ -13,15 +13,12 @@ import io.althing.serving.route.ActualWeights;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A router of the user's own does not answer targets in time, and says what it serves. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class LateRouterTest {
     private static final String STEPS = "strategy: {canary: {steps: [{setWeight: 30}, {pause: {}}, {setWeight: 100}]}}";
     private static final long READING = 6_000;

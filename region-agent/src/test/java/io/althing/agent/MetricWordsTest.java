@@ -6,12 +6,9 @@ import io.althing.canary.Effect;
 import io.althing.registry.MetricRule;
 import java.math.BigDecimal;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class MetricWordsTest {
     @ParameterizedTest
     @CsvSource({"RATE, sold +0.00 points (-100.00 to +100.00)", "MEAN, sold +0.00 (-1.12 to +1.12)"})

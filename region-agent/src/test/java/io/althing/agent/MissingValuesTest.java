@@ -6,14 +6,11 @@ import io.althing.agent.plan.AnalysisState.AnalysisResult;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A metric is judged by the values that say something of it, and by all of them. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class MissingValuesTest {
     private final Random random = new Random(1);
     private int seen;

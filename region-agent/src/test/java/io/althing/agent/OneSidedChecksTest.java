@@ -10,12 +10,9 @@ import io.althing.telemetry.LabelCounts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Checks in which one version has few requests, or none. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class OneSidedChecksTest {
     private static final String STEPS = "{canary: {steps: [{setWeight: 50}, {setWeight: 100}]}}";
 

@@ -14,12 +14,9 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class OwnPolicyTest {
     private static final Path EU_WEST = Path.of("src", "test", "resources", "policies", "eu-west.yaml");
 

@@ -19,15 +19,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A router that changes without the agent. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class OwnRouterTest {
     private final World world;
     private final FakeRouter router;

@@ -33,13 +33,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RecoveryTest {
     private static final RegionPolicy POLICY = ((PolicyFile.Result.ForRegion) PolicyFile
             .read(Path.of("src", "test", "resources", "policies", "ap-south.yaml"))).policy();

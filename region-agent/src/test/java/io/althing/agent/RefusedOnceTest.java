@@ -14,13 +14,10 @@ import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** For a while the registry refuses what an agent says, as when the region's key is not the one that the agent has. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RefusedOnceTest {
     @Test
     void harm_that_was_refused_for_a_wrong_key_is_shown_as_trouble_and_told_again_until_the_key_fits(

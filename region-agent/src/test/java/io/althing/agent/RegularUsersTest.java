@@ -9,14 +9,11 @@ import io.althing.canary.Verdict;
 import java.time.Instant;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Users who ask all the time have all been counted when a step's first check closes. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RegularUsersTest {
     private static final String ERRORS = "{name: error_rate, kind: rate, bad: increase, slo: 0.2}";
 

@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.AnalysisState;
 import io.althing.agent.plan.AnalysisState.AnalysisResult;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** A router of the user's own in a mirrored step. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ReportedCopiesTest {
     private final JudgedUsers users = new JudgedUsers("{shadow: {mirror: 50}}", UsersStory.ERRORS);
 

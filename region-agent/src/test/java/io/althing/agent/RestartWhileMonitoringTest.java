@@ -14,13 +14,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An agent restarts while its region has v2 beside v1, and v1 does not load. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RestartWhileMonitoringTest {
     private static final String HOLDBACK = "strategy: {allAtOnce: {}}\nmonitoring: {holdback: 2, duration: 7d}";
 

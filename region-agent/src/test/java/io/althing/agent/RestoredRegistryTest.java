@@ -8,13 +8,10 @@ import io.althing.registry.Event;
 import io.althing.registry.RolloutId;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An agent outlives its nodes, and meets a registry that lacks what it was told after the backup. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RestoredRegistryTest {
     private final World world;
     private final FakeLink link;

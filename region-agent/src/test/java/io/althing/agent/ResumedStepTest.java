@@ -11,12 +11,9 @@ import io.althing.telemetry.LabelCounts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** A step behind a router of the user's own goes on after a restart as it was. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ResumedStepTest {
     private static final String ERRORS = "{name: error_rate, kind: rate, bad: increase, rollbackBeyond: {absolute: 0.5}}";
 

@@ -10,15 +10,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Users whose requests a restart has lost are no evidence for business metrics, whether they come back or not. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ReturningBuyersTest {
     private static final String ERRORS = "{name: error_rate, kind: rate, bad: increase, promoteWithin: {absolute: 0.1}}";
     private static final String REVENUE = "{name: value, kind: mean, cap: 50, bad: decrease, labelWindow: 1m}";

@@ -36,13 +36,10 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Analyses over the gateway's own telemetry, with an agent that may be started again. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RolloutAnalysesTest {
     private static final Path POLICY = Path.of("src", "test", "resources", "policies", "ap-south.yaml");
     private static final RegionPolicy RULES = ((PolicyFile.Result.ForRegion) PolicyFile.read(POLICY)).policy();

@@ -13,12 +13,9 @@ import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.LabelCounts;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** What hits both versions speaks neither for nor against the canary. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class SharedTroubleTest {
     private static final String QUARTER = "{abTest: {weight: 25}}";
     private static final String ERRORS = "{name: error_rate, kind: rate, bad: increase,"

@@ -12,13 +12,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The first test vector of RFC 8032 §7.1, and key files that will not do. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class SignerTest {
     private static final byte[] SEED = HexFormat.of()
             .parseHex("9d61b19deffd5a60ba844af492ec2cc44449c5697b326919703bac031cae7f60");

@@ -10,13 +10,10 @@ import ch.qos.logback.core.read.ListAppender;
 import io.althing.registry.rules.RegionView;
 import java.nio.file.Path;
 import java.util.Set;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class StartingAgentTest {
     @Test
     void a_new_agents_gateway_expects_a_model_of_the_region_that_it_has_not_loaded(@TempDir Path directory) {

@@ -22,15 +22,12 @@ import io.althing.serving.route.ActualWeights;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Three agents, the real registry, a clock moved by hand. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class StoryTest {
     private final World world;
 

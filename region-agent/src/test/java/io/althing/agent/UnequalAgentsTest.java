@@ -11,13 +11,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two agents of a region that do not see the same, or cannot serve the same. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class UnequalAgentsTest {
     private final World world;
     private final World.Station leader;

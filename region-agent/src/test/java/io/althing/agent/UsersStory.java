@@ -6,13 +6,10 @@ import static io.althing.agent.World.V2;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import io.althing.registry.RolloutId;
 import io.althing.registry.RegionPolicy;
 
 /** A world in which single users come to ap-south, under a policy that the test writes. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 abstract class UsersStory {
     static final String ERRORS = "{name: error_rate, kind: rate, bad: increase, promoteWithin: {absolute: 0.05}, critical: true}";
     static final String ACCURACY = "{name: accuracy, kind: rate, bad: decrease, promoteWithin: {absolute: 0.05}, labelWindow: 3s}";

@@ -17,15 +17,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A region has served v1 and v2, and v3 leaves it while its model server or router is in trouble. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class WayBackTest {
     private final World world;
     private final World.Station station;

@@ -19,12 +19,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Each fault that the oracle is there to find makes it speak, and a clean run does not. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class AuditOracleTest {
     private static final List<Json> HISTORY = LongStream.range(0, 700).mapToObj(AuditOracleTest::entry).toList();
 

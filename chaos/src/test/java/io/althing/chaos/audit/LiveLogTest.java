@@ -42,13 +42,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three real regions of which one is cut off and healed; strangers then check what they served. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class LiveLogTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Region US = new Region("us-east");

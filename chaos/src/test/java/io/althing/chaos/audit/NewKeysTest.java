@@ -23,14 +23,11 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The log's key and a region's are replaced on a running cluster; no node is restarted. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class NewKeysTest {
     private static final Duration STOPPING = Duration.ofSeconds(30);
     private static final String US = "us-east-1";

@@ -8,12 +8,9 @@ import io.althing.chaos.history.Line;
 import io.althing.chaos.history.Operation.Kind;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class HistoryChecksTest {
     private static final long SECOND = 1_000_000_000;
 

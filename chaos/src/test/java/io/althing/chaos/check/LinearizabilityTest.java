@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.chaos.check.CheckResult.Standing;
 import io.althing.chaos.history.History;
 import io.althing.chaos.history.Operation;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class LinearizabilityTest {
     private static Standing of(Runs runs) {
         return Linearizability.bounded().check(runs.history()).standing();

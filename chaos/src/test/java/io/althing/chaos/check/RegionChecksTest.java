@@ -7,11 +7,8 @@ import io.althing.chaos.history.Line;
 import io.althing.chaos.history.RolloutLine;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RegionChecksTest {
 
     private static RolloutRuns reported(int... sequences) {

@@ -9,11 +9,8 @@ import io.althing.chaos.history.RolloutLine;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class BadVersionsTest {
     private static Line act(String type, String version) {
         return new RolloutLine.Act("a", 0, "1.0", type,

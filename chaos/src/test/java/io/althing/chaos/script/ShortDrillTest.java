@@ -7,14 +7,11 @@ import io.althing.chaos.check.CheckResult.Standing;
 import io.althing.files.Trees;
 import java.nio.file.Path;
 import java.util.Set;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One minute of {@code althing drill run short}, on whatever network this machine allows. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ShortDrillTest {
     /** A bound on time is nothing to fail a test by on a machine that does other things too; it is told all the same. */
     private static final Set<String> TIMED = Set.of("recovery");

@@ -32,13 +32,10 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One server stands in for the nodes a, b and c, each under a path of its name, and under x for a load balancer before b and c. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class TargetFaultsTest {
     private static final String STATUS = """
             {"node": "%s", "leads": %s, "region": "eu-west", "members": [

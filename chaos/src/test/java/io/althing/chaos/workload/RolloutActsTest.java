@@ -6,11 +6,8 @@ import io.althing.client.JsonNodes;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RolloutActsTest {
 
     private final RolloutActs acts = new RolloutActs("ours");

@@ -37,12 +37,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** The plan as a table: a situation, and what follows from it. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class AgentPlanTest {
     private static final Region AP = new Region("ap-south");
     private static final ModelName DIGITS = new ModelName("digits");

@@ -29,13 +29,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When a region says that its monitoring is over. The version before is kept for an hour. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class MonitoringPlanTest {
     private static final Region AP = new Region("ap-south");
     private static final ModelName DIGITS = new ModelName("digits");

@@ -26,12 +26,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Two models did harm in a region, one after the other, and the registry has heard of neither. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class OutboxPlanTest {
     private static final Region AP = new Region("ap-south");
     private static final Region EU = new Region("eu-west");

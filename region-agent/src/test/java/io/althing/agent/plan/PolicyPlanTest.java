@@ -34,12 +34,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 
 /** What an agent tells the registry of policies, and by its own. In its region, agent a leads and b stands by. */
-@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class PolicyPlanTest {
     private static final Region AP = new Region("ap-south");
     private static final Region EU = new Region("eu-west");
