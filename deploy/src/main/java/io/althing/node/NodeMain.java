@@ -134,6 +134,7 @@ public final class NodeMain implements AutoCloseable {
         Peers peers = configured.at(() -> apis.of(raft.status().members()));
         var checks = closeStack.push(new Checks());
         DiskWatch disk = diskWatch(config, raft).start(checks);
+        HeapWatch.start(checks);
         var replica = new RaftReplica(raft);
         var check = closeStack.push(new ReplicaCheck(raft, replica, peers));
         check.start(ReplicaCheck.EVERY);
