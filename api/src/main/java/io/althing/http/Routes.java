@@ -306,7 +306,10 @@ public final class Routes {
             Unexpected.answerWith(fault -> fail(context, fault));
             gate.pass(context);
         }).failureHandler(context -> send(context, Failures.problem(context)));
-        routes.stream().sorted(Comparator.comparing(route -> namedFirst(route.path()))).forEach(each -> {
+        // the router tries one pattern after the other, so the API comes before the console's many pages
+        var order = Comparator.comparing((Bound route) -> !route.path().startsWith("/v1/"))
+                .thenComparing(route -> namedFirst(route.path()));
+        routes.stream().sorted(order).forEach(each -> {
             Route route = router.route(each.method(), each.path()).handler(each.handler());
             if (each.method().equals(HttpMethod.GET)) {
                 Gate.likeGet(each.path()).forEach(route::method);
