@@ -163,6 +163,18 @@ class LauncherTest {
     }
 
     @Test
+    void ctrl_c_ends_the_preparation_and_leaves_nothing_of_it() throws Exception {
+        install("release");
+        program("java", "kill -INT -$GROUP; : >went-on");
+
+        assertThat(output("env", "--default-signal=INT", "setsid", "-w", "sh", "-c",
+                "GROUP=$$ exec bash release/althing prepare")).contains("interrupted");
+        assertThat(started.getLast().waitFor()).isEqualTo(130);
+        assertThat(checkout.resolve("went-on")).doesNotExist();
+        assertThat(checkout.resolve("release/lib/start-cache")).isEmptyDirectory();
+    }
+
+    @Test
     void a_java_behind_the_script_of_a_version_manager_is_found() throws Exception {
         install("release");
         write("release/althing", Files.readString(checkout.resolve("althing")).replace(" /usr/", " /none/"));
