@@ -37,7 +37,7 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
         Optional<URI> upstream, Optional<URI> router,
         Optional<Prometheus> prometheus, Optional<Path> authorities, Optional<List<String>> command,
         Optional<Integer> modelMemory, Optional<String> name, Optional<Integer> upstreamRequests) {
-    /** @throws IllegalArgumentException if a name or an address is none, or a model could not live in its memory */
+    /** @throws IllegalArgumentException if a name or an address is none, two listeners have one address, or a model could not live in its memory */
     public AgentConfig {
         var unused = new Region(region);
         if (name.filter(given -> !given.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,63}")).isPresent()) {
@@ -53,6 +53,7 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
             throw new IllegalArgumentException("modelMemory must be 256 (MiB) or more, not " + modelMemory.get());
         }
         upstreamRequests.ifPresent(requests -> requireUpstreamRequests(requests, upstream));
+        operations.ifPresent(own -> requireApart(own.address(), gateway));
     }
 
     /** Fields that were given and say how the agent serves models, which it does not where a router of the user's own splits the traffic. */
@@ -134,6 +135,14 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
         private Operations beside(Path file) {
             return new Operations(host, port, file.resolveSibling(token), certificate.map(file::resolveSibling),
                     key.map(file::resolveSibling));
+        }
+    }
+
+    /** Vert.x would let both listen there, and give them the connections in turn. */
+    private static void requireApart(GatewaySettings.Address operations, Gateway gateway) {
+        if (gateway.port() != 0 && operations.port() == gateway.port() && operations.host().equals(gateway.host())) {
+            throw new IllegalArgumentException(
+                    "operations.port needs a port of its own; " + gateway.port() + " is the gateway's");
         }
     }
 

@@ -64,6 +64,15 @@ class AgentConfigTest {
     }
 
     @Test
+    void operations_may_have_the_port_of_the_gateway_only_on_another_host() throws Exception {
+        String shared = GOOD + "operations: {port: 7721, token: operations.token}\n";
+        assertThatThrownBy(() -> read(shared)).isInstanceOf(ConfigException.class)
+                .hasMessageContaining("operations.port needs a port of its own; 7721 is the gateway's");
+        assertThat(read(shared.replace("127.0.0.1, port", "127.0.0.2, port")).operations()).isPresent();
+        assertThat(read(shared.replace("7721", "0")).operations()).isPresent();
+    }
+
+    @Test
     void an_upstream_gets_64_requests_at_a_time_or_as_many_as_the_file_says() throws Exception {
         String upstream = GOOD + "upstream: http://mlserver:8080\n";
         assertThat(read(upstream).gatewaySettings().limits().upstreamRequests()).isEqualTo(64);
