@@ -70,6 +70,9 @@ class NodeConfigTest {
     void addresses_without_a_scheme_and_unusable_ports_are_faults_of_the_file() throws IOException {
         var faults = Map.of("peers: ['localhost:7701']", "must be an address",
                 "openId: {issuer: town, audience: althing}", "must be an address",
+                "peers: ['https://eu-1:77010']", "port must be a number up to 65535",
+                "peers: ['https://[::1]:770l']", "api.peers",
+                "peers: ['https://eu-1:770l']", "port must be a number up to 65535",
                 "loopback: 70000", "loopback must be 0 to 65535",
                 "loopback: 7700", "a port of its own");
         for (var fault : faults.entrySet()) {

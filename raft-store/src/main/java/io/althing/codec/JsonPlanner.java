@@ -130,6 +130,11 @@ final class JsonPlanner {
             throw new IllegalArgumentException("the host of " + text + " has an underscore, which host names may not"
                     + " have; give it a name with - in place of _, or write its IP address");
         }
+        // an authority that Java cannot read has no port, and a template has a variable in its place
+        String port = String.valueOf(address.getRawAuthority()).replaceFirst("^(.*@)?(\\[.*]|[^:]*):?", "");
+        if (!port.isEmpty() && !port.contains("$") && (!port.matches("\\d{1,5}") || Integer.parseInt(port) > 65_535)) {
+            throw new IllegalArgumentException("the address's port must be a number up to 65535");
+        }
         return address;
     }
 
