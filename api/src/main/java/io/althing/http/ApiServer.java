@@ -206,18 +206,19 @@ public final class ApiServer implements AutoCloseable {
             HttpServer server = vertx.createHttpServer(options).connectionHandler(connections::opened)
                     .requestHandler(router).invalidRequestHandler(routes::unreadable);
             all.servers.add(server);
-            Future<?> local = settings.loopback().<Future<?>>map(port -> vertx
+            Future<?> local = settings.loopback().<Future<?>>map(port -> listen(vertx
                     .createHttpServer(plain("127.0.0.1", port)).connectionHandler(connections::opened)
-                    .requestHandler(router).invalidRequestHandler(routes::unreadable).listen())
+                    .requestHandler(router).invalidRequestHandler(routes::unreadable), "127.0.0.1:" + port))
                     .orElseGet(Future::succeededFuture);
-            return local
-                    .compose(listening -> server.listen()).onSuccess(s -> all.port.set(s.actualPort())).recover(
-                            failure -> Future
-                                    .failedFuture(new IllegalStateException(
-                                            "cannot listen on " + settings.host() + ":" + wanted
-                                                    + " (" + failure.getMessage()
-                                                    + "); choose another port or stop the process that has it",
-                                            failure)));
+            return local.compose(listening -> listen(server, settings.host() + ":" + wanted))
+                    .onSuccess(s -> all.port.set(s.actualPort()));
+        }
+
+        private static Future<HttpServer> listen(HttpServer server, String address) {
+            return server.listen().recover(failure -> Future.failedFuture(new IllegalStateException(
+                    "cannot listen on " + address + " (" + failure.getMessage()
+                            + "); choose another port or stop the process that has it",
+                    failure)));
         }
     }
 }

@@ -105,6 +105,7 @@ public final class NodeMain implements AutoCloseable {
         Genesis genesis = GenesisFiles.read(config.genesis());
         StartupChecks.requireClock(clock.instant(), config.genesis());
         StartupChecks.requirePort("the API", config.api().host(), config.api().port());
+        StartupChecks.requirePort("api.loopback", "127.0.0.1", config.api().loopback().orElse(0));
         StartupChecks.emptyTemporary(config.data());
         StartupChecks.requireLibraries();
         Codecs codecs = Codecs.create();
@@ -312,6 +313,7 @@ public final class NodeMain implements AutoCloseable {
             case ConfigException config -> config.exit();
             case PortException port -> ProcessExit.PORT_IN_USE;
             case IllegalStateException api when api.getCause() instanceof IOException -> ProcessExit.PORT_IN_USE;
+            case IllegalStateException api when api.getCause() instanceof IllegalStateException inner -> exitFor(inner);
             default -> ProcessExit.CRASHED;
         };
     }

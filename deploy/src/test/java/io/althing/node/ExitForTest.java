@@ -14,8 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ExitForTest {
     @Test
     void an_api_that_cannot_have_its_port_is_not_worth_a_restart() {
-        assertThat(NodeMain.exitFor(new IllegalStateException("8080 is taken", new BindException("in use"))))
-                .isEqualTo(ProcessExit.PORT_IN_USE);
+        var taken = new IllegalStateException("8080 is taken", new BindException("in use"));
+        assertThat(NodeMain.exitFor(taken)).isEqualTo(ProcessExit.PORT_IN_USE);
+        assertThat(NodeMain.exitFor(new IllegalStateException("no start", taken))).isEqualTo(ProcessExit.PORT_IN_USE);
     }
 
     @Test
