@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.althing.client.GitIgnore;
 import io.althing.client.JsonNodes;
+import io.althing.raft.FirstSnapshot;
+import io.althing.raft.formation.Member;
+import io.althing.rocks.RocksKeyValue;
+import io.althing.store.KeyValue;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,6 +20,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,8 +41,26 @@ class StartupChecksTest {
         Files.createDirectories(dir.resolve("volume/raft/snapshot"));
         assertThatThrownBy(() -> RestoredMark.requireData("eu-2", genesis, dir.resolve("volume")))
                 .hasMessageContaining("data/node");
-        Files.createDirectories(dir.resolve("volume/raft/snapshot/snapshot_7"));
-        RestoredMark.requireData("eu-2", genesis, dir.resolve("volume"));
+    }
+
+    @Test
+    void a_restored_node_does_not_start_while_the_copy_of_its_snapshot_is_unfinished() throws Exception {
+        Path genesis = genesisOfEu2();
+        Path volume = dir.resolve("volume");
+        RestoredMark.write(dir);
+        try (KeyValue state = RocksKeyValue.open(dir.resolve("state"))) {
+            FirstSnapshot.write(volume, state, List.of(Member.parse("eu-2.eu-west@127.0.0.1:7700")));
+        }
+        ThrowingCallable start = () -> RestoredMark.requireData("eu-2", genesis, volume);
+        assertThatCode(start).doesNotThrowAnyException();
+
+        Path meta = volume.resolve("raft/snapshot/snapshot_0/__raft_snapshot_meta");
+        Files.write(meta, new byte[0]);
+        assertThatThrownBy(start).hasMessageContaining("data/node");
+        Files.delete(meta);
+        assertThatThrownBy(start).hasMessageContaining("data/node");
+        Files.createDirectories(volume.resolve("raft/log"));
+        assertThatThrownBy(start).hasMessageContaining("data/node");
     }
 
     @Test
