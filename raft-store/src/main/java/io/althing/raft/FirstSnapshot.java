@@ -6,9 +6,11 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
 import io.althing.raft.formation.Member;
+import io.althing.raft.formation.StartRefused;
 import io.althing.store.Applier;
 import io.althing.store.KeyValue;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,5 +40,36 @@ public final class FirstSnapshot {
         if (!table.saveToFile(dir.resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE).toString())) {
             throw new IOException("the list of the files in " + dir + " cannot be written");
         }
+    }
+
+    /**
+     * Checks the snapshot of a node that has no log yet. JRaft would start empty beside one whose list of files it cannot read.
+     *
+     * @throws StartRefused if a file is missing or altered
+     */
+    static void requireWhole(Path raftDir) throws IOException, StartRefused {
+        Path snapshots = raftDir.resolve("snapshot");
+        if (Files.exists(raftDir.resolve("log")) || !Files.isDirectory(snapshots)) {
+            return;
+        }
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(snapshots, Snapshot.JRAFT_SNAPSHOT_PREFIX + "*")) {
+            for (Path dir : all) {
+                try {
+                    verify(dir);
+                } catch (IOException | RuntimeException e) {
+                    throw new StartRefused(StartRefused.Kind.DAMAGED, "the restored snapshot " + dir
+                            + " is incomplete or damaged (" + e.getMessage()
+                            + "). Copy the content of data/node of the restored machine's directory again", e);
+                }
+            }
+        }
+    }
+
+    private static void verify(Path dir) throws IOException {
+        var table = new LocalSnapshotMetaTable(new RaftOptions());
+        if (!table.loadFromFile(dir.resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE).toString()) || !table.hasMeta()) {
+            throw new IOException("its list of files cannot be read");
+        }
+        SnapshotManifest.verify(dir);
     }
 }

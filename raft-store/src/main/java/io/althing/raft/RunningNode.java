@@ -86,6 +86,7 @@ final class RunningNode<R> {
         Callbacks.keepAll(config.genesis().clusterId());
         openTransport();
         Path raftDir = config.dataDir().resolve("raft");
+        FirstSnapshot.requireWhole(raftDir);
         Formation formation = new Formation(config, raftDir, machine.levels().ofBuild());
         IdentityService identities = formation.open(hooks.random());
         boolean started = false;

@@ -1,0 +1,46 @@
+package io.althing.raft;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.althing.raft.formation.Member;
+import io.althing.raft.formation.StartRefused;
+import io.althing.rocks.RocksKeyValue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FirstSnapshotTest {
+    @Test
+    void a_restored_node_refuses_a_copy_in_which_any_file_is_missing_or_cut_short(@TempDir Path dir)
+            throws IOException {
+        try (RocksKeyValue state = RocksKeyValue.open(dir.resolve("state"))) {
+            FirstSnapshot.write(dir, state, List.of(Member.parse("eu-2.eu-west@127.0.0.1:7700")));
+        }
+        Path raft = dir.resolve("raft");
+        assertThatCode(() -> FirstSnapshot.requireWhole(raft)).doesNotThrowAnyException();
+
+        try (Stream<Path> all = Files.walk(raft)) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                byte[] whole = Files.readAllBytes(file);
+                if (whole.length > 0) {
+                    Files.write(file, Arrays.copyOf(whole, whole.length / 2));
+                    assertRefused(raft, file);
+                }
+                Files.delete(file);
+                assertRefused(raft, file);
+                Files.write(file, whole);
+            }
+        }
+    }
+
+    private static void assertRefused(Path raft, Path damaged) {
+        assertThatThrownBy(() -> FirstSnapshot.requireWhole(raft), "%s", damaged).isInstanceOf(StartRefused.class)
+                .hasMessageContaining("again");
+    }
+}
