@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 public final class Waiting {
     private static final long EVERY_MILLIS = 20;
     private static final Duration ELECTIONS = Duration.ofMinutes(2);
-    /** The registry has no quorum or is too busy; or it cannot say in time what became of a write. */
-    private static final Set<Integer> PASSING = Set.of(503, 504);
+    /** The registry is down behind a proxy, has no quorum or is too busy; or it cannot say in time what became of a write. */
+    private static final Set<Integer> PASSING = Set.of(502, 503, 504);
 
     private Waiting() {}
 
