@@ -306,10 +306,7 @@ public final class Routes {
             Unexpected.answerWith(fault -> fail(context, fault));
             gate.pass(context);
         }).failureHandler(context -> send(context, Failures.problem(context)));
-        // the router tries one pattern after the other, so the API comes before the console's many pages
-        var order = Comparator.comparing((Bound route) -> !route.path().startsWith("/v1/"))
-                .thenComparing(route -> namedFirst(route.path()));
-        routes.stream().sorted(order).forEach(each -> {
+        routes.stream().sorted(Comparator.comparing(route -> rank(route.path()))).forEach(each -> {
             Route route = router.route(each.method(), each.path()).handler(each.handler());
             if (each.method().equals(HttpMethod.GET)) {
                 Gate.likeGet(each.path()).forEach(route::method);
@@ -319,9 +316,9 @@ public final class Routes {
         return router;
     }
 
-    /** Sorts a path before those that have a parameter, or the rest of the path, where it has a name. */
-    private static String namedFirst(String path) {
-        return path.replace(':', '\uffff').replace('*', '\uffff');
+    /** The router tries paths in this order: the API before the console's many pages, and a name before a parameter or the rest of the path. */
+    private static String rank(String path) {
+        return path.replaceFirst("^/v1/", " ").replace(':', '\uffff').replace('*', '\uffff');
     }
 
     private void run(RoutingContext context, OperationHandler operation, Actor actor, Future<byte[]> body) {
