@@ -36,7 +36,7 @@ public final class LogStorageOptions {
 
     /** JRaft's default is up to six memtables of 128 MiB for each of two column families, and a filter of 16 MiB in each. */
     private static ColumnFamilyOptions smallMemtables() {
-        return StorageOptionsFactory.getDefaultRocksDBColumnFamilyOptions().setWriteBufferSize(16L << 20)
+        return StorageOptionsFactory.getDefaultRocksDBColumnFamilyOptions().setWriteBufferSize(8L << 20)
                 .setMaxWriteBufferNumber(3).setMinWriteBufferNumberToMerge(1).setLevel0FileNumCompactionTrigger(8)
                 .setMemtablePrefixBloomSizeRatio(0);
     }

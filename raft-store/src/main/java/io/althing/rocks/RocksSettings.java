@@ -12,9 +12,9 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.WALRecoveryMode;
 
 /**
- * RocksDB's options for one replica's state. Memory is bounded to about 120 MiB: 24 MiB block cache (index and filter blocks
- * included) and at most three memtables of 32 MiB; so three nodes fit on one small host. Compaction begins at eight files of level 0:
- * at four of half the size it cost a third more processor time for each write.
+ * RocksDB's options for one replica's state. Memory is bounded to about 64 MiB: 16 MiB block cache (index and filter blocks
+ * included) and at most three memtables of 16 MiB; so three nodes fit on one small host. Compaction begins at eight files of level 0:
+ * at four it cost a third more processor time for each write.
  *
  * <p>The write-ahead log is replayed with <em>tolerate corrupted tail records</em>: an incomplete last record (the process died in the
  * middle of a write) is dropped, as it was never acknowledged; damage anywhere else refuses to open. RocksDB's default,
@@ -23,7 +23,7 @@ import org.rocksdb.WALRecoveryMode;
 final class RocksSettings implements AutoCloseable {
     private static final long MIB = 1 << 20;
 
-    private final Cache cache = new LRUCache(24 * MIB, 2);
+    private final Cache cache = new LRUCache(16 * MIB, 2);
     private final Filter bloom = new BloomFilter(10);
     private final Options options = new Options();
 
@@ -52,7 +52,7 @@ final class RocksSettings implements AutoCloseable {
     }
 
     private void bounds() {
-        options.setWriteBufferSize(32 * MIB)
+        options.setWriteBufferSize(16 * MIB)
                 .setMaxWriteBufferNumber(3)
                 .setTargetFileSizeBase(32 * MIB)
                 .setLevel0FileNumCompactionTrigger(8)
