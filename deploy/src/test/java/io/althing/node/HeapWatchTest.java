@@ -8,7 +8,7 @@ class HeapWatchTest {
     private long heap = 100;
     private long needed = 100;
     private int collections;
-    private final HeapWatch watch = new HeapWatch(() -> heap, () -> {
+    private final HeapWatch watch = new HeapWatch(100, () -> heap, () -> {
         collections++;
         heap = needed;
     });
@@ -33,5 +33,52 @@ class HeapWatchTest {
         }
 
         assertThat(collections).isOne();
+    }
+
+    @Test
+    void a_heap_that_java_shrank_after_a_burst_is_watched_again() {
+        heap = needed = 700;
+        watch.check();
+        heap = needed = 100;
+        watch.check();
+
+        heap = 105;
+        watch.check();
+
+        assertThat(heap).isEqualTo(100);
+    }
+
+    @Test
+    void a_node_at_rest_returns_the_memory_of_a_burst_and_then_pauses_no_more() {
+        heap = needed = 700;
+        pass(200);
+        needed = 100;
+        pass(200);
+        assertThat(heap).isEqualTo(100);
+
+        collections = 0;
+        pass(86_400);
+        assertThat(collections).isZero();
+    }
+
+    @Test
+    void a_heap_that_stays_needed_is_collected_ever_more_rarely() {
+        heap = needed = 700;
+        pass(86_400);
+
+        assertThat(collections).isLessThan(15);
+    }
+
+    @Test
+    void a_heap_that_grew_while_the_node_started_is_collected() {
+        new HeapWatch(100, () -> 700, () -> collections++).check();
+
+        assertThat(collections).isOne();
+    }
+
+    private void pass(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            watch.check();
+        }
     }
 }
