@@ -107,6 +107,15 @@ class AgentConfigTest {
     }
 
     @Test
+    void a_faulty_address_is_refused_without_its_login_or_path() {
+        for (String address : List.of("http://chat_server/hooks/SECRET", "http://me:SECRET@chat_server/",
+                "http://me:SECRET^@chat/", "http://chat/SECRET%")) {
+            assertThatThrownBy(() -> read(GOOD + "router: '" + address + "'\n")).isInstanceOf(ConfigException.class)
+                    .hasMessageContaining("router").hasMessageNotContaining("SECRET");
+        }
+    }
+
+    @Test
     void what_has_no_effect_beside_a_router_is_named() throws Exception {
         assertThat(read(GOOD + "router: http://splitter/targets\nupstream: http://triton:8000\nmodelMemory: 512\n")
                 .withoutEffect()).containsExactly("upstream", "modelMemory");

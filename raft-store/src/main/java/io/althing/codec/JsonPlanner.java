@@ -4,6 +4,7 @@ import io.althing.registry.Blob;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -123,15 +124,23 @@ final class JsonPlanner {
         throw new IllegalArgumentException(type + " has no JSON form");
     }
 
-    /** Java finds no host in an address whose host has an underscore, as Docker Compose makes them, and asks nobody there. */
+    /** No message repeats the login or the path, which may be secret. */
     private static URI address(String text) {
-        URI address = URI.create(text);
-        if (address.getHost() == null && String.valueOf(address.getRawAuthority()).contains("_")) {
-            throw new IllegalArgumentException("the host of " + text + " has an underscore, which host names may not"
+        URI address;
+        try {
+            address = new URI(text);
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException("is not a URL: " + e.getReason() + " at index " + e.getIndex(), e);
+        }
+        String server = String.valueOf(address.getRawAuthority()).replaceFirst("^.*@", "");
+        String host = server.replaceFirst("^(\\[.*]|[^:]*).*", "$1");
+        // Java finds no host in an address whose host has an underscore, as Docker Compose makes them, and asks nobody there
+        if (address.getHost() == null && host.contains("_")) {
+            throw new IllegalArgumentException("the host " + host + " has an underscore, which host names may not"
                     + " have; give it a name with - in place of _, or write its IP address");
         }
         // an authority that Java cannot read has no port, and a template has a variable in its place
-        String port = String.valueOf(address.getRawAuthority()).replaceFirst("^(.*@)?(\\[.*]|[^:]*):?", "");
+        String port = server.substring(host.length()).replaceFirst("^:", "");
         if (!port.isEmpty() && !port.contains("$") && (!port.matches("\\d{1,5}") || Integer.parseInt(port) > 65_535)) {
             throw new IllegalArgumentException("the address's port must be a number up to 65535");
         }
