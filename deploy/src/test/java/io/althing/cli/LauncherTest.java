@@ -165,6 +165,7 @@ class LauncherTest {
     @Test
     void ctrl_c_ends_the_preparation_and_leaves_nothing_of_it() throws Exception {
         install("release");
+        write("release/lib/start-cache/new.99999999/of-a-killed-run", "");
         program("java", "kill -INT -$GROUP; : >went-on");
 
         assertThat(output("env", "--default-signal=INT", "setsid", "-w", "sh", "-c",
