@@ -155,7 +155,7 @@ public final class ConfigFile {
     static void requireAddress(String field, URI address) {
         if (!Endpoints.isAddress(address)) {
             throw new IllegalArgumentException(
-                    field + " is '" + address + "'; it must be an address that begins with http:// or https://");
+                    field + " must be an address that begins with http:// or https://");
         }
     }
 

@@ -173,7 +173,7 @@ class AgentConfigTest {
     void a_router_that_is_no_address_is_refused_with_its_name() {
         for (String line : List.of("router: localhost:9000", "router: ''")) {
             assertThatThrownBy(() -> read(GOOD + line + "\n")).isInstanceOf(ConfigException.class)
-                    .hasMessageContaining("router is").hasMessageContaining("http://");
+                    .hasMessageContaining("router must be").hasMessageContaining("http://");
         }
     }
 
