@@ -124,6 +124,15 @@ class BackupTest {
     }
 
     @Test
+    void restores_within_one_second_begin_at_different_indexes() throws Exception {
+        try (Scratch work = Scratch.in(dir); VerifiedState state = backups.state(take().backup(), work)) {
+            new Amendments(state, backups.chosen(Optional.empty()), plan("new", Optional.empty(), Town.V2),
+                    now.plusMillis(999)).apply(Map.of());
+            assertThat(state.index()).isGreaterThan(now.getEpochSecond() * 100_000 + 99_900);
+        }
+    }
+
+    @Test
     void a_node_starts_from_a_backup_with_its_archived_and_its_uncosigned_entries() throws Exception {
         for (int i = 0; i < 256; i++) {
             town.does(Town.OPERATOR, new Command.SetTag(Town.DIGITS, "n", "" + i));

@@ -29,7 +29,7 @@ final class Amendments {
             List.of(Actor.Role.ADMIN, Actor.Role.OPERATOR, Actor.Role.NODE, Actor.Role.CONTROLLER), "offline",
             Optional.empty());
     /** More than any cluster writes, so an index taken from the clock is above all that a lost log, or an earlier restore, has reached. */
-    private static final long INDEXES_A_SECOND = 100_000;
+    private static final long INDEXES_A_MILLISECOND = 100;
 
     private final VerifiedState state;
     private final RegistryState rows;
@@ -50,7 +50,7 @@ final class Amendments {
                 + plan.reason();
         long seen = plan.fences().values().stream().flatMap(List::stream).mapToLong(FenceStore.Fence::highestIndex)
                 .reduce(backupIndex, Math::max);
-        this.index = Math.max(seen, now.getEpochSecond() * INDEXES_A_SECOND);
+        this.index = Math.max(seen, now.toEpochMilli() * INDEXES_A_MILLISECOND);
     }
 
     /**

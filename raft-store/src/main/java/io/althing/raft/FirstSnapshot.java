@@ -10,13 +10,18 @@ import io.althing.raft.formation.StartRefused;
 import io.althing.store.Applier;
 import io.althing.store.KeyValue;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The snapshot with which the seeds of a restored cluster begin in place of an empty log. */
 public final class FirstSnapshot {
+    private static final Pattern NAME = Pattern.compile(Snapshot.JRAFT_SNAPSHOT_PREFIX + "(\\d{1,18})");
+
     private FirstSnapshot() {}
 
     /**
@@ -45,23 +50,34 @@ public final class FirstSnapshot {
     /**
      * Checks the snapshot of a node that has no log yet. JRaft would start empty beside one whose list of files it cannot read.
      *
+     * @return its index; 0 if the node has a log or no snapshot
      * @throws StartRefused if a file is missing or altered
      */
-    static void requireWhole(Path raftDir) throws IOException, StartRefused {
+    static long requireWhole(Path raftDir) throws IOException, StartRefused {
         Path snapshots = raftDir.resolve("snapshot");
         if (Files.exists(raftDir.resolve("log")) || !Files.isDirectory(snapshots)) {
-            return;
+            return 0;
         }
-        try (DirectoryStream<Path> all = Files.newDirectoryStream(snapshots, Snapshot.JRAFT_SNAPSHOT_PREFIX + "*")) {
-            for (Path dir : all) {
-                try {
-                    verify(dir);
-                } catch (IOException | RuntimeException e) {
-                    throw new StartRefused(StartRefused.Kind.DAMAGED, "the restored snapshot " + dir
-                            + " is incomplete or damaged (" + e.getMessage()
-                            + "). Copy the content of data/node of the restored machine's directory again", e);
-                }
-            }
+        OptionalLong index = newest(snapshots);
+        if (index.isEmpty()) {
+            return 0;
+        }
+        Path dir = snapshots.resolve(Snapshot.JRAFT_SNAPSHOT_PREFIX + index.getAsLong());
+        try {
+            verify(dir);
+        } catch (IOException | RuntimeException e) {
+            throw new StartRefused(StartRefused.Kind.DAMAGED, "the restored snapshot " + dir
+                    + " is incomplete or damaged (" + e.getMessage()
+                    + "). Copy the content of data/node of the restored machine's directory again", e);
+        }
+        return index.getAsLong();
+    }
+
+    /** JRaft loads that one and deletes the others. */
+    private static OptionalLong newest(Path snapshots) throws IOException {
+        try (Stream<Path> all = Files.list(snapshots)) {
+            return all.map(dir -> NAME.matcher(dir.getFileName().toString())).filter(Matcher::matches)
+                    .mapToLong(name -> Long.parseLong(name.group(1))).max();
         }
     }
 
@@ -70,6 +86,7 @@ public final class FirstSnapshot {
         if (!table.loadFromFile(dir.resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE).toString()) || !table.hasMeta()) {
             throw new IOException("its list of files cannot be read");
         }
+        SnapshotManifest.removeStrangers(dir);
         SnapshotManifest.verify(dir);
     }
 }

@@ -86,8 +86,8 @@ final class RunningNode<R> {
         Callbacks.keepAll(config.genesis().clusterId());
         openTransport();
         Path raftDir = config.dataDir().resolve("raft");
-        FirstSnapshot.requireWhole(raftDir);
-        Formation formation = new Formation(config, raftDir, machine.levels().ofBuild());
+        long restored = FirstSnapshot.requireWhole(raftDir);
+        Formation formation = new Formation(config, raftDir, machine.levels().ofBuild(), restored);
         IdentityService identities = formation.open(hooks.random());
         boolean started = false;
         try {

@@ -1,5 +1,6 @@
 package io.althing.raft;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -37,6 +38,19 @@ class FirstSnapshotTest {
                 Files.write(file, whole);
             }
         }
+    }
+
+    @Test
+    void what_an_interrupted_copy_left_does_not_keep_a_whole_copy_from_starting(@TempDir Path dir) throws Exception {
+        try (RocksKeyValue state = RocksKeyValue.open(dir.resolve("state"))) {
+            FirstSnapshot.write(dir, state, List.of(Member.parse("eu-2.eu-west@127.0.0.1:7700")));
+        }
+        Path snapshots = dir.resolve("raft/snapshot");
+        Path whole = Files.move(snapshots.resolve("snapshot_0"), snapshots.resolve("snapshot_10"));
+        Files.writeString(whole.resolve("state/.000009.sst.Xy12ab"), "half a file");
+        Files.createDirectories(snapshots.resolve("snapshot_9/state"));
+
+        assertThat(FirstSnapshot.requireWhole(dir.resolve("raft"))).isEqualTo(10);
     }
 
     private static void assertRefused(Path raft, Path damaged) {

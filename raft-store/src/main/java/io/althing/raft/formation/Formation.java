@@ -36,15 +36,20 @@ public final class Formation {
     private final Path raftDir;
     private final IdentityFile file;
     private final int level;
+    private final long restored;
 
     /** Asks another node who it is. */
     public interface Ask {
         Future<IdentityResponse> ask(Member peer, IdentityRequest question);
     }
 
-    /** @param level the newest feature level this build knows */
-    public Formation(RaftNodeConfig config, Path raftDir, int level) {
+    /**
+     * @param level the newest feature level this build knows
+     * @param restored the index of the restored snapshot on which this node starts; 0 if there is none
+     */
+    public Formation(RaftNodeConfig config, Path raftDir, int level, long restored) {
         this.level = level;
+        this.restored = restored;
         this.config = config;
         this.raftDir = raftDir;
         this.file = new IdentityFile(config.dataDir());
@@ -58,7 +63,7 @@ public final class Formation {
         Optional<NodeIdentity> found = file.load();
         if (found.filter(identity -> identity.stage() == NodeIdentity.Stage.FORMED || isOwn(identity)).isPresent()) {
             check(found.get());
-            return new IdentityService(file, found.get(), level);
+            return new IdentityService(file, found.get(), level, restored);
         }
         if (holdsLogOrVotes(raftDir)) {
             throw new StartRefused(StartRefused.Kind.DAMAGED,
@@ -69,7 +74,7 @@ public final class Formation {
                 .orElseGet(() -> Incarnation.draw(random));
         NodeIdentity fresh = NodeIdentity.fresh(config.genesis().clusterId(), config.self(), life);
         file.store(fresh);
-        return new IdentityService(file, fresh, level);
+        return new IdentityService(file, fresh, level, restored);
     }
 
     private boolean isOwn(NodeIdentity identity) {
@@ -166,7 +171,8 @@ public final class Formation {
         Map<NodeId, Incarnation> met = new TreeMap<>();
         for (int i = 0; i < open.size(); i++) {
             Optional<IdentityResponse> answer = await(answers.get(i));
-            if (answer.isPresent() && (judge(identities, open.get(i), answer.get()) || seed)) {
+            if (answer.isPresent() && (judge(identities, open.get(i), answer.get()) || seed)
+                    && sameRestore(open.get(i), answer.get())) {
                 met.put(open.get(i).node(), Incarnation.of(answer.get().getIncarnation().toByteArray()));
             }
         }
@@ -205,6 +211,18 @@ public final class Formation {
             }
         }
         return answer.getStage() == IdentityResponse.Stage.FORMED;
+    }
+
+    /** Raft takes snapshots for parts of one log, which those of two restores are not. The earlier one gives way, and the later waits for it. */
+    private boolean sameRestore(Member peer, IdentityResponse answer) throws StartRefused {
+        long theirs = answer.getRestoredIndex();
+        if (restored != 0 && theirs > restored) {
+            throw new StartRefused(StartRefused.Kind.WRONG_DIRECTORY, "the data of node '" + config.self().node()
+                    + "' are from an earlier run of `althing restore` or `althing recover` than those of " + peer.node()
+                    + ". All nodes need the directories of one run: replace this machine's directory, including "
+                    + config.dataDir() + ", with the one from that run");
+        }
+        return theirs == 0 || theirs == restored || restored == 0;
     }
 
     /** A snapshot alone is what a restore leaves. */

@@ -15,13 +15,15 @@ import java.util.Optional;
 public final class IdentityService {
     private final IdentityFile file;
     private final int level;
+    private final long restored;
     private NodeIdentity identity;
 
-    /** @param level the newest feature level this build knows */
-    IdentityService(IdentityFile file, NodeIdentity identity, int level) {
+    /** See {@link Formation#Formation}. */
+    IdentityService(IdentityFile file, NodeIdentity identity, int level, long restored) {
         this.file = file;
         this.identity = identity;
         this.level = level;
+        this.restored = restored;
     }
 
     public synchronized NodeIdentity identity() {
@@ -57,7 +59,7 @@ public final class IdentityService {
                 .setIncarnation(ByteString.copyFrom(identity.incarnation().bytes()))
                 .setStage(formed ? IdentityResponse.Stage.FORMED : IdentityResponse.Stage.FORMING)
                 .setRecorded(recorded.map(r -> ByteString.copyFrom(r.bytes())).orElse(ByteString.EMPTY))
-                .setFeatureLevel(level).build();
+                .setFeatureLevel(level).setRestoredIndex(restored).build();
     }
 
     /**
