@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides whether a node may start on its data directory.
  *
- * <p>A seed's first start waits until every other seed has answered with its incarnation; each then writes all incarnations down before
+ * <p>A seed's first start waits until all other seeds answer with their incarnations in one round; each then writes them down before
  * Raft starts. Any other empty node is a joiner and waits until a majority of the nodes it knows have answered. If any of them has met
  * this name in another life, the log this name once acknowledged is gone, and the node refuses: it must come back under a new name.
  */
@@ -146,8 +146,9 @@ public final class Formation {
                 throw new StartRefused(StartRefused.Kind.STOPPED,
                         config.self() + " was stopped while it waited for its first start");
             }
-            List<Member> open = others.stream().filter(o -> !met.containsKey(o.node())).toList();
-            met.putAll(askAll(identities, ask, open, seed));
+            // a seed that answered before and is not formed may have been given another directory since
+            met.clear();
+            met.putAll(askAll(identities, ask, others, seed));
             if (met.size() < needed) {
                 if (round % 20 == 0) {
                     LOG.info("{} waits for {} before its first start; start them, or check their addresses",
@@ -162,18 +163,18 @@ public final class Formation {
         return seed;
     }
 
-    private Map<NodeId, Incarnation> askAll(IdentityService identities, Ask ask, List<Member> open, boolean seed)
+    private Map<NodeId, Incarnation> askAll(IdentityService identities, Ask ask, List<Member> others, boolean seed)
             throws StartRefused, InterruptedException {
         List<Future<IdentityResponse>> answers = new ArrayList<>();
-        for (Member peer : open) {
+        for (Member peer : others) {
             answers.add(ask.ask(peer, identities.question()));
         }
         Map<NodeId, Incarnation> met = new TreeMap<>();
-        for (int i = 0; i < open.size(); i++) {
+        for (int i = 0; i < others.size(); i++) {
             Optional<IdentityResponse> answer = await(answers.get(i));
-            if (answer.isPresent() && (judge(identities, open.get(i), answer.get()) || seed)
-                    && sameRestore(open.get(i), answer.get())) {
-                met.put(open.get(i).node(), Incarnation.of(answer.get().getIncarnation().toByteArray()));
+            if (answer.isPresent() && (judge(identities, others.get(i), answer.get()) || seed)
+                    && sameRestore(others.get(i), answer.get())) {
+                met.put(others.get(i).node(), Incarnation.of(answer.get().getIncarnation().toByteArray()));
             }
         }
         return met;
