@@ -17,6 +17,8 @@ final class Views {
     /** Of a digest in a table. */
     static final int SHOWN_DIGITS = 12;
     private static final Set<String> SIGNALS = Set.of("drift", "anomaly", "early-warning", "risk");
+    /** The waits that concern a region which has promoted. */
+    private static final Set<String> AFTER_PROMOTION = Set.of("unconfirmed", "open-rollback-vote");
 
     private Views() {}
 
@@ -131,7 +133,7 @@ final class Views {
         json.path("parts").forEach(p -> {
             JsonNode wait = json.path("waits").path(text(p, "region"));
             String why = switch (text(p, "phase")) {
-                case "promoted" -> text(wait, "rule").equals("unconfirmed") ? text(wait, "detail") : "";
+                case "promoted" -> AFTER_PROMOTION.contains(text(wait, "rule")) ? text(wait, "detail") : "";
                 case "rolled-back" -> text(p, "why");
                 default -> text(wait, "detail");
             };

@@ -24,4 +24,17 @@ class RolloutViewTest {
         assertThat(out.toString().lines().filter(line -> line.startsWith("signals")))
                 .containsExactly("signals of ap-south: drift, early-warning");
     }
+
+    @Test
+    void an_open_vote_is_named_when_no_region_has_steps_left() throws IOException {
+        JsonNode voting = new ObjectMapper().readTree("""
+                {"rollout": {"id": "R", "model": "digits", "version": "v2", "state": "monitoring"},
+                 "parts": [{"region": "eu-west", "phase": "promoted"}],
+                 "waits": {"eu-west": {"rule": "open-rollback-vote", "detail": "rollback vote V is open"}}}""");
+        var out = new StringWriter();
+
+        Views.rollout(voting, new RolloutShares(voting.path("rollout"), List.of()), new PrintWriter(out));
+
+        assertThat(out.toString()).contains("rollback vote V is open");
+    }
 }
