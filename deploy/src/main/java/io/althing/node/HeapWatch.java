@@ -7,11 +7,12 @@ import java.util.function.LongSupplier;
  * Asks for a full collection when the heap has grown. By itself, the serial collector of Java 25 grows the old generation to its limit before it collects it,
  * so a busy node would fill its largest heap with garbage. A full collection leaves room in proportion to what is alive.
  *
- * <p>What a burst kept alive dies later, and Java shrinks the heap over several collections. So a heap above its first size is collected again, at doubling
- * intervals.
+ * <p>What a burst kept alive dies later, so a heap above its first size is collected again, at doubling intervals.
  */
 final class HeapWatch {
     private static final long FIRST_REPEAT_SECONDS = 64;
+    /** Java returns 0, 10, 40 and then 100 % of the spare heap in successive collections. */
+    private static final int COLLECTIONS_TO_SHRINK = 4;
 
     private final long firstBytes;
     private final LongSupplier heapBytes;
@@ -39,7 +40,8 @@ final class HeapWatch {
         long bytes = heapBytes.getAsLong();
         boolean grown = bytes > lastBytes;
         secondsSinceGrowth = grown ? 0 : secondsSinceGrowth + 1;
-        boolean repeat = secondsSinceGrowth >= FIRST_REPEAT_SECONDS && Long.bitCount(secondsSinceGrowth) == 1;
+        boolean repeat = secondsSinceGrowth >= FIRST_REPEAT_SECONDS
+                && secondsSinceGrowth - Long.highestOneBit(secondsSinceGrowth) < COLLECTIONS_TO_SHRINK;
         if (grown || (repeat && bytes > firstBytes)) {
             collect.run();
             bytes = heapBytes.getAsLong();
