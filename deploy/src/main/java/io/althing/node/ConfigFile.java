@@ -157,6 +157,10 @@ public final class ConfigFile {
             throw new IllegalArgumentException(
                     field + " must be an address that begins with http:// or https://");
         }
+        if (address.getHost() == null) {
+            throw new IllegalArgumentException(field
+                    + " has no valid host; write a name of letters, digits, dots and dashes, or an IP address");
+        }
     }
 
     static void requirePort(String field, int port) {

@@ -178,6 +178,14 @@ class AgentConfigTest {
     }
 
     @Test
+    void an_address_without_a_valid_host_is_refused_without_its_login() {
+        for (String address : List.of("http://:9000", "http://splitter..internal", "http://me:p@SECRET@splitter")) {
+            assertThatThrownBy(() -> read(GOOD + "router: '" + address + "'\n")).isInstanceOf(ConfigException.class)
+                    .hasMessageContaining("router has no valid host").hasMessageNotContaining("SECRET");
+        }
+    }
+
+    @Test
     void a_command_keeps_the_words_that_mean_no_value_elsewhere() throws Exception {
         AgentConfig config = read(GOOD + "upstream: http://127.0.0.1:$port\nrouter: null\nname:\n"
                 + "command: [serve, --log, null, --home, ~, --port, $port]\n");
