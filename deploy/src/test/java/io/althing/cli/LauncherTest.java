@@ -163,6 +163,15 @@ class LauncherTest {
     }
 
     @Test
+    void a_preparation_succeeds_after_another_has_removed_their_log() throws Exception {
+        install("release");
+        program("java", "rm release/lib/prepare.log");
+
+        assertThat(output("bash", "release/althing", "prepare")).contains("prepared for");
+        assertThat(started.getLast().waitFor()).isZero();
+    }
+
+    @Test
     void ctrl_c_ends_the_preparation_and_leaves_nothing_of_it() throws Exception {
         install("release");
         write("release/lib/start-cache/new.99999999/of-a-killed-run", "");
