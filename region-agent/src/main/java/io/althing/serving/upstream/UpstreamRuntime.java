@@ -93,7 +93,7 @@ public final class UpstreamRuntime implements ModelRuntime {
         URI one = URI.create(filled(base.toString(), "m", "1").replace("$port", "1"));
         if (one.getHost() == null || !List.of("http", "https").contains(one.getScheme())) {
             throw new IllegalArgumentException(
-                    "upstream is " + base + "; it must be an address such as http://models.internal:8000");
+                    "upstream must be an address such as http://models.internal:8000");
         }
     }
 
