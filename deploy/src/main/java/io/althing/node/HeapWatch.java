@@ -11,8 +11,6 @@ import java.util.function.LongSupplier;
  */
 final class HeapWatch {
     private static final long FIRST_REPEAT_SECONDS = 64;
-    /** Java returns 0, 10, 40 and then 100 % of the spare heap in successive collections. */
-    private static final int COLLECTIONS_TO_SHRINK = 4;
 
     private final long firstBytes;
     private final LongSupplier heapBytes;
@@ -40,8 +38,7 @@ final class HeapWatch {
         long bytes = heapBytes.getAsLong();
         boolean grown = bytes > lastBytes;
         secondsSinceGrowth = grown ? 0 : secondsSinceGrowth + 1;
-        boolean repeat = secondsSinceGrowth >= FIRST_REPEAT_SECONDS
-                && secondsSinceGrowth - Long.highestOneBit(secondsSinceGrowth) < COLLECTIONS_TO_SHRINK;
+        boolean repeat = secondsSinceGrowth >= FIRST_REPEAT_SECONDS && Long.bitCount(secondsSinceGrowth) == 1;
         if (grown || (repeat && bytes > firstBytes)) {
             collect.run();
             bytes = heapBytes.getAsLong();

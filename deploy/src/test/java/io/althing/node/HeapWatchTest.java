@@ -2,7 +2,6 @@ package io.althing.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class HeapWatchTest {
@@ -63,23 +62,11 @@ class HeapWatchTest {
     }
 
     @Test
-    void a_heap_that_java_shrinks_in_four_steps_is_returned_a_minute_after_a_burst() {
-        var stepwise = new HeapWatch(100, () -> heap,
-                () -> heap = List.of(700, 700, 640, 420, 100).get(collections++));
-        heap = 700;
-        for (int i = 0; i < 70; i++) {
-            stepwise.check();
-        }
-
-        assertThat(heap).isEqualTo(100);
-    }
-
-    @Test
     void a_heap_that_stays_needed_is_collected_ever_more_rarely() {
         heap = needed = 700;
         pass(86_400);
 
-        assertThat(collections).isLessThan(50);
+        assertThat(collections).isLessThan(15);
     }
 
     @Test
