@@ -13,6 +13,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,12 +44,24 @@ final class ClockWatch {
         Set<NodeId> voters = conf.getPeers().stream().map(peer -> PeerNames.member(peer).node())
                 .collect(Collectors.toSet());
         Map<NodeId, ClockReadings.Reading> readings = new ConcurrentHashMap<>();
+        BooleanSupplier leapt = stamps.watchForLeap();
+        Consumer<ObjIntConsumer<List<Long>>> tell = listener -> {
+            Map<NodeId, ClockReadings.Reading> heard = Map.copyOf(readings);
+            // a quorum needs no learner, so silent ones must not keep it from comparing
+            long counted = members.stream().map(Member::node)
+                    .filter(id -> id.equals(self) || voters.contains(id) || heard.containsKey(id)).count();
+            if (!leapt.getAsBoolean()) {
+                listener.accept(heard.values().stream().map(ClockReadings.Reading::middle).toList(), (int) counted);
+            }
+        };
         return CompletableFuture.allOf(members.stream().filter(member -> !member.node().equals(self))
                 .map(member -> read(member, links)
-                        .thenAccept(read -> read.ifPresent(reading -> readings.put(member.node(), reading))))
+                        .thenAccept(read -> read.ifPresent(reading -> {
+                            readings.put(member.node(), reading);
+                            tell.accept(stamps::heard);
+                        })))
                 .toArray(CompletableFuture<?>[]::new)).thenRun(() -> {
-                    stamps.compared(readings.values().stream().map(ClockReadings.Reading::middle).toList(),
-                            members.size());
+                    tell.accept(stamps::compared);
                     readings.put(self, ClockReadings.Reading.OWN);
                     note(readings, voters);
                     if (wrong() && node.isLeader()) {
@@ -55,12 +70,14 @@ final class ClockWatch {
                 });
     }
 
+    /** Empty also if this process was paused, or its clock leapt, between question and answer. */
     private CompletableFuture<Optional<ClockReadings.Reading>> read(Member member, RaftLinks links) {
         long before = own.millis();
         return links.clock(member, PATIENCE).thenApply(answer -> answer.map(theirs -> {
             long after = own.millis();
             return new ClockReadings.Reading(theirs - Math.max(before, after), theirs - Math.min(before, after));
-        })).exceptionally(silent -> Optional.empty());
+        }).filter(reading -> reading.most() - reading.least() <= ClusterClock.TOLERATED_MILLIS))
+                .exceptionally(silent -> Optional.empty());
     }
 
     /** A clock that is wrong stays so when those who contradicted it fall silent. */

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -17,13 +19,15 @@ import org.slf4j.LoggerFactory;
 final class ClusterClock implements InstantSource {
     /** How often members' clocks are compared. */
     static final Duration EVERY = Duration.ofSeconds(5);
+    static final long TOLERATED_MILLIS = 10_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterClock.class);
-    private static final long TOLERATED_MILLIS = 10_000;
 
     private final InstantSource own;
     private final LongSupplier nanos;
     private volatile Compared last = Compared.NEVER;
+    /** Stands in until the first comparison has ended, which waits for silent members. */
+    private volatile Compared early = Compared.NEVER;
 
     /**
      * The outcome of a comparison.
@@ -47,13 +51,29 @@ final class ClusterClock implements InstantSource {
 
     @Override
     public long millis() {
-        Compared then = last;
+        Compared then = last.equals(Compared.NEVER) ? early : last;
         long now = own.millis() + then.othersAhead();
         if (then.equals(Compared.NEVER)) {
             return now;
         }
         long expected = then.millis() + (nanos.getAsLong() - then.nanos()) / 1_000_000;
         return Math.abs(now - expected) > TOLERATED_MILLIS ? expected : now;
+    }
+
+    /** Whether entries would be dated by the own clock, whatever it says. */
+    boolean unchecked() {
+        return last.equals(Compared.NEVER) && early.equals(Compared.NEVER);
+    }
+
+    /** Tells whether the own clock has leapt since this call, so that readings taken meanwhile no longer apply to it. */
+    BooleanSupplier watchForLeap() {
+        long before = own.millis() - nanos.getAsLong() / 1_000_000;
+        return () -> Math.abs(own.millis() - nanos.getAsLong() / 1_000_000 - before) > TOLERATED_MILLIS;
+    }
+
+    /** As {@link #compared}, while more answers may come. */
+    void heard(List<Long> ahead, int members) {
+        outcome(ahead, members).ifPresent(soFar -> early = soFar);
     }
 
     /**
@@ -63,15 +83,24 @@ final class ClusterClock implements InstantSource {
      * @param members how many there are, this one included
      */
     void compared(List<Long> ahead, int members) {
+        outcome(ahead, members).ifPresent(this::adopt);
+    }
+
+    private Optional<Compared> outcome(List<Long> ahead, int members) {
         if (members > 1 && 2 * (ahead.size() + 1) <= members) {
-            return;
+            return Optional.empty();
         }
         long[] sorted = Stream.concat(ahead.stream(), Stream.of(0L)).mapToLong(Long::longValue).sorted().toArray();
         // of two in the middle the earlier: a time that is behind heals by itself
         long middle = sorted[(sorted.length - 1) / 2];
         long correction = Math.abs(middle) > TOLERATED_MILLIS ? middle : 0;
+        return Optional.of(new Compared(correction, own.millis() + correction, nanos.getAsLong()));
+    }
+
+    private void adopt(Compared outcome) {
+        long correction = outcome.othersAhead();
         long before = last.othersAhead();
-        last = new Compared(correction, own.millis() + correction, nanos.getAsLong());
+        last = outcome;
         if (correction != 0 && before == 0) {
             LOG.warn(
                     "this machine's clock is {} s {} those of most other nodes; while this node leads, entries are dated"

@@ -132,6 +132,10 @@ final class RunningNode<R> {
 
     /** A node whose clock is wrong leaves two rounds of an election to the others, then stands: its log may be the only one that can win. */
     private CompletableFuture<Boolean> mayCall(RequestVoteRequest call, OldCopyCheck copies) {
+        if (clock.unchecked()) {
+            // those who elect this node may have started after it last asked, and it dates an entry as soon as it leads
+            later(Duration.ZERO, this::compareClocks);
+        }
         RaftSettings.Timing timing = config.settings().timing();
         boolean yields = call.getPreVote() && clocks.wrong()
                 && System.nanoTime() - view.leaderHeardNanos() < 2

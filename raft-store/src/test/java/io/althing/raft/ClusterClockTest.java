@@ -3,12 +3,14 @@ package io.althing.raft;
 import static io.althing.raft.RaftTestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.raft.formation.Member;
 import io.althing.registry.NodeId;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +60,43 @@ class ClusterClockTest {
         assertThat(clock.millis()).isEqualTo(wall - THREE_DAYS);
         clock.compared(List.of(0L, -THREE_DAYS), 3);
         assertThat(clock.millis()).isEqualTo(wall);
+    }
+
+    @Test
+    void a_leap_during_a_comparison_is_noticed_and_a_long_wait_is_none() {
+        BooleanSupplier leapt = clock.watchForLeap();
+        pass(Duration.ofMinutes(1));
+        assertThat(leapt.getAsBoolean()).isFalse();
+        wall += THREE_DAYS;
+        assertThat(leapt.getAsBoolean()).isTrue();
+    }
+
+    @Test
+    void the_first_answers_count_only_until_a_comparison_has_ended() {
+        clock.heard(List.of(-THREE_DAYS), 5);
+        assertThat(clock.unchecked()).isTrue();
+        clock.heard(List.of(-THREE_DAYS), 3);
+        assertThat(clock.millis()).isEqualTo(wall - THREE_DAYS);
+
+        clock.compared(List.of(-THREE_DAYS, 0L), 3);
+        clock.heard(List.of(-THREE_DAYS), 3);
+        assertThat(clock.millis()).isEqualTo(wall);
+    }
+
+    @Test
+    void a_silent_learner_does_not_keep_a_quorum_from_comparing_clocks(@TempDir Path dir) {
+        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startSteady()) {
+            Member learner = RaftTestCluster.member("n4");
+            cluster.start(learner);
+            RaftTestCluster.get(cluster.node(cluster.awaitLeader()).addLearner(learner));
+            long index = cluster.put("n1", "r1", "a", "1").index();
+            await("n1 to know the learner", () -> cluster.node("n1").status().positions().applied() >= index);
+            Stream.of("n4", "n3", "n1").forEach(cluster::stop);
+
+            cluster.clock(() -> Instant.now().plus(Duration.ofDays(3))).start("n1");
+
+            await("the clocks to be compared", () -> cluster.node("n1").clockAhead().toHours() >= 71);
+        }
     }
 
     @Test
