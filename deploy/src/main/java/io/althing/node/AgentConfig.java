@@ -84,8 +84,9 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
     public record Gateway(String host, int port,
             Optional<Path> proxy, Optional<Boolean> trustCallers, Optional<Path> certificate, Optional<Path> key,
             Optional<Integer> timeoutSeconds) {
-        /** @throws IllegalArgumentException if the port is none, two exclude each other, one lacks the other, or the time is out of range */
+        /** @throws IllegalArgumentException if the host or the port is none, two exclude each other, one lacks the other, or the time is out of range */
         public Gateway {
+            ConfigFile.requireHost(host);
             ConfigFile.requirePort("port", port);
             requirePair(certificate, key);
             if (proxy.isPresent() && trustCallers.orElse(false)) {
@@ -121,8 +122,9 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
      */
     public record Operations(Optional<String> host, int port,
             Path token, Optional<Path> certificate, Optional<Path> key) {
-        /** @throws IllegalArgumentException if the port is none, or certificate and key are not both there */
+        /** @throws IllegalArgumentException if the host or the port is none, or certificate and key are not both there */
         public Operations {
+            host.ifPresent(ConfigFile::requireHost);
             ConfigFile.requirePort("port", port);
             requirePair(certificate, key);
         }

@@ -94,26 +94,36 @@ public final class ConfigFile {
     /**
      * The directory that field {@code data} of the file names.
      *
-     * @throws ConfigException if it begins with ~/, unless a folder of that name holds data already
+     * @throws ConfigException if it is empty or begins with ~ or $, unless a folder of that name holds data already
      */
     static Path data(Path file, Path written) throws ConfigException {
         Path data = file.toAbsolutePath().resolveSibling(written);
-        if (written.toString().startsWith("~/") && !DataOwner.isNode(data) && !DataOwner.isAgent(data)) {
-            throw noHome(file, "data", written);
+        if (DataOwner.isNode(data) || DataOwner.isAgent(data)) {
+            return data;
+        }
+        if (written.toString().isEmpty()) {
+            throw new ConfigException(file + ": field 'data' is empty; name a directory");
+        }
+        if (needsShell(written)) {
+            throw noShell(file, "data", written);
         }
         return data;
     }
 
-    /** @throws ConfigException if the directory begins with ~/, unless a folder of that name is there already */
+    /** @throws ConfigException if the directory begins with ~ or $, unless a folder of that name is there already */
     static void requireWhole(Path file, String field, Path written) throws ConfigException {
-        if (written.toString().startsWith("~/") && !Files.exists(file.toAbsolutePath().resolveSibling(written))) {
-            throw noHome(file, field, written);
+        if (needsShell(written) && !Files.exists(file.toAbsolutePath().resolveSibling(written))) {
+            throw noShell(file, field, written);
         }
     }
 
-    private static ConfigException noHome(Path file, String field, Path written) {
+    private static boolean needsShell(Path written) {
+        return written.toString().startsWith("~") || written.toString().startsWith("$");
+    }
+
+    private static ConfigException noShell(Path file, String field, Path written) {
         return new ConfigException(file + ": field '" + field + "' is '" + written
-                + "', but only a shell takes ~ for a home directory; write the whole path");
+                + "', but only a shell expands ~ and variables; write the whole path");
     }
 
     /** A field without a value is as good as none. */
@@ -138,7 +148,7 @@ public final class ConfigFile {
                         .toList());
             case Boolean truth -> Json.bool(truth);
             case Integer number -> Json.number(number);
-            case Long number -> Json.number(number);
+            case Long number when -Json.JNumber.MAX <= number && number <= Json.JNumber.MAX -> Json.number(number);
             default -> Json.string(value.toString());
         };
     }
@@ -160,6 +170,12 @@ public final class ConfigFile {
         if (address.getHost() == null) {
             throw new IllegalArgumentException(field
                     + " has no valid host; write a name of letters, digits, dots and dashes, or an IP address");
+        }
+    }
+
+    static void requireHost(String host) {
+        if (host.isBlank()) {
+            throw new IllegalArgumentException("host is empty; name an address of this machine, such as 127.0.0.1");
         }
     }
 

@@ -99,6 +99,7 @@ public record NodeConfig(String node, String region,
 
         /** @throws IllegalArgumentException if a port or an address is none, or the fields about the certificate do not fit together */
         public Api {
+            ConfigFile.requireHost(host);
             ConfigFile.requirePort("port", port);
             loopback.ifPresent(own -> ConfigFile.requirePort("loopback", own));
             if (port != 0 && loopback.equals(Optional.of(port))) {

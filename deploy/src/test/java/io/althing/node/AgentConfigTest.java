@@ -166,7 +166,7 @@ class AgentConfigTest {
     @Test
     void a_tilde_is_no_value_unless_it_is_in_quotes() throws Exception {
         assertThat(read(GOOD + "upstream: ~\n")).isEqualTo(read(GOOD));
-        assertThat(read(GOOD.replace("data: agent", "data: '~'")).data()).isEqualTo(dir.resolve("~"));
+        assertThat(read(GOOD.replace("policy: policy.yaml", "policy: '~'")).policy()).isEqualTo(dir.resolve("~"));
     }
 
     @Test
@@ -209,5 +209,22 @@ class AgentConfigTest {
 
         Files.writeString(folder.resolve("journal"), "");
         assertThat(read(text).data()).isEqualTo(folder);
+    }
+
+    @Test
+    void an_empty_data_field_stays_valid_where_the_journal_lies_beside_the_file() throws Exception {
+        String text = GOOD.replace("data: agent", "data: ''");
+        assertThatThrownBy(() -> read(text)).hasMessageContaining("field 'data' is empty");
+
+        Files.writeString(dir.resolve("journal"), "");
+        assertThat(read(text).data()).isEqualTo(dir);
+    }
+
+    @Test
+    void an_empty_host_is_refused() {
+        assertThatThrownBy(() -> read(GOOD.replaceFirst("host: [^,]+", "host: ''")))
+                .hasMessageContainingAll("field 'gateway'", "host is empty");
+        assertThatThrownBy(() -> read(GOOD + "operations: {host: '', port: 7703, token: t}\n"))
+                .hasMessageContainingAll("field 'operations'", "host is empty");
     }
 }

@@ -157,6 +157,34 @@ class NodeConfigTest {
     }
 
     @Test
+    void data_that_a_template_left_empty_or_that_only_a_shell_understands_is_refused() throws IOException {
+        for (String data : List.of("", "~", "~althing/node", "$STATE_DIRECTORY/node", "${HOME}")) {
+            Path file = write(GOOD.replace("data: data", "data: '" + data + "'"));
+            assertThatThrownBy(() -> NodeConfig.read(file)).isInstanceOf(ConfigException.class)
+                    .hasMessageContaining("field 'data' is");
+        }
+    }
+
+    @Test
+    void a_cold_store_under_a_variable_is_refused() throws IOException {
+        Path file = write(GOOD.replace("log.key}", "log.key, cold: {directory: $COLD/store, keep: 10}}"));
+        assertThatThrownBy(() -> NodeConfig.read(file)).hasMessageContainingAll("audit.cold.directory", "whole path");
+    }
+
+    @Test
+    void an_empty_host_is_refused() throws IOException {
+        Path file = write(GOOD.replaceFirst("host: [^,]+", "host: ''"));
+        assertThatThrownBy(() -> NodeConfig.read(file)).hasMessageContainingAll("field 'api'", "host is empty");
+    }
+
+    @Test
+    void an_audience_of_eighteen_digits_needs_no_quotes() throws Exception {
+        Path file = write(GOOD.replace("port: 7700",
+                "port: 7700, openId: {issuer: 'https://id.example.com', audience: 283746501928374651}"));
+        assertThat(NodeConfig.read(file).api().openId().orElseThrow().audience()).isEqualTo("283746501928374651");
+    }
+
+    @Test
     void a_cold_store_under_a_tilde_is_refused_unless_a_folder_of_that_name_is_in_use() throws Exception {
         Path file = write(GOOD.replace("log.key}", "log.key, cold: {directory: ~/cold, keep: 10}}"));
         assertThatThrownBy(() -> NodeConfig.read(file)).isInstanceOf(ConfigException.class)
