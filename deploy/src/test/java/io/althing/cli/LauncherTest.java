@@ -198,6 +198,19 @@ class LauncherTest {
     }
 
     @Test
+    void a_data_path_that_needs_a_shell_gets_a_temporary_directory_only_if_it_is_there() throws Exception {
+        install("release");
+        for (String data : List.of("$STATE", "~althing", "~/node")) {
+            write("node.yaml", "data: " + data + "\n");
+            output("bash", "release/althing", "node", "--config", "node.yaml");
+            assertThat(checkout.resolve(data)).doesNotExist();
+            write(data + "/identity", "");
+            output("bash", "release/althing", "node", "--config", "node.yaml");
+            assertThat(checkout.resolve(data).resolve("tmp")).isDirectory();
+        }
+    }
+
+    @Test
     void a_folder_whose_name_would_split_the_class_path_is_refused() throws Exception {
         install("12:00");
         assertThat(output("bash", "12:00/althing", "node")).contains("colon").doesNotContain("running");
