@@ -102,7 +102,7 @@ public final class ConfigFile {
             return data;
         }
         if (written.toString().isEmpty()) {
-            throw new ConfigException(file + ": field 'data' is empty; name a directory");
+            throw empty(file, "data");
         }
         if (needsShell(written)) {
             throw noShell(file, "data", written);
@@ -110,8 +110,12 @@ public final class ConfigFile {
         return data;
     }
 
-    /** @throws ConfigException if the directory begins with ~ or $, unless a folder of that name is there already */
-    static void requireWhole(Path file, String field, Path written) throws ConfigException {
+    /** @throws ConfigException if the directory is empty or begins with ~ or $, unless a store is there already */
+    static void requireColdStore(Path file, Path written) throws ConfigException {
+        String field = "audit.cold.directory";
+        if (written.toString().isEmpty() && !Files.exists(file.resolveSibling("tile"))) {
+            throw empty(file, field);
+        }
         if (needsShell(written) && !Files.exists(file.toAbsolutePath().resolveSibling(written))) {
             throw noShell(file, field, written);
         }
@@ -119,6 +123,10 @@ public final class ConfigFile {
 
     private static boolean needsShell(Path written) {
         return written.toString().startsWith("~") || written.toString().startsWith("$");
+    }
+
+    private static ConfigException empty(Path file, String field) {
+        return new ConfigException(file + ": field '" + field + "' is empty; name a directory");
     }
 
     private static ConfigException noShell(Path file, String field, Path written) {

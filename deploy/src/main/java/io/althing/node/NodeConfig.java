@@ -3,6 +3,7 @@ package io.althing.node;
 import io.althing.client.WholePath;
 import io.althing.http.Anonymous;
 import io.althing.registry.Actor;
+import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import io.althing.security.OpenId;
@@ -199,6 +200,16 @@ public record NodeConfig(String node, String region,
         }
     }
 
+    /** @throws ConfigException if the node is a seed of another region: it would vote for one region and answer for the other */
+    void requireRegion(Genesis cluster) throws ConfigException {
+        for (Genesis.Member seed : cluster.seeds()) {
+            if (seed.node().value().equals(node) && !seed.region().value().equals(region)) {
+                throw new ConfigException("field 'region' is " + region + ", but " + genesis + " has node " + node
+                        + " in " + seed.region() + "; correct 'region' or 'node'");
+            }
+        }
+    }
+
     /** How it meets its peers. */
     TransportConfig toPeers() {
         return transport.orElseGet(TransportConfig::standard);
@@ -213,7 +224,7 @@ public record NodeConfig(String node, String region,
         NodeConfig config = ConfigFile.read(file, NodeConfig.class);
         Path here = file.toAbsolutePath();
         if (config.audit.cold().isPresent()) {
-            ConfigFile.requireWhole(file, "audit.cold.directory", config.audit.cold().get().directory());
+            ConfigFile.requireColdStore(file, config.audit.cold().get().directory());
         }
         return new NodeConfig(config.node, config.region, here.resolveSibling(config.genesis),
                 ConfigFile.data(file, config.data),

@@ -103,6 +103,7 @@ public final class NodeMain implements AutoCloseable {
         StartupChecks.requireWritable(config.data());
         StartupChecks.requireOpenFiles();
         Genesis genesis = GenesisFiles.read(config.genesis());
+        config.requireRegion(genesis);
         StartupChecks.requireClock(clock.instant(), config.genesis());
         StartupChecks.requirePort("the API", config.api().host(), config.api().port());
         StartupChecks.requirePort("api.loopback", "127.0.0.1", config.api().loopback().orElse(0));

@@ -172,6 +172,22 @@ class NodeConfigTest {
     }
 
     @Test
+    void a_cold_store_that_a_template_left_empty_is_refused_unless_entries_were_moved_there() throws Exception {
+        Path file = write(GOOD.replace("log.key}", "log.key, cold: {directory: '', keep: 10}}"));
+        assertThatThrownBy(() -> NodeConfig.read(file)).hasMessageContaining("'audit.cold.directory' is empty");
+        Files.createDirectories(dir.resolve("tile/entries"));
+        assertThat(NodeConfig.read(file).audit().cold().orElseThrow().directory()).isEqualTo(dir);
+    }
+
+    @Test
+    void a_seed_in_another_region_than_genesis_gives_it_is_refused() throws Exception {
+        GenesisFiles.create("town", "example.com/town", List.of("us-east-1.eu-west@127.0.0.1:1")).write(dir);
+        NodeConfig config = NodeConfig.read(write(GOOD.replace("../", "").replace("7700", "0")));
+        assertThatThrownBy(() -> NodeMain.start(config, NodeSeams.none(), fatal -> {}))
+                .isInstanceOf(ConfigException.class).hasMessageContainingAll("'region'", "us-east", "eu-west");
+    }
+
+    @Test
     void an_empty_host_is_refused() throws IOException {
         Path file = write(GOOD.replaceFirst("host: [^,]+", "host: ''"));
         assertThatThrownBy(() -> NodeConfig.read(file)).hasMessageContainingAll("field 'api'", "host is empty");
