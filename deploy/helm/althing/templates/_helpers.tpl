@@ -15,7 +15,7 @@ helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version }}
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .name }}
+  name: {{ .name | quote }}
   labels: {{- include "althing.labels" . | nindent 4 }}
   annotations: {{- toYaml (.service.annotations | default dict) | nindent 4 }}
 spec:
@@ -38,12 +38,12 @@ spec:
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ .name }}
+  name: {{ .name | quote }}
   labels: {{- include "althing.labels" . | nindent 4 }}
 spec:
   # A node or an agent has one identity and one data directory.
   replicas: 1
-  serviceName: {{ .name }}
+  serviceName: {{ .name | quote }}
   # With the default, a pod that is not ready is never replaced by an update.
   podManagementPolicy: Parallel
   selector:
@@ -95,7 +95,7 @@ spec:
       volumes:
         # 288 is 0440: Althing takes a secret that root owns and that only its group may read.
         - name: machine
-          secret: {secretName: {{ $secret }}, defaultMode: 288}
+          secret: {secretName: {{ $secret | quote }}, defaultMode: 288}
         {{- range $folder, $keys := .items }}
         - name: {{ $folder }}
           secret:
