@@ -138,9 +138,12 @@ public record NodeConfig(String node, String region,
     public record SignOn(URI issuer, String audience,
             Optional<String> name, Optional<String> groups, List<String> operators, List<String> approvers,
             List<String> admins) {
-        /** @throws IllegalArgumentException if the issuer is no address */
+        /** @throws IllegalArgumentException if the issuer is no address, or the audience is empty */
         public SignOn {
             ConfigFile.requireAddress("issuer", issuer);
+            if (audience.isBlank()) {
+                throw new IllegalArgumentException("audience is empty; name the one that the provider's tokens have");
+            }
         }
 
         OpenId.Settings settings() {

@@ -73,6 +73,7 @@ class NodeConfigTest {
                 "peers: ['https://eu-1:77010']", "port must be a number up to 65535",
                 "peers: ['https://[::1]:770l']", "api.peers",
                 "peers: ['https://eu-1:770l']", "port must be a number up to 65535",
+                "openId: {issuer: 'https://id.example.com', audience: ''}", "audience is empty",
                 "loopback: 70000", "loopback must be 0 to 65535",
                 "loopback: 7700", "a port of its own");
         for (var fault : faults.entrySet()) {
