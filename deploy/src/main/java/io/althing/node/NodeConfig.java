@@ -138,17 +138,30 @@ public record NodeConfig(String node, String region,
     public record SignOn(URI issuer, String audience,
             Optional<String> name, Optional<String> groups, List<String> operators, List<String> approvers,
             List<String> admins) {
-        /** @throws IllegalArgumentException if the issuer is no address, or the audience is empty */
+        /** @throws IllegalArgumentException if the issuer is no address, or the audience or a claim's name is empty */
         public SignOn {
             ConfigFile.requireAddress("issuer", issuer);
             if (audience.isBlank()) {
                 throw new IllegalArgumentException("audience is empty; name the one that the provider's tokens have");
             }
+            requireClaim("name", name);
+            requireClaim("groups", groups);
+        }
+
+        private static void requireClaim(String field, Optional<String> claim) {
+            if (claim.filter(String::isBlank).isPresent()) {
+                throw new IllegalArgumentException(field + " is empty; name a claim, or leave the field out");
+            }
+        }
+
+        /** An empty name would match a token that says "" for a person without groups. */
+        private static List<String> named(List<String> groups) {
+            return groups.stream().filter(group -> !group.isBlank()).toList();
         }
 
         OpenId.Settings settings() {
-            return new OpenId.Settings(issuer, audience, name, groups, Map.of(Actor.Role.OPERATOR, operators,
-                    Actor.Role.APPROVER, approvers, Actor.Role.ADMIN, admins));
+            return new OpenId.Settings(issuer, audience, name, groups, Map.of(Actor.Role.OPERATOR, named(operators),
+                    Actor.Role.APPROVER, named(approvers), Actor.Role.ADMIN, named(admins)));
         }
     }
 

@@ -3,6 +3,7 @@ package io.althing.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.althing.registry.Actor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,6 +84,27 @@ class NodeConfigTest {
         }
         Path file = write(GOOD.replace("log.key", "log.key, witnesses: [{url: 'witness:80', vkey: a}]"));
         assertThatThrownBy(() -> NodeConfig.read(file)).hasMessageContaining("must be an address");
+    }
+
+    @Test
+    void an_empty_claim_name_is_a_fault_of_the_file() throws IOException {
+        for (String field : List.of("name", "groups")) {
+            Path file = withSignOn(field + ": ''");
+            assertThatThrownBy(() -> NodeConfig.read(file)).isInstanceOf(ConfigException.class)
+                    .hasMessageContaining(field + " is empty");
+        }
+    }
+
+    @Test
+    void a_group_that_a_template_left_empty_gives_no_role() throws Exception {
+        Path file = withSignOn("operators: ['', ml], approvers: [' '], admins: ['']");
+        assertThat(NodeConfig.read(file).api().openId().orElseThrow().settings().roles()).isEqualTo(Map.of(
+                Actor.Role.OPERATOR, List.of("ml"), Actor.Role.APPROVER, List.of(), Actor.Role.ADMIN, List.of()));
+    }
+
+    private Path withSignOn(String fields) throws IOException {
+        return write(GOOD.replace("port: 7700",
+                "port: 7700, openId: {issuer: 'https://id.example.com', audience: althing, " + fields + "}"));
     }
 
     @Test
