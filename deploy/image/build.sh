@@ -7,7 +7,7 @@
 # --release   an unpacked release, instead of one that is built now
 set -euo pipefail
 
-here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+here=$(CDPATH='' cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 base="" release="" image=althing:local
 while [ $# -gt 0 ]; do
     case "$1" in
