@@ -255,8 +255,20 @@ public class LoopbackCluster implements Cluster {
                 JsonNodes.object().put("node", node).put("region", place.region()).put("peer", place.peer())),
                 "add " + node);
         awaitAnswer(node);
-        administrate(ApiRequest.post("/v1/cluster/voters", JsonNodes.object().put("node", node)),
-                "make " + node + " a voter");
+        ApiRequest vote = ApiRequest.post("/v1/cluster/voters", JsonNodes.object().put("node", node));
+        // a request whose answer came too late may have taken effect, and its repetition is refused
+        Waiting.until(node + " votes", STARTING,
+                () -> leader().filter(leader -> accepted(leader, vote) || votes(leader, node)).isPresent());
+    }
+
+    private boolean votes(String leader, String node) {
+        try {
+            return client(leader).need(ApiRequest.get("/v1/cluster").within(ANSWER)).json().path("members")
+                    .valueStream()
+                    .anyMatch(member -> member.path("node").asText().equals(node) && member.path("voter").asBoolean());
+        } catch (UserError unreachable) {
+            return false;
+        }
     }
 
     /** Removes a node from the cluster and ends its process. */
