@@ -10,7 +10,7 @@
 # Exit codes: 0 all verified, 77 no Go from 1.25 on to build them with, else something is wrong and was printed.
 set -euo pipefail
 
-here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+here=$(CDPATH='' cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 tools=${ALTHING_VERIFIERS:-$here/target/verifiers}
 fsck=github.com/transparency-dev/tessera/cmd/fsck@v1.0.4
 litewitness=filippo.io/torchwood/cmd/litewitness@v0.9.0

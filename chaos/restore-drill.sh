@@ -12,7 +12,7 @@ case $part in
   recover) port=$((base + 100)) ;;
   *) sed -n '2,7s/^# \{0,1\}//p' "$0"; exit 2 ;;
 esac
-project=$(cd "$(dirname "$0")/.." && pwd)
+project=$(CDPATH='' cd "$(dirname "$0")/.." && pwd)
 work=$(mktemp -d)
 declare -A pids
 cd "$work"

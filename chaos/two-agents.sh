@@ -3,7 +3,7 @@
 # One node and two agents on loopback, about two minutes. Needs curl and jq.
 # Usage: chaos/two-agents.sh [FIRST_PORT]     six ports in a row, from 7760 by default
 set -euo pipefail
-home=$(cd "$(dirname "$0")/.." && pwd)
+home=$(CDPATH='' cd "$(dirname "$0")/.." && pwd)
 port=${1:-7760}
 dir=$(mktemp -d)
 machine=$dir/town/machines/eu-1
