@@ -145,7 +145,9 @@ public record NodeConfig(String node, String region,
                 throw new IllegalArgumentException("audience is empty; name the one that the provider's tokens have");
             }
             requireClaim("name", name);
-            requireClaim("groups", groups);
+            if (!operators.isEmpty() || !approvers.isEmpty() || !admins.isEmpty()) {
+                requireClaim("groups", groups);
+            }
         }
 
         private static void requireClaim(String field, Optional<String> claim) {

@@ -89,7 +89,7 @@ class NodeConfigTest {
     @Test
     void an_empty_claim_name_is_a_fault_of_the_file() throws IOException {
         for (String field : List.of("name", "groups")) {
-            Path file = withSignOn(field + ": ''");
+            Path file = withSignOn(field + ": '', admins: [root]");
             assertThatThrownBy(() -> NodeConfig.read(file)).isInstanceOf(ConfigException.class)
                     .hasMessageContaining(field + " is empty");
         }
