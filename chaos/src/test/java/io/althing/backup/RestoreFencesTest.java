@@ -6,6 +6,9 @@ import io.althing.node.ConfigException;
 import io.althing.registry.Command;
 import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
+import io.althing.registry.Papers;
+import io.althing.registry.RollbackVoteId;
+import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
 import io.althing.registry.VersionId;
 import io.althing.serving.route.FenceStore;
@@ -18,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** After the backup, ap-south goes to a version that it has served before. */
+/** What a restore does and says, given the fence of ap-south. */
 class RestoreFencesTest {
     private final Town town = Town.serving();
 
@@ -114,6 +117,69 @@ class RestoreFencesTest {
         assertThat(restored.notes().toString()).contains("v2 is rolled back and quarantined");
         assertThat(restored.serving()).extracting(Restore.Serving::version).containsExactly(Optional.empty(),
                 Optional.of(Town.V1), Optional.of(Town.V1));
+    }
+
+    @Test
+    void nobody_is_advised_to_register_a_rolled_back_version_under_a_new_name() throws Exception {
+        assertThat(restoreWithFenceAt(Town.V1, Town.V1).notes().toString()).contains("will serve no version")
+                .doesNotContain("new version name");
+    }
+
+    @Test
+    void a_version_that_the_backup_lacks_needs_a_new_name() throws Exception {
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "unused"));
+
+        assertThat(restoreWithFenceAt(new VersionId("v9")).notes().toString()).contains("new version name");
+    }
+
+    @Test
+    void nobody_is_advised_to_try_again_a_version_whose_analysis_failed() throws Exception {
+        failInAp();
+
+        assertThat(restoreWithFenceAt(Town.V1).notes()).singleElement().asString()
+                .contains("rolled back in [ap-south]", "--rolled-back digits:v2").doesNotContain("try again");
+    }
+
+    @Test
+    void naming_a_version_whose_vote_is_open_quarantines_it() throws Exception {
+        failInAp();
+
+        assertThat(restoreWithFenceAt(Town.V1, Town.V2).notes()).singleElement().asString()
+                .contains("v2 is rolled back and quarantined");
+    }
+
+    @Test
+    void the_advised_rollout_keeps_the_regions_of_the_aborted_one() throws Exception {
+        town.rollout(Town.V2, Town.AP, Town.US);
+
+        assertThat(restoreWithFenceAt(Town.V1).notes()).singleElement().asString()
+                .endsWith("althing rollout start digits v2 --regions ap-south,us-east");
+    }
+
+    @Test
+    void the_advised_rollout_names_no_region_if_the_aborted_one_had_all() throws Exception {
+        town.rollout(Town.V2);
+
+        assertThat(restoreWithFenceAt(Town.V1).notes()).singleElement().asString()
+                .endsWith("althing rollout start digits v2");
+    }
+
+    @Test
+    void regions_that_keep_the_version_of_an_aborted_rollout_are_named() throws Exception {
+        town.promote(town.rollout(Town.V2), Town.AP);
+
+        Restore.Restored restored = restoreWithFenceAt(Town.V2, Town.V1);
+
+        assertThat(restored.serving().getFirst().version()).contains(Town.V2);
+        assertThat(restored.notes().toString()).contains("[ap-south] will serve it all the same");
+    }
+
+    private void failInAp() {
+        RolloutId id = town.rollout(Town.V2);
+        town.advance(id, Town.AP);
+        town.advance(id, Town.US);
+        town.confirmAll();
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), id, Town.AP));
     }
 
     private void rollBack(VersionId version) {

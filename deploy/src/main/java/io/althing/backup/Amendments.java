@@ -10,6 +10,8 @@ import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Proposal;
 import io.althing.registry.Region;
+import io.althing.registry.RegionRecord;
+import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The entries that a restore appends to a backup's log before any node runs. They are ordinary commands of the actor {@code restore}. */
 final class Amendments {
@@ -75,7 +78,7 @@ final class Amendments {
         back.forEach(this::follow);
         quarantineNamed(goal);
         left.stream().filter(one -> one.to().isEmpty()).forEach(this::follow);
-        unfinished().forEach(this::abort);
+        abortUnfinished();
         rows.all(Table.TARGETS, "").stream().map(ServingTarget::model).distinct()
                 .forEach(model -> require(new Command.RenewTargets(model, reason)));
         plan.fences().forEach((region, fences) -> fences.forEach(fence -> compare(region, fence)));
@@ -176,13 +179,37 @@ final class Amendments {
         return Rollout.current(rows).filter(rollout -> rollout.state().active() || rollout.state().analysed()).toList();
     }
 
-    private void abort(Rollout rollout) {
-        if (ask(new Command.AbortRollout(rollout.id(), reason)).isEmpty()) {
-            notes.add(
-                    "the rollout of " + rollout.model() + " " + rollout.version() + " is aborted, since the backup does"
-                            + " not know its end. To try again: althing rollout start " + rollout.model() + " "
-                            + rollout.version());
+    private void abortUnfinished() {
+        List<Rollout> aborted = new ArrayList<>();
+        for (Rollout rollout : unfinished()) {
+            if (ask(new Command.AbortRollout(rollout.id(), reason)).isEmpty()) {
+                aborted.add(rollout);
+            }
         }
+        aborted.forEach(rollout -> notes.add("the rollout of " + rollout.model() + " " + rollout.version()
+                + " is aborted, since the backup does not know its end" + afterAbort(rollout)));
+    }
+
+    private String afterAbort(Rollout rollout) {
+        var version = new Restore.Version(rollout.model(), rollout.version());
+        List<Region> all = rows.all(Table.REGIONS, "").stream().map(RegionRecord::region).toList();
+        List<Region> scope = all.stream().filter(rollout.scope()::contains).toList();
+        List<Region> serving = scope.stream()
+                .filter(region -> stable(version.model(), region).equals(Optional.of(version.id()))).toList();
+        List<Region> harmed = rows.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
+                .filter(part -> part.recovery() != RegionRollout.Recovery.NONE).map(RegionRollout::region).toList();
+        String kept = serving.isEmpty() ? "" : ". " + serving + " will serve it all the same";
+        if (plan.rolledBack().contains(version)) {
+            return kept;
+        }
+        if (!harmed.isEmpty()) {
+            return kept + ". It was rolled back in " + harmed + ". To keep it from all regions, restore again with"
+                    + " --rolled-back " + version.model() + ":" + version.id();
+        }
+        String regions = scope.equals(all)
+                ? ""
+                : " --regions " + scope.stream().map(Region::value).collect(Collectors.joining(","));
+        return serving.equals(scope) ? kept : kept + ". To try again: althing rollout start " + version + regions;
     }
 
     private void compare(Region region, FenceStore.Fence fence) {
@@ -192,9 +219,16 @@ final class Amendments {
                 + fence.model() + " " + version + " now, and will serve " + target
                         .map(next -> next + ". If that was rolled back meanwhile, restore again with --rolled-back "
                                 + fence.model() + ":" + next)
-                        .orElse("no version of it, at the latest after a restart of its agent. Register it under a new version"
-                                + " name, since the agent keeps the files that it has loaded as " + version
-                                + ", and roll it out")));
+                        .orElse("no version of it, at the latest after a restart of its agent"
+                                + newName(fence.model(), version))));
+    }
+
+    /** A version that the backup has cannot get other files, and a new name would evade its quarantine. */
+    private String newName(ModelName model, VersionId version) {
+        return rows.get(Table.VERSIONS, Table.key(model, version)).isPresent()
+                ? ""
+                : ". Register it under a new version name, since the agent keeps the files that it has loaded as "
+                        + version + ", and roll it out";
     }
 
     private Optional<VersionId> stable(ModelName model, Region region) {
