@@ -131,7 +131,10 @@ public final class FeatureLevel {
      */
     public static final int AGENT_ROLLBACK = 19;
 
-    private static final int OF_BUILD = Math.max(AGENT_ROLLBACK, CommandRules.newest(Command.class));
+    /** From this level on, a canary that the region served before is its last way back once one of its agents has rolled it back. */
+    public static final int SECOND_TRY = 20;
+
+    private static final int OF_BUILD = Math.max(SECOND_TRY, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

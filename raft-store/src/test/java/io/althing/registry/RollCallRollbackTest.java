@@ -29,6 +29,26 @@ class RollCallRollbackTest {
     }
 
     @Test
+    void a_second_try_that_the_agent_rolled_back_is_the_last_rollback_target() {
+        town.live(Town.V2);
+        town.live(Town.V3);
+        RolloutId again = town.rollout(Town.V2);
+        town.confirmAll();
+        town.promote(again, AP);
+        town.does(Town.agent(AP), report("b", List.of(again), 0, List.of()));
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V3), AP));
+        assertThat(town.target(AP).stable()).contains(Town.V1);
+    }
+
+    @Test
+    void an_absence_sends_all_users_back() {
+        Town switched = Town.serving(p -> p.with(new RegionPolicy.Monitoring(0, 60_000)), g -> g);
+        rolledBack(switched);
+        switched.absent(AP);
+        assertThat(switched.target(AP).stable()).contains(Town.V2);
+    }
+
+    @Test
     void a_hold_sends_all_users_back() {
         Town switched = Town.serving(p -> p.with(new RegionPolicy.Monitoring(0, 60_000)), g -> g);
         rolledBack(switched);

@@ -101,11 +101,14 @@ final class WayBack {
 
     /**
      * The way back of a region that may give up its canary for it: if that served everybody well before, it is as good a way back as any.
-     * While regions vote on it, it is the last.
+     * While regions vote on it, or after one of the region's agents has rolled it back, it is the last.
      */
     static Optional<VersionId> orCanary(RegistryState state, ServingTarget target, VersionId condemned) {
         boolean doubted = target.canary().flatMap(c -> state.get(Table.ROLLOUTS, c.rollout().value()))
-                .filter(r -> RollbackVoteDecisions.isOpen(state, r)).isPresent();
+                .filter(r -> RollbackVoteDecisions.isOpen(state, r)
+                        || (FeatureLevel.agreed(state) >= FeatureLevel.SECOND_TRY
+                                && AgentLeases.rolledBack(state, target.region(), r.id()).isPresent()))
+                .isPresent();
         return Optional.of(target).filter(t -> doubted).flatMap(t -> of(state, t, condemned))
                 .or(() -> of(state, target.alone(), condemned));
     }
