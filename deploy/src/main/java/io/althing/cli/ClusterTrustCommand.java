@@ -80,13 +80,15 @@ final class ClusterTrustCommand implements Callable<Integer> {
                         """
 
                                 wrote %1$s/trust/%2$d.tlog-policy. Now, in this order:
-                                  1. copy it to whoever verifies or watches the log, beside the versions they have
+                                  1. copy it to whoever verifies or watches the log, beside the versions they have;
+                                     after --replace-log, give the new `log` line to outside witnesses
                                   2. give the new key, if there is one, to the nodes that sign with it;
                                      after --remove, take audit.cosigner out of that region's node.json and restart the node
                                   3. copy it beside the others on every node; a node needs all earlier versions, too
+                                  4. after --add, name the key in audit.cosigner of one node of that region, and restart the node
                                 Do not restart a node between its new key and step 3: it would end with exit code 15.
                                 Each node takes it into force within seconds, once its own keys fit; its log says so, and
-                                /audit/policy answers with the active version. A new key needs no restart.
+                                /audit/policy answers with the active version. A replaced key needs no restart.
                                 Receipts and copies made before are checked by the version they were made under; it stays where it is.
                                 """,
                         directory, trust.newest());

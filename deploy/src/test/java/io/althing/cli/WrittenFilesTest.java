@@ -59,6 +59,18 @@ class WrittenFilesTest {
     }
 
     @Test
+    void the_steps_after_an_added_cosigner_say_that_its_node_must_name_the_key() {
+        assertThat(run("cluster", "trust", town.toString(), "--add=eu-west")).isEqualTo(ExitCode.OK);
+        assertThat(said.toString()).contains("after --add, name the key in audit.cosigner");
+    }
+
+    @Test
+    void the_steps_after_a_new_log_key_name_outside_witnesses() {
+        assertThat(run("cluster", "trust", town.toString(), "--replace-log")).isEqualTo(ExitCode.OK);
+        assertThat(said.toString()).contains("give the new `log` line to outside witnesses");
+    }
+
+    @Test
     void a_fetched_file_is_as_private_as_the_one_it_replaces(@TempDir Path work) throws IOException {
         Path model = Files.writeString(work.resolve("model.onnx"), "older");
         Files.setPosixFilePermissions(model, PosixFilePermissions.fromString("r--------"));
