@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param name under which the cluster remembers how far it was told; the same at every node
  * @param kinds which events, such as {@code rollout-moved}; empty for what the format usually has
  * @param secret signs CloudEvents: lines of base64, with {@code whsec_} before it or not, or any text. It is PagerDuty's integration key, and a bearer token for
- *        others
+ *        Alertmanager and OpenTelemetry
  * @param anywhere whether the address may lie in a private network or on this machine
  */
 public record Webhook(String name, URI address, Format format, List<String> kinds, Optional<SharedSecret> secret,
