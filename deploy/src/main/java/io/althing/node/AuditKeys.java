@@ -27,7 +27,7 @@ import java.util.Optional;
  *
  * @param cosigner on the node that cosigns for its region
  */
-record AuditKeys(NoteSigner log, TrustVersions trust, Optional<NoteSigner> cosigner) {
+record AuditKeys(NoteSigner log, TrustVersions trust, Optional<NoteSigner> cosigner, List<Outside> outside) {
     /** The log's key out of its 32 bytes. */
     static NoteSigner log(String origin, byte[] seed) {
         return new NoteSigner(origin, KeyType.ED25519, seed);
@@ -54,7 +54,11 @@ record AuditKeys(NoteSigner log, TrustVersions trust, Optional<NoteSigner> cosig
                     + " is not this cluster's: genesis and the trust policy have " + trust.logKeys() + ", it is "
                     + log.key() + "; give this node the cluster's keys/log.key");
         }
-        return new AuditKeys(log, trust, cosigner(config, trust));
+        List<Outside> outside = new ArrayList<>();
+        for (NodeConfig.Witness witness : config.audit().witnesses()) {
+            outside.add(outside(witness));
+        }
+        return new AuditKeys(log, trust, cosigner(config, trust), outside);
     }
 
     /** Why no checkpoint would be believed that this node's log key signs; empty if the active policy names the key. */
@@ -108,11 +112,7 @@ record AuditKeys(NoteSigner log, TrustVersions trust, Optional<NoteSigner> cosig
      * @param peers the other nodes
      * @param memory of the node's cosigner, if it has one
      */
-    CheckpointSettings settings(NodeConfig config, Peers peers, Optional<CosignStore> memory) throws ConfigException {
-        List<Outside> outside = new ArrayList<>();
-        for (NodeConfig.Witness witness : config.audit().witnesses()) {
-            outside.add(outside(witness));
-        }
+    CheckpointSettings settings(NodeConfig config, Peers peers, Optional<CosignStore> memory) {
         Optional<Cosigning> cosigning = cosigner
                 .flatMap(key -> memory
                         .map(kept -> new Cosigning(key, kept, Clock.systemUTC(), config.raft().replaces())));

@@ -157,6 +157,7 @@ public final class NodeMain implements AutoCloseable {
         RaftWiring wiring = RaftWiring.of(config, genesis);
         var tokens = new TokenFile(config.tokens(), new Region(config.region()), clock);
         Peers configured = peers(config);
+        List<Webhook> webhooks = webhooks(config);
         var artifacts = new ArtifactStore(config.data().resolve("artifacts"), ArtifactStore.Limits.leaving(
                 DiskRoom.reserve(config.data().toFile().getTotalSpace()) + DiskReserve.BYTES));
 
@@ -190,7 +191,6 @@ public final class NodeMain implements AutoCloseable {
         checks.every(ArtifactSweep.EVERY, "artifacts that nobody needs",
                 new ArtifactSweep(store, artifacts, reporter, clock));
         var meters = ApiServer.newMeters();
-        List<Webhook> webhooks = webhooks(config);
         if (!webhooks.isEmpty()) {
             HttpClient http = Http.client();
             closeStack.push(http::shutdownNow);
@@ -254,6 +254,9 @@ public final class NodeMain implements AutoCloseable {
                         : Optional.of(KeyFiles.token("webhook " + hook.name() + ", field 'secret': ",
                                 hook.secret().get()));
                 Format format = Format.valueOf(hook.format().orElse(NodeConfig.HookFormat.CLOUDEVENTS).name());
+                if (format == Format.SLACK && secret.isPresent()) {
+                    LOG.warn("webhook {}: the format slack sends no secret; remove the field 'secret'", hook.name());
+                }
                 all.add(new Webhook(hook.name(), hook.url(), format, hook.events(), secret,
                         hook.anywhere().orElse(false)));
             } catch (IllegalArgumentException e) {

@@ -7,6 +7,7 @@ import io.althing.registry.Genesis;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,7 +19,7 @@ final class TrustWatch {
     private static final Logger LOG = LoggerFactory.getLogger(TrustWatch.class);
 
     private final Source source;
-    private final Use use;
+    private final Consumer<AuditKeys> use;
     private final Reread<TrustVersions, ConfigException> files;
     private TrustVersions active;
     /** Whether the active version names this node's log key. */
@@ -33,14 +34,7 @@ final class TrustWatch {
      */
     record Source(NodeConfig config, Genesis genesis, AuditKeys started) {}
 
-    /** Puts new versions and keys to use. */
-    @FunctionalInterface
-    interface Use {
-        /** @throws ConfigException if they do not fit the node's configuration; nothing was changed */
-        void of(AuditKeys renewed) throws ConfigException;
-    }
-
-    TrustWatch(Source source, Use use) {
+    TrustWatch(Source source, Consumer<AuditKeys> use) {
         this.source = source;
         this.use = use;
         this.active = source.started().trust();
@@ -52,7 +46,7 @@ final class TrustWatch {
                 () -> AuditKeys.files(source.config()).read(source.genesis().origin()));
     }
 
-    static void start(Source source, Use use, Checks checks) {
+    static void start(Source source, Consumer<AuditKeys> use, Checks checks) {
         checks.everySecond("the trust policy", new TrustWatch(source, use)::look);
     }
 
@@ -78,7 +72,7 @@ final class TrustWatch {
         if (unbelieved.isPresent()) {
             complain(unbelieved.get());
         } else if (keys.trust().equals(now)) {
-            use.of(keys);
+            use.accept(keys);
             active = now;
             believed = true;
             complaint = "";

@@ -38,6 +38,10 @@ class AuditKeysTest {
     }
 
     private AuditKeys keys(String cosigner) throws Exception {
+        return keys(cosigner, "");
+    }
+
+    private AuditKeys keys(String cosigner, String witnesses) throws Exception {
         Path file = Files.writeString(home.resolve("node.yaml"), """
                 node: n1
                 region: us-east
@@ -46,8 +50,8 @@ class AuditKeysTest {
                 tokens: tokens.json
                 raft: {listen: "127.0.0.1:7702"}
                 api: {host: 127.0.0.1, port: 7700}
-                audit: {log: keys/log.key, cosigner: keys/%s.key}
-                """.formatted(cosigner));
+                audit: {log: keys/log.key, cosigner: keys/%s.key, witnesses: [%s]}
+                """.formatted(cosigner, witnesses));
         Genesis genesis = GenesisFiles.read(home.resolve("genesis.json"));
         return AuditKeys.read(NodeConfig.read(file), genesis);
     }
@@ -67,6 +71,12 @@ class AuditKeysTest {
         KeyFiles.write(key, KeyFiles.generate());
         assertThatThrownBy(() -> keys("us-east.cosigner")).isInstanceOf(WrongKeyException.class)
                 .hasMessageContaining("keys/log.key").hasMessageContaining("althing.io/demo+");
+    }
+
+    @Test
+    void a_faulty_key_of_a_witness_is_refused_with_the_other_keys() {
+        assertThatThrownBy(() -> keys("us-east.cosigner", "{url: 'https://witness.example', vkey: a}"))
+                .hasMessageContaining("field 'audit.witnesses': the key of https://witness.example");
     }
 
     @Test
