@@ -15,7 +15,7 @@ import java.util.Locale;
  * {"region", "at", "index", "name"?, "role"?, "publicKey"?,
  *  "link": {"up", "silentMillis", "trouble"?},
  *  "journal": {"id", "entries", "waiting", "oldestWaitingMillis", "unwritten"},
- *  "serving": [{"model", "index", "stable"?, "canary"?: {"rollout", "version", "weightBasisPoints"}, "requestsPerSecond"}],
+ *  "serving": [{"model", "index", "stable"?, "canary"?: {"rollout", "version", "weightBasisPoints", "mirrored"?}, "requestsPerSecond"}],
  *  "analyses": [{"model", "rollout", "step", "weightBasisPoints", "check", "verdict", "reason", "wentBack",
  *                "stepCanary", "stepStable", "counted": {"users", "labels"},
  *                "path": [{"check", "logRollback", "bound", "logPromote"}],
@@ -61,8 +61,13 @@ public final class StatusPage {
     private static ObjectNode serving(ObjectNode node, ActualWeights actual) {
         node.put("model", actual.model().value()).put("index", actual.index());
         actual.stable().ifPresent(stable -> node.put("stable", stable.value()));
-        actual.canary().ifPresent(share -> node.putObject("canary").put("rollout", share.rollout().value())
-                .put("version", share.version().value()).put("weightBasisPoints", share.weightBasisPoints()));
+        actual.canary().ifPresent(share -> {
+            ObjectNode canary = node.putObject("canary").put("rollout", share.rollout().value())
+                    .put("version", share.version().value()).put("weightBasisPoints", share.weightBasisPoints());
+            if (share.mirrored()) {
+                canary.put("mirrored", true);
+            }
+        });
         return node;
     }
 

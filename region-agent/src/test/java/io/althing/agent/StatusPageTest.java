@@ -4,9 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.althing.registry.CanaryShare;
+import io.althing.registry.Region;
+import io.althing.registry.RolloutId;
+import io.althing.serving.route.ActualWeights;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +44,7 @@ class StatusPageTest {
         assertThat(page.at("/region").asText()).isEqualTo("ap-south");
         assertThat(page.at("/link/up").asBoolean()).isTrue();
         assertThat(page.at("/serving/0/canary/weightBasisPoints").asInt()).isEqualTo(1_000);
+        assertThat(page.at("/serving/0/canary").has("mirrored")).isFalse();
         assertThat(page.at("/analyses/0/check").asInt()).isGreaterThanOrEqualTo(3);
         assertThat(page.at("/analyses/0/path/2/bound").asDouble()).isCloseTo(Math.log(100),
                 org.assertj.core.data.Offset.offset(1e-9));
@@ -58,5 +67,19 @@ class StatusPageTest {
         world.station(World.AP).router.hangs(Set.of(World.DIGITS), () -> {});
         world.passes(11_000);
         assertThat(meters.scrape()).containsPattern("althing_agent_troubles [1-9]");
+    }
+
+    @Test
+    void a_canary_that_gets_only_copies_is_shown_as_mirrored() throws Exception {
+        var copies = new CanaryShare(new RolloutId("01JDEMXAMP0000000000000000"), World.V2, 5_000, "salt", true);
+        var served = new ActualWeights(World.DIGITS, 1, Optional.of(World.V1), Optional.of(copies), Optional.empty());
+        var status = new AgentStatus(new Region("eu-west"), Instant.EPOCH,
+                new AgentStatus.Link(true, 0, Optional.empty()), 1, new AgentStatus.JournalState("id", 0, 0, 0, 0),
+                List.of(served), Map.of(), List.of(), List.of(), List.of(), Optional.empty(), Optional.empty());
+
+        JsonNode canary = new ObjectMapper().readTree(StatusPage.json(status)).at("/serving/0/canary");
+
+        assertThat(canary.path("weightBasisPoints").asInt()).isEqualTo(5_000);
+        assertThat(canary.path("mirrored").asBoolean()).isTrue();
     }
 }
