@@ -13,7 +13,6 @@ import io.althing.agent.plan.Recovery;
 import io.althing.agent.plan.SafetyPlan;
 import io.althing.agent.plan.TargetPlan;
 import io.althing.canary.Arm;
-import io.althing.registry.BasisPoints;
 import io.althing.registry.Blob;
 import io.althing.registry.Command;
 import io.althing.registry.JournalRef;
@@ -186,8 +185,7 @@ final class ActionExecutor {
         Level level = result.refusal().isPresent() && before.equals(placed(target)) ? Level.DEBUG : Level.INFO;
         LOG.atLevel(level).log("model {} is served as stable {}{} (index {})", result.model(),
                 result.stable().map(Object::toString).orElse("none"),
-                result.canary().map(share -> " and canary " + share.version() + " with "
-                        + BasisPoints.percent(share.weightBasisPoints())).orElse(""),
+                result.canary().map(share -> " and canary " + share.version() + " with " + share.share()).orElse(""),
                 result.index());
     }
 

@@ -9,6 +9,9 @@ import static io.althing.agent.World.V2;
 import static io.althing.agent.World.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Event;
 import io.althing.registry.RegionRollout;
@@ -22,6 +25,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** What each part of a region's file does with real agents and a real registry; traffic and time are scripted. */
 class PolicyPartsTest {
@@ -80,6 +84,23 @@ class PolicyPartsTest {
         world.until("a person decides", () -> world.part(good, AP).passed() == 0);
         world.passes(5_000);
         assertThat(world.weight(AP)).as("nobody has decided").isEqualTo(5_000);
+    }
+
+    @Test
+    void the_log_says_that_a_mirrored_version_gets_copies() {
+        world.under("strategy: {shadow: {mirror: 50, duration: 2s}}").serving();
+        var lines = new ListAppender<ILoggingEvent>();
+        var log = (Logger) LoggerFactory.getLogger(ActionExecutor.class);
+        lines.start();
+        log.addAppender(lines);
+        try {
+            world.rollout(V2);
+            world.until("copies", () -> world.weight(AP) == 5_000);
+        } finally {
+            log.detachAppender(lines);
+        }
+        assertThat(lines.list).map(ILoggingEvent::getFormattedMessage).filteredOn(line -> line.contains("canary v2"))
+                .isNotEmpty().allMatch(line -> line.contains("with copies of 50 %"));
     }
 
     @Test
