@@ -30,14 +30,37 @@ class RollCallRollbackTest {
 
     @Test
     void a_second_try_that_the_agent_rolled_back_is_the_last_rollback_target() {
-        town.live(Town.V2);
-        town.live(Town.V3);
-        RolloutId again = town.rollout(Town.V2);
-        town.confirmAll();
-        town.promote(again, AP);
-        town.does(Town.agent(AP), report("b", List.of(again), 0, List.of()));
+        secondTryRolledBack();
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V3), AP));
         assertThat(town.target(AP).stable()).contains(Town.V1);
+    }
+
+    @Test
+    void a_second_try_stays_the_last_rollback_target_after_a_hold() {
+        secondTryRolledBack();
+        town.does(Town.OPERATOR, new Command.HoldRegion(AP, "odd"));
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V3), AP));
+        assertThat(town.target(AP).stable()).contains(Town.V1);
+    }
+
+    @Test
+    void a_second_try_stays_the_last_rollback_target_after_the_other_agents_took_the_region_out() {
+        secondTryRolledBack(AP);
+        var less = new ServingTarget.Actual(town.target(AP).index(), Optional.of(Town.V3), Optional.empty(), 0,
+                Town.NOON);
+        town.does(Town.agent(AP), new Command.ReportActual(Town.DIGITS, AP, less, "b fell silent", Town.signed(AP)));
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V3)));
+        assertThat(town.target(AP).stable()).contains(Town.V1);
+        assertThat(town.target(Town.EU).stable()).contains(Town.V2);
+    }
+
+    @Test
+    void a_region_returns_to_a_second_try_if_it_has_no_other_version() {
+        secondTryRolledBack();
+        town.does(Town.OPERATOR, new Command.HoldRegion(AP, "odd"));
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V1)));
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V3), AP));
+        assertThat(town.target(AP).stable()).contains(Town.V2);
     }
 
     @Test
@@ -73,6 +96,15 @@ class RollCallRollbackTest {
         assertThat(town.refused(Town.agent(AP), call("new")).detail()).contains("at most 16 agents");
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V3), AP));
         town.does(Town.agent(AP), call("new"));
+    }
+
+    private void secondTryRolledBack(Region... regions) {
+        town.live(Town.V2);
+        town.live(Town.V3);
+        RolloutId again = town.rollout(Town.V2, regions);
+        town.confirmAll();
+        town.promote(again, AP);
+        town.does(Town.agent(AP), report("b", List.of(again), 0, List.of()));
     }
 
     private static RolloutId rolledBack(Town town) {

@@ -45,7 +45,8 @@ final class WayBack {
         List<VersionId> others = served(state, target).stream().map(Served::version).filter(v -> !v.equals(condemned))
                 .filter(v -> first || target.canary().filter(c -> c.version().equals(v)).isEmpty()).toList();
         Predicate<VersionId> sound = v -> sound(state, target.model(), v);
-        return others.stream().filter(sound).filter(v -> !doubted(state, target.model(), v)).findFirst()
+        return others.stream().filter(sound).filter(v -> !doubted(state, target.model(), v))
+                .filter(v -> !rolledBackByAgent(state, target, v)).findFirst()
                 .or(() -> others.stream().filter(sound).findFirst()).or(() -> present);
     }
 
@@ -57,6 +58,13 @@ final class WayBack {
                         || (RollbackVoteDecisions.undecided(state, r).isPresent()
                                 && (r.state() == Rollout.State.PAUSED || failureStands(state, r))))
                 .isPresent();
+    }
+
+    /** An agent that dies before it reports its rollback leaves only its roll call, which outlasts the region's part in the rollout. */
+    private static boolean rolledBackByAgent(RegistryState state, ServingTarget target, VersionId version) {
+        return FeatureLevel.agreed(state) >= FeatureLevel.SECOND_TRY && Rollbacks.latest(state, target.model())
+                .filter(r -> r.version().equals(version))
+                .flatMap(r -> AgentLeases.rolledBack(state, target.region(), r.id())).isPresent();
     }
 
     /** A resume decides nothing about a failed analysis. */
@@ -101,14 +109,11 @@ final class WayBack {
 
     /**
      * The way back of a region that may give up its canary for it: if that served everybody well before, it is as good a way back as any.
-     * While regions vote on it, or after one of the region's agents has rolled it back, it is the last.
+     * While regions vote on it, it is the last.
      */
     static Optional<VersionId> orCanary(RegistryState state, ServingTarget target, VersionId condemned) {
         boolean doubted = target.canary().flatMap(c -> state.get(Table.ROLLOUTS, c.rollout().value()))
-                .filter(r -> RollbackVoteDecisions.isOpen(state, r)
-                        || (FeatureLevel.agreed(state) >= FeatureLevel.SECOND_TRY
-                                && AgentLeases.rolledBack(state, target.region(), r.id()).isPresent()))
-                .isPresent();
+                .filter(r -> RollbackVoteDecisions.isOpen(state, r)).isPresent();
         return Optional.of(target).filter(t -> doubted).flatMap(t -> of(state, t, condemned))
                 .or(() -> of(state, target.alone(), condemned));
     }
