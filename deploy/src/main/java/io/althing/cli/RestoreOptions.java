@@ -97,11 +97,13 @@ final class RestoreOptions {
         return all;
     }
 
+    /** Agents differ at one index if one has yet to load the stable version. A stop needs no loading, so all of them would show it. */
     private static List<FenceStore.Fence> newest(List<FenceStore.Fence> one, List<FenceStore.Fence> other) {
-        Map<ModelName, FenceStore.Fence> byModel = new TreeMap<>();
-        Stream.concat(one.stream(), other.stream()).sorted(Comparator.comparingLong(FenceStore.Fence::highestIndex))
-                .forEach(fence -> byModel.put(fence.model(), fence));
-        return List.copyOf(byModel.values());
+        Comparator<FenceStore.Fence> order = Comparator.comparingLong(FenceStore.Fence::highestIndex)
+                .thenComparing(fence -> fence.stable().isPresent());
+        List<FenceStore.Fence> all = Stream.concat(one.stream(), other.stream()).distinct().toList();
+        return all.stream().filter(fence -> all.stream()
+                .noneMatch(later -> later.model().equals(fence.model()) && order.compare(later, fence) > 0)).toList();
     }
 
     private static Restore.Version version(String text) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.backup.Restore;
+import io.althing.registry.VersionId;
 import io.althing.serving.route.FenceStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +22,25 @@ class RestoreOptionsTest {
                 "{\"digits\": {\"highestIndex\": 40, \"stable\": \"v2\"}}");
         assertThat(plan.fences().values().stream().flatMap(List::stream).map(FenceStore.Fence::highestIndex))
                 .containsExactly(90L);
+    }
+
+    @Test
+    void a_standby_that_cannot_load_the_rollback_target_hides_no_rollback(@TempDir Path dir) throws IOException {
+        Restore.Plan plan = plan(dir, "{\"digits\": {\"highestIndex\": 90, \"stable\": \"v1\"}}",
+                "{\"digits\": {\"highestIndex\": 90, \"stable\": \"v2\"}}");
+        assertThat(stable(plan)).containsExactly("v1", "v2");
+    }
+
+    @Test
+    void an_agent_that_serves_nothing_beside_one_that_serves_shows_no_stop(@TempDir Path dir) throws IOException {
+        String serves = "{\"digits\": {\"highestIndex\": 90, \"stable\": \"v1\"}}";
+        assertThat(stable(plan(dir, serves, serves, "{\"digits\": {\"highestIndex\": 90}}"))).containsExactly("v1");
+        assertThat(stable(plan(dir, serves, "{\"digits\": {\"highestIndex\": 91}}"))).containsExactly("nothing");
+    }
+
+    private static List<String> stable(Restore.Plan plan) {
+        return plan.fences().values().stream().flatMap(List::stream)
+                .map(fence -> fence.stable().map(VersionId::value).orElse("nothing")).toList();
     }
 
     @Test
