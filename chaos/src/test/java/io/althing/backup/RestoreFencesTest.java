@@ -3,6 +3,7 @@ package io.althing.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.node.ConfigException;
+import io.althing.registry.AgentReport;
 import io.althing.registry.Command;
 import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
@@ -174,11 +175,61 @@ class RestoreFencesTest {
         assertThat(restored.notes().toString()).contains("[ap-south] will serve it all the same");
     }
 
-    private void failInAp() {
-        RolloutId id = town.rollout(Town.V2);
+    @Test
+    void nobody_is_advised_to_try_again_a_version_that_a_standby_rolled_back() throws Exception {
+        var report = new AgentReport("b", "b", Optional.empty(), List.of(), List.of(), List.of(begun(Town.V2)), false);
+        town.does(Town.agent(Town.AP), new Command.ReportAgent(Town.AP, report, 0, List.of(), Town.signed(Town.AP)));
+
+        assertThat(restoreWithFenceAt(Town.V1).notes()).singleElement().asString()
+                .contains("rolled back in [ap-south]", "--rolled-back digits:v2").doesNotContain("try again");
+    }
+
+    @Test
+    void nobody_is_advised_to_try_again_a_version_that_failed_in_an_absent_region() throws Exception {
+        RolloutId id = begun(Town.V2);
+        town.absent(Town.AP);
+        town.does(Town.agent(Town.AP), Papers.alone(Town.AP, id, 1, true));
+
+        assertThat(restoreWithFenceAt(Town.V1).notes()).singleElement().asString().endsWith("It is quarantined");
+    }
+
+    @Test
+    void nobody_is_advised_to_try_again_a_version_on_which_a_person_opened_a_vote() throws Exception {
+        town.does(Town.OPERATOR, new Command.CallRollbackVote(begun(Town.V2), "odd answers"));
+
+        assertThat(restoreWithFenceAt(Town.V1).notes()).singleElement().asString()
+                .contains("vote", "--rolled-back digits:v2").doesNotContain("try again");
+    }
+
+    @Test
+    void the_advised_rollout_leaves_out_a_region_where_a_person_stopped_the_model() throws Exception {
+        begun(Town.V2);
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.EU), "not allowed here"));
+
+        assertThat(restoreWithFenceAt(Town.V1).notes()).singleElement().asString()
+                .endsWith("althing rollout start digits v2 --regions ap-south,us-east");
+    }
+
+    @Test
+    void a_rollout_that_ends_by_the_rollback_of_another_version_is_named() throws Exception {
+        town.live(Town.V2);
+        town.live(Town.V3);
+        begun(Town.V2);
+
+        assertThat(restoreWithFenceAt(Town.V3, Town.V3).notes().toString()).contains("the rollout of digits v2",
+                "[ap-south, eu-west, us-east] will serve it all the same");
+    }
+
+    private RolloutId begun(VersionId version) {
+        RolloutId id = town.rollout(version);
         town.advance(id, Town.AP);
         town.advance(id, Town.US);
         town.confirmAll();
+        return id;
+    }
+
+    private void failInAp() {
+        RolloutId id = begun(Town.V2);
         town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), id, Town.AP));
     }
 

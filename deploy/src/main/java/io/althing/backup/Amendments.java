@@ -14,13 +14,16 @@ import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
+import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import io.althing.serving.route.FenceStore;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,6 +71,7 @@ final class Amendments {
             require(new Command.RaiseFeatureLevel(level));
         }
         keys.forEach(this::key);
+        List<Rollout> unfinished = unfinished();
         List<Left> left = left();
         List<Left> back = left.stream().filter(one -> one.to().isPresent()).toList();
         back.stream().map(Left::version).distinct()
@@ -78,7 +82,7 @@ final class Amendments {
         back.forEach(this::follow);
         quarantineNamed(goal);
         left.stream().filter(one -> one.to().isEmpty()).forEach(this::follow);
-        abortUnfinished();
+        end(unfinished);
         rows.all(Table.TARGETS, "").stream().map(ServingTarget::model).distinct()
                 .forEach(model -> require(new Command.RenewTargets(model, reason)));
         plan.fences().forEach((region, fences) -> fences.forEach(fence -> compare(region, fence)));
@@ -179,37 +183,69 @@ final class Amendments {
         return Rollout.current(rows).filter(rollout -> rollout.state().active() || rollout.state().analysed()).toList();
     }
 
-    private void abortUnfinished() {
-        List<Rollout> aborted = new ArrayList<>();
+    /** The rollbacks and stops may have ended some of them. */
+    private void end(List<Rollout> atBackup) {
+        Map<RolloutId, List<Region>> aborted = new HashMap<>();
         for (Rollout rollout : unfinished()) {
+            List<Region> remaining = regions(rollout, part -> part.phase() != RegionRollout.Phase.ROLLED_BACK);
             if (ask(new Command.AbortRollout(rollout.id(), reason)).isEmpty()) {
-                aborted.add(rollout);
+                aborted.put(rollout.id(), remaining);
             }
         }
-        aborted.forEach(rollout -> notes.add("the rollout of " + rollout.model() + " " + rollout.version()
-                + " is aborted, since the backup does not know its end" + afterAbort(rollout)));
+        for (Rollout rollout : atBackup) {
+            var version = new Restore.Version(rollout.model(), rollout.version());
+            boolean named = plan.rolledBack().contains(version);
+            List<Region> serving = regions(rollout, part -> serves(part.region(), rollout));
+            String kept = serving.isEmpty() ? "" : ". " + serving + " will serve it all the same";
+            List<Region> remaining = aborted.get(rollout.id());
+            if (remaining != null) {
+                notes.add("the rollout of " + version + " is aborted, since the backup does not know its end" + kept
+                        + (named ? "" : advice(rollout, remaining)));
+            } else if (!named && !isQuarantined(version.model(), version.id())) {
+                notes.add("the rollout of " + version + " is ended by a rollback or stop above" + kept);
+            }
+        }
     }
 
-    private String afterAbort(Rollout rollout) {
-        var version = new Restore.Version(rollout.model(), rollout.version());
-        List<Region> all = rows.all(Table.REGIONS, "").stream().map(RegionRecord::region).toList();
-        List<Region> scope = all.stream().filter(rollout.scope()::contains).toList();
-        List<Region> serving = scope.stream()
-                .filter(region -> stable(version.model(), region).equals(Optional.of(version.id()))).toList();
-        List<Region> harmed = rows.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
-                .filter(part -> part.recovery() != RegionRollout.Recovery.NONE).map(RegionRollout::region).toList();
-        String kept = serving.isEmpty() ? "" : ". " + serving + " will serve it all the same";
-        if (plan.rolledBack().contains(version)) {
-            return kept;
-        }
+    /** @param remaining the regions that had not left the rollout when it was aborted */
+    private String advice(Rollout rollout, List<Region> remaining) {
+        String keepOut = ". To keep it from all regions, restore again with --rolled-back " + rollout.model() + ":"
+                + rollout.version();
+        List<Region> harmed = regions(rollout, this::wentBack);
         if (!harmed.isEmpty()) {
-            return kept + ". It was rolled back in " + harmed + ". To keep it from all regions, restore again with"
-                    + " --rolled-back " + version.model() + ":" + version.id();
+            return ". It was rolled back in " + harmed + keepOut;
         }
+        if (rollout.rollbackVote().flatMap(id -> rows.get(Table.ROLLBACK_VOTES, id.value()))
+                .filter(vote -> vote.result() == RollbackVote.Result.UNDECIDED).isPresent()) {
+            return ". A vote on its rollback had no result" + keepOut;
+        }
+        if (isQuarantined(rollout.model(), rollout.version())) {
+            return ". It is quarantined";
+        }
+        List<Region> all = rows.all(Table.REGIONS, "").stream().map(RegionRecord::region).toList();
+        List<Region> scope = all.stream().filter(remaining::contains).toList();
         String regions = scope.equals(all)
                 ? ""
                 : " --regions " + scope.stream().map(Region::value).collect(Collectors.joining(","));
-        return serving.equals(scope) ? kept : kept + ". To try again: althing rollout start " + version + regions;
+        return scope.stream().allMatch(region -> serves(region, rollout))
+                ? ""
+                : ". To try again: althing rollout start " + rollout.model() + " " + rollout.version() + regions;
+    }
+
+    /** Whether the region left the rollout for harm, or one of its agents has rolled the canary back. */
+    private boolean wentBack(RegionRollout part) {
+        return part.recovery() != RegionRollout.Recovery.NONE || rows.get(Table.AGENTS, part.region().value()).stream()
+                .flatMap(agents -> agents.members().stream())
+                .anyMatch(member -> member.report().rolledBack().contains(part.rollout()));
+    }
+
+    private List<Region> regions(Rollout rollout, Predicate<RegionRollout> which) {
+        return rows.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream().filter(which).map(RegionRollout::region)
+                .toList();
+    }
+
+    private boolean serves(Region region, Rollout rollout) {
+        return stable(rollout.model(), region).equals(Optional.of(rollout.version()));
     }
 
     private void compare(Region region, FenceStore.Fence fence) {
