@@ -57,15 +57,32 @@ record DatedRuns(Path out, String drill, InstantSource clock, Consumer<String> p
 
     DrillReport once(Run run, long number) throws IOException, InterruptedException {
         Instant start = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-        Path directory = directory(start);
+        Path directory;
+        try {
+            directory = directory(start);
+        } catch (UserError e) {
+            if (number > 0) {
+                line(start, "FAILED", e.text());
+            }
+            throw e;
+        }
         try {
             DrillReport report = run.in(directory, number);
             line(start, report.standing().name(), directory.resolve("report.html") + report.verdicts().stream()
                     .filter(v -> !v.passes()).map(v -> " " + v.check()).collect(Collectors.joining()));
             return report;
         } catch (IOException | RuntimeException e) {
-            line(start, "FAILED", Files.writeString(directory.resolve("error.txt"), e.getMessage() + "\n").toString());
+            line(start, "FAILED", kept(directory, String.valueOf(e.getMessage())));
             throw e;
+        }
+    }
+
+    /** The file with the reason; the reason itself if no file can be written. */
+    private static String kept(Path directory, String reason) {
+        try {
+            return Files.writeString(directory.resolve("error.txt"), reason + "\n").toString();
+        } catch (IOException e) {
+            return reason.replace('\n', ' ') + "; error.txt cannot be written: " + e;
         }
     }
 

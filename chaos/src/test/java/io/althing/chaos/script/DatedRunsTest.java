@@ -56,6 +56,22 @@ class DatedRunsTest {
         assertThat(printed).hasSize(3);
     }
 
+    @Test
+    void a_run_that_can_write_nothing_still_prints_its_line() throws Exception {
+        Path reports = out.resolve("reports");
+        var dated = new DatedRuns(reports, "d", InstantSource.fixed(Instant.EPOCH), printed::add);
+
+        assertThat(dated.repeat(Duration.ZERO, 2, (directory, number) -> {
+            Files.move(reports, out.resolve("unmounted"));
+            Files.createFile(reports);
+            throw new IllegalStateException("no room");
+        })).isFalse();
+
+        assertThat(printed).hasSize(2).allMatch(line -> line.contains("FAILED"));
+        assertThat(printed.getFirst()).contains("no room");
+        assertThat(printed.getLast()).contains("no report can be written");
+    }
+
     private static DatedRuns.Run refusing(long refused) {
         return (directory, number) -> {
             if (number == refused) {
