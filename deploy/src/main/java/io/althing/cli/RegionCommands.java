@@ -114,7 +114,31 @@ final class RegionCommands {
     @Command(name = "release", description = "Let a region on hold take part in rollouts, and show which versions it missed.")
     int release(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "REGION") Region region,
             @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason) {
-        return change(cluster, "operator", region + "/release", reason);
+        ApiClient client = cluster.client("operator");
+        return cluster.print(client.need(change(region + "/release", reason)), (json, out) -> {
+            standing(json, out);
+            for (String model : unserved(client, json)) {
+                out.println(region + " serves no version of " + model + ", so its users get no answer."
+                        + " To serve one: althing rollout start " + model + " VERSION --regions " + region);
+            }
+        });
+    }
+
+    /** Models that were stopped in the region, as by a drain, and not everywhere. The registry does not count them as missed. */
+    private static List<String> unserved(ApiClient client, JsonNode region) {
+        List<String> missed = region.path("behind").findValuesAsText("model");
+        List<String> stopped = region.path("serving").valueStream().filter(target -> !target.has("stable"))
+                .map(target -> Views.text(target, "model")).filter(model -> !missed.contains(model)).toList();
+        if (stopped.isEmpty()) {
+            return stopped;
+        }
+        try {
+            List<String> served = client.need(ApiRequest.get("/v1/regions")).json().path("items").valueStream()
+                    .flatMap(other -> RegionDrainCommand.served(other).stream()).toList();
+            return stopped.stream().filter(served::contains).toList();
+        } catch (UserError unread) {
+            return stopped;
+        }
     }
 
     @Command(name = "agents", description = "Show a region's named agents and which one leads.")
@@ -138,9 +162,12 @@ final class RegionCommands {
     }
 
     private static int change(ClusterOptions cluster, String principal, String path, String reason) {
-        ApiRequest call = ApiRequest.post("/v1/regions/" + path, JsonNodes.object().put("reason", reason))
+        return cluster.print(cluster.client(principal).need(change(path, reason)), RegionCommands::standing);
+    }
+
+    private static ApiRequest change(String path, String reason) {
+        return ApiRequest.post("/v1/regions/" + path, JsonNodes.object().put("reason", reason))
                 .withKey(UUID.randomUUID().toString());
-        return cluster.print(cluster.client(principal).need(call), RegionCommands::standing);
     }
 
     /** Prints whether the region takes part in rollouts, and how it gets the versions that it lacks. */

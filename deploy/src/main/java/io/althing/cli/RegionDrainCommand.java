@@ -41,6 +41,7 @@ final class RegionDrainCommand extends GuidedCommand {
         var unused = members.answeringOfSeveral(members.get(path));
         awaitLull(members, path);
         for (String model : served(held(members, path))) {
+            var unusedNow = held(members, path);
             ObjectNode body = JsonNodes.object().put("reason", reason);
             body.putArray("regions").add(region.value());
             members.change(ApiRequest.post("/v1/models/" + model + "/stop", body));
@@ -50,7 +51,8 @@ final class RegionDrainCommand extends GuidedCommand {
                 .noneMatch(target -> target.path("actual").has("stable")));
         return cluster.print(members.get(path),
                 (json, out) -> out.println(region + " is drained. To retire it: althing region remove " + region
-                        + " --reason TEXT; to use it again: althing region release " + region));
+                        + " --reason TEXT; to use it again: althing region release " + region
+                        + ", then a rollout of each model"));
     }
 
     /** The region, unless somebody has put it back into service: its users may then return at any moment. */

@@ -36,6 +36,53 @@ class RegionDrainTest {
     }
 
     @Test
+    void a_release_between_two_stops_leaves_the_second_model_served(@TempDir Path dir) throws IOException {
+        String serving = "[{\"model\": \"a\", \"stable\": \"v1\"}, {\"model\": \"b\", \"stable\": \"v1\"}]";
+        String region = """
+                {"region": "eu", "paused": %s, "serving": %s, "nodes": [{"node": "eu-1", "peer": "eu:7700"}]}""";
+        String agents = "{\"items\": [{\"at\": \"2027-01-01T00:0%d:00Z\"}]}";
+        try (var eu = new FakeRegion("eu")) {
+            eu.answer("GET /v1/regions/eu", 200, region.formatted(true, serving))
+                    .answer("GET /v1/regions", 200, "{\"items\": [" + region.formatted(true, serving) + "]}")
+                    .answerOnce("GET /v1/agents", 200, agents.formatted(0))
+                    .answer("GET /v1/agents", 200, agents.formatted(1)).answer("POST /v1/models/a/stop", 200, "{}");
+            eu.beforeAnswer = () -> {
+                if (eu.asked.stream().anyMatch(asked -> asked.line().startsWith("POST"))) {
+                    eu.answer("GET /v1/regions/eu", 200, region.formatted(false, serving));
+                }
+            };
+
+            String said = ask(dir, eu, "region drain eu --reason moving --timeout 0");
+
+            assertThat(eu.asked).map(FakeRegion.Asked::line).contains("POST /v1/models/a/stop")
+                    .doesNotContain("POST /v1/models/b/stop");
+            assertThat(said).contains("eu was released");
+        }
+    }
+
+    @Test
+    void the_release_of_a_drained_region_names_the_models_that_only_the_others_serve(@TempDir Path dir)
+            throws IOException {
+        String drained = """
+                {"region": "eu", "serving": [{"model": "digits"}, {"model": "retired"}, {"model": "missed"}],
+                 "behind": [{"model": "missed", "promoted": "v2", "promotedIn": ["us"]}]}""";
+        String other = """
+                {"region": "us", "serving": [{"model": "digits", "stable": "v1"}, {"model": "retired"},
+                 {"model": "missed", "stable": "v2"}]}""";
+        try (var eu = new FakeRegion("eu")) {
+            eu.answer("POST /v1/regions/eu/release", 200, drained).answer("GET /v1/regions", 200,
+                    "{\"items\": " + List.of(drained, other) + "}");
+
+            assertThat(ask(dir, eu, "region release eu"))
+                    .contains("althing rollout start digits VERSION --regions eu", "start missed v2")
+                    .doesNotContain("retired", "missed VERSION");
+
+            eu.answer("GET /v1/regions", 503, "{}");
+            assertThat(ask(dir, eu, "region release eu")).contains("eu takes part", "start digits VERSION");
+        }
+    }
+
+    @Test
     void a_second_node_that_tells_its_name_but_not_its_agents_is_named(@TempDir Path dir) throws IOException {
         try (var eu = new FakeRegion("eu-west"); var second = new FakeRegion("eu-west")) {
             Path target = Files.createDirectory(dir.resolve("machines")).resolveSibling("endpoints.json");
@@ -56,5 +103,15 @@ class RegionDrainTest {
                     target.toString());
             assertThat(said.toString()).contains("agents at eu-2 are not checked").doesNotContain("at eu-1");
         }
+    }
+
+    private static String ask(Path dir, FakeRegion region, String command) throws IOException {
+        Path target = dir.resolve("endpoints.json");
+        FakeRegion.endpoints(region).write(target);
+        var said = new StringWriter();
+        var out = new PrintWriter(said, true);
+        Althing.commandLine(List.of(), "region").setOut(out).setErr(out)
+                .execute((command + " --token secret --target " + target).split(" "));
+        return said.toString();
     }
 }
