@@ -53,25 +53,17 @@ final class RegionAddCommand extends JoiningCommand {
         ClusterHome home = cluster.directory().required();
         var members = new Members(cluster, "admin");
         var waves = new Waves(cluster, members);
-        wave.ifPresent(waves::require);
-        if (!isWritten(members, member, Optional.empty())) {
-            prepare(home, members, member);
-        } else if (members.find("/v1/regions/" + region).isEmpty()) {
-            throw UserError.usage(member.node() + " was a node of " + region
-                    + " before the region was removed; give --node a name that the cluster has never had");
-        } else if (policy.isPresent()) {
-            tooLate("--policy", member);
-        }
         Consumer<List<Genesis.Member>> admit = all -> {
             if (!all.contains(member)) {
                 requireNoCosigner(all, region);
             }
         };
-        admit.accept(members.all());
-        wave.ifPresent(wanted -> waves.of(region).filter(is -> !is.equals(wanted))
-                .ifPresent(is -> cluster.progress("--wave changes nothing: " + region + " stays in wave " + is
-                        + ". To move it, change the global policy and propose it: althing policy propose FILE")));
-        waves.change(text -> Waves.with(text, region, wave.orElse(Integer.MAX_VALUE)));
+        waves.inTurn(() -> {
+            wave.ifPresent(waves::require);
+            open(home, members, member);
+            admit.accept(members.all());
+            place(waves);
+        });
         join(members, member, admit);
         home.list(member);
         spreadTrust(members);
@@ -84,6 +76,24 @@ final class RegionAddCommand extends JoiningCommand {
         awaitColdEntries(members, member);
         return done(members, region, region + " is added; its users go to "
                 + home.gateway(member).getAuthority() + " once it serves their models");
+    }
+
+    private void open(ClusterHome home, Members members, Genesis.Member member) throws IOException, ConfigException {
+        if (!isWritten(members, member, Optional.empty())) {
+            prepare(home, members, member);
+        } else if (members.find("/v1/regions/" + region).isEmpty()) {
+            throw UserError.usage(member.node() + " was a node of " + region
+                    + " before the region was removed; give --node a name that the cluster has never had");
+        } else if (policy.isPresent()) {
+            tooLate("--policy", member);
+        }
+    }
+
+    private void place(Waves waves) throws IOException {
+        wave.ifPresent(wanted -> waves.of(region).filter(is -> !is.equals(wanted))
+                .ifPresent(is -> cluster.progress("--wave changes nothing: " + region + " stays in wave " + is
+                        + ". To move it, change the global policy and propose it: althing policy propose FILE")));
+        waves.change(region, text -> Waves.with(text, region, wave.orElse(Integer.MAX_VALUE)));
     }
 
     private void prepare(ClusterHome home, Members members, Genesis.Member member) throws IOException, ConfigException {

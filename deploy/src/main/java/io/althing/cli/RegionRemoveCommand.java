@@ -60,7 +60,7 @@ final class RegionRemoveCommand extends GuidedCommand {
             new TrustChange(home.path()).write(new TrustChange.Step.Remove(region));
         }
         home.unlist(region);
-        waves.change(text -> Waves.without(text, region));
+        waves.inTurn(() -> waves.change(region, text -> Waves.without(text, region)));
         spreadTrust(members);
         return cluster.print(JsonNodes.object().put("region", region.value()).put("trustPolicy", home.trust().newest()),
                 (json, out) -> out.println(

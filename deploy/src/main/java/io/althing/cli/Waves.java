@@ -7,14 +7,17 @@ import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.files.EditedText;
 import io.althing.local.GlobalPolicyProposal;
+import io.althing.node.ConfigException;
 import io.althing.policy.PolicyFile;
 import io.althing.policy.YamlText;
 import io.althing.registry.Region;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -69,15 +72,33 @@ record Waves(ClusterOptions cluster, Members members) {
         }
     }
 
+    /** Steps that end with a change of the waves. */
+    interface Steps {
+        void take() throws IOException, ConfigException;
+    }
+
+    /** Commands take turns, or one would put the region that another has just opened into a wave of its own choice. */
+    void inTurn(Steps steps) throws IOException, ConfigException {
+        // a file's lock keeps out other processes only
+        synchronized (Waves.class) {
+            try (FileChannel turn = FileChannel.open(cluster.home().resolve("waves.lock"), StandardOpenOption.CREATE,
+                    StandardOpenOption.WRITE)) {
+                turn.lock();
+                steps.take();
+            }
+        }
+    }
+
     /** Proposes the edited text. It replaces {@code global.yaml} only if that file has no changes of its own, and is no link: a changed checkout would stop {@code git pull}. */
-    void change(UnaryOperator<String> edit) throws IOException {
+    void change(Region region, UnaryOperator<String> edit) throws IOException {
         Optional<JsonNode> proposed = members.find(PATH);
         proposed.filter(policy -> policy.has("leftOut"))
                 .ifPresent(policy -> cluster.progress("warning: the global policy that was proposed last is left out: "
                         + policy.at("/leftOut/why").asText()
                         + ". The new waves count only once `althing policy show` has it as active"));
         Optional<String> before = proposed.map(this::text);
-        Optional<String> after = before.map(edit);
+        Optional<String> after = before.map(edit)
+                .map(text -> before.equals(Optional.of(text)) ? text : withOthers(text, region));
         Path own = cluster.home().resolve("global.yaml");
         if (before.isEmpty()) {
             changeUnproposed(own, edit);
@@ -99,6 +120,25 @@ record Waves(ClusterOptions cluster, Members members) {
         }
         cluster.progress("proposed " + file
                 + " with the new waves; if you keep the global policy elsewhere, change it there too");
+    }
+
+    /** The registry takes only waves with exactly its regions, and a command for another region may have ended before it changed them. */
+    private String withOthers(String text, Region own) {
+        List<String> known = members.get("/v1/regions").path("items").valueStream()
+                .map(region -> region.path("region").asText()).toList();
+        return edited(text, waves -> {
+            List<String> placed = waves.stream().flatMap(List::stream).toList();
+            for (String other : Stream.concat(placed.stream(), known.stream())
+                    .filter(name -> !name.equals(own.value())).toList()) {
+                if (!known.contains(other)) {
+                    waves.forEach(regions -> regions.remove(other));
+                    cluster.progress(other + " was removed, and leaves the waves too");
+                } else if (!placed.contains(other)) {
+                    waves.add(new ArrayList<>(List.of(other)));
+                    cluster.progress(other + " is in no wave, and gets a new last one");
+                }
+            }
+        });
     }
 
     /** The registry would refuse the file with other regions than its own. The first proposal is left to a person. */

@@ -136,6 +136,31 @@ class RegionChangesTest {
         assertThat(add("sa --wave 1")).contains("is left out", "alpha is too high", "start the node");
     }
 
+    @Test
+    void a_new_regions_waves_make_up_for_commands_that_were_broken_off() throws IOException {
+        proposed("[[gone, us], [eu]]");
+
+        assertThat(add("sa --wave 1")).contains("gone was removed", "ap is in no wave", "start the node");
+        assertThat(global).content().contains("[[us, sa], [eu], [ap]]");
+    }
+
+    @Test
+    void a_removal_takes_another_removed_region_out_of_the_waves_too() throws IOException {
+        add("sa");
+        proposed("[[us, eu, ap], [sa], [gone]]");
+
+        ask("region remove sa --reason over --timeout 0");
+
+        assertThat(global).content().contains("[[us, eu, ap]]");
+    }
+
+    private void proposed(String waves) throws IOException {
+        String text = "apiVersion: althing.io/v1\nkind: GlobalPolicy\nmetadata: {}\nspec: {waves: " + waves + "}\n";
+        Files.writeString(global, text);
+        us.answer("GET /v1/policies/global", 200, "{\"file\": \"f\"}").answer("GET /v1/blobs/f", 200, text)
+                .answer("PUT /v1/policies/global", 200, "{}");
+    }
+
     private static String record(FakeRegion region, boolean held, boolean leads) {
         return """
                 {"region": "%s", "paused": %s,
