@@ -185,9 +185,9 @@ abstract class JoiningCommand extends GuidedCommand {
     /** @param admit sees the members just before the node is added, and throws if it must not be */
     void join(Members members, Genesis.Member member, Consumer<List<Genesis.Member>> admit)
             throws InterruptedException {
-        until("you to start the node: copy " + cluster.directory().machine(member.node()) + " to "
-                + HostPort.parse(member.peer()).host() + " and run there: althing node --config node.json",
-                () -> members.runs(member));
+        await(() -> members.whyNotRunning(member).map(why -> "you to start the node: copy "
+                + cluster.directory().machine(member.node()) + " to " + HostPort.parse(member.peer()).host()
+                + " and run there: althing node --config node.json\n  (if it runs already: " + why + ")"));
         ObjectNode named = JsonNodes.object().put("node", member.node().value());
         ApiRequest add = ApiRequest.post("/v1/cluster/learners",
                 named.deepCopy().put("region", member.region().value()).put("peer", member.peer()));

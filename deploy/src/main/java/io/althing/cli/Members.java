@@ -159,7 +159,7 @@ final class Members {
     Optional<ApiResponse> ask(Genesis.Member member, String path) {
         try {
             return Optional.of(client.asking(List.of(place(member))).send(ApiRequest.get(path)))
-                    .filter(answer -> answer.status() < SERVER_ERRORS || !answer.problem().type().isEmpty());
+                    .filter(Members::isNodesOwn);
         } catch (UserError e) {
             if (e.exitCode() != ExitCode.UNREACHABLE) {
                 throw e;
@@ -168,11 +168,31 @@ final class Members {
         }
     }
 
-    /** A node that has not joined knows no issued token, so one that refuses to tell its name counts as running. */
+    private static boolean isNodesOwn(ApiResponse answer) {
+        return answer.status() < SERVER_ERRORS || !answer.problem().type().isEmpty();
+    }
+
     boolean runs(Genesis.Member member) {
-        return ask(member, "/v1/cluster")
-                .filter(answer -> !answer.ok() || answer.json().path("node").asText().equals(member.node().value()))
-                .isPresent();
+        return whyNotRunning(member).isEmpty();
+    }
+
+    /** Its API, and what happens there. A node that has not joined knows no issued token, so one that refuses to tell its name counts as running. */
+    Optional<String> whyNotRunning(Genesis.Member member) {
+        ApiClient.Place place = place(member);
+        String at = place.api() + ": ";
+        try {
+            ApiResponse answer = client.asking(List.of(place)).send(ApiRequest.get("/v1/cluster"));
+            if (!answer.ok()) {
+                return isNodesOwn(answer) ? Optional.empty() : Optional.of(at + "HTTP " + answer.status());
+            }
+            return Optional.of(answer.json().path("node").asText()).filter(node -> !node.equals(member.node().value()))
+                    .map(node -> at + node + " answers");
+        } catch (UserError e) {
+            if (e.exitCode() != ExitCode.UNREACHABLE) {
+                throw e;
+            }
+            return Optional.of(at + place.causeIn(e).orElse(SILENT));
+        }
     }
 
     /** The registry's record of the node: it has {@code leads}, and {@code voter} while the node replicates. Missing if there is none. */

@@ -78,6 +78,16 @@ public final class NewMachine {
         TrustFiles.in(draft).write(home.trust());
         address();
         certify();
+        noteApiCertificate();
+    }
+
+    private void noteApiCertificate() {
+        String host = HostPort.parse(member.peer()).host();
+        if (node.path("api").hasNonNull("certificate") && node.at("/api/certificateFor").isEmpty()
+                && !host.equals(HostPort.parse(former.peer()).host())) {
+            notes.add("api.certificate is " + node.at("/api/certificate").asText() + ", as on " + former.node()
+                    + ". Unless it names " + host + ", replace it: no node and no command would reach the API");
+        }
     }
 
     private void address() throws ConfigException {

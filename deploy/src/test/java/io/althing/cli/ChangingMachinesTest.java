@@ -20,8 +20,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -119,12 +121,13 @@ class ChangingMachinesTest {
     /** Runs a command, does what it asks for, and gives all that it printed. */
     private String guided(String command, Map<String, Runnable> person) {
         var said = new StringWriter();
+        Set<String> done = new HashSet<>();
         var out = new PrintWriter(said) {
             @Override
             public void println(String line) {
                 super.println(line);
                 person.entrySet().stream().filter(step -> line.startsWith("waiting for you to " + step.getKey()))
-                        .forEach(step -> step.getValue().run());
+                        .filter(step -> done.add(step.getKey())).forEach(step -> step.getValue().run());
             }
         };
         String[] words = Stream.concat(Arrays.stream(command.split(" ")),

@@ -93,6 +93,17 @@ class NewMachineTest {
     }
 
     @Test
+    void a_certificate_that_every_caller_gets_is_named_when_it_moves_to_another_host() throws Exception {
+        Path config = old.resolve("node.json");
+        Files.writeString(config,
+                Files.readString(config).replace("\"peers\"", "certificate: api.pem, key: api.key, peers"));
+        Files.writeString(old.resolve("api.pem"), "for 127.0.0.2");
+        Files.writeString(old.resolve("api.key"), "its key");
+
+        assertThat(machine().write()).singleElement().asString().contains("api.pem", "127.0.0.3");
+    }
+
+    @Test
     void the_endpoints_follow_a_replacement() throws Exception {
         home.move(home.owner(old), FRESH, EnumSet.allOf(MachinePort.class));
         assertThat(Endpoints.read(home.endpoints()).regions()).extracting(region -> region.gateway().getAuthority())

@@ -154,6 +154,19 @@ class RegionChangesTest {
         assertThat(global).content().contains("[[us, eu, ap]]");
     }
 
+    @Test
+    void a_node_that_seems_not_to_run_is_awaited_with_the_cause() throws IOException {
+        try (var mute = new FakeRegion("sa")) {
+            String add = "region add sa --timeout 0 --node sa-1@localhost:" + (mute.endpoint().api().getPort() - 1);
+            us.answer("GET /v1/regions/sa", 200, "{}").answerOnce("GET /v1/regions/sa", 404, "{}");
+
+            mute.answer("GET /v1/cluster", FakeRegion.NO_ANSWER, "");
+            assertThat(ask(add)).contains("start the node", "if it runs already: http://localhost:", "no bytes");
+            mute.answer("GET /v1/cluster", 200, "{\"node\": \"sa-0\"}");
+            assertThat(ask(add)).contains("start the node", "sa-0 answers");
+        }
+    }
+
     private void proposed(String waves) throws IOException {
         String text = "apiVersion: althing.io/v1\nkind: GlobalPolicy\nmetadata: {}\nspec: {waves: " + waves + "}\n";
         Files.writeString(global, text);
