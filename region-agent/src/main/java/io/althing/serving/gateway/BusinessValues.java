@@ -23,9 +23,8 @@ final class BusinessValues {
         Map<String, Double> read = new TreeMap<>();
         for (Map.Entry<String, JsonNode> value : values.properties()) {
             if (!NAME.matcher(value.getKey()).matches()) {
-                throw new IllegalArgumentException(
-                        "'values' has '" + value.getKey()
-                                + "'; metrics have lower-case letters, digits and underscores");
+                throw new IllegalArgumentException("'values' has '" + value.getKey()
+                        + "'; a metric's name is a lower-case letter, then up to 63 lower-case letters, digits or _");
             }
             JsonNode number = value.getValue();
             if (!(number.isNumber() || number.isBoolean()) || !Double.isFinite(number.asDouble())) {
