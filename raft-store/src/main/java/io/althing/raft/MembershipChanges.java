@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Changes of membership: only on the leader, one at a time, one voter per change, and never down to a single voter. */
+/** Changes of membership: only on the leader, one at a time, one voter per change, and never down to a single voter or to a group without a quorum. */
 final class MembershipChanges {
     private static final Duration IDENTITY_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration NUDGE = Duration.ofMillis(250);
@@ -149,7 +149,25 @@ final class MembershipChanges {
         if (conf.size() <= 2) {
             return refuse("removing '" + id + "' would leave a single voter; add another voter first");
         }
-        return exclusively(() -> run(done -> node.removePeer(peer.get(), done)));
+        List<Member> others = conf.getPeers().stream().filter(voter -> !voter.equals(peer.get()))
+                .map(PeerNames::member).toList();
+        return exclusively(() -> silent(others).thenCompose(silent -> 2 * silent.size() >= others.size()
+                ? refuse("without '" + id + "' the cluster would have no quorum; first start or replace "
+                        + String.join(", ", silent))
+                : run(done -> node.removePeer(peer.get(), done))));
+    }
+
+    /** The names of those that do not answer now. */
+    private CompletableFuture<List<String>> silent(List<Member> members) {
+        List<CompletableFuture<Optional<String>>> asked = members.stream()
+                .filter(member -> !member.equals(identities.identity().self()))
+                .map(member -> links.ask(member, identities.question(), IDENTITY_TIMEOUT)
+                        .handle((answer, failure) -> answer != null && answer.getMember().equals(member.toString())
+                                ? Optional.<String>empty()
+                                : Optional.of(member.node().value())))
+                .toList();
+        return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
+                .thenApply(all -> asked.stream().map(CompletableFuture::join).flatMap(Optional::stream).toList());
     }
 
     CompletableFuture<Void> transfer(NodeId id) {

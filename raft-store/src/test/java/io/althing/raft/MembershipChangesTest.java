@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,6 +86,22 @@ class MembershipChangesTest {
             cluster.put(leader, "r1", "a", "1");
             refused(cluster.node(leader).removeMember(new NodeId(leader)), "would leave a single voter");
             refused(cluster.node(leader).removeMember(new NodeId(out)), "is no member");
+        }
+    }
+
+    @Test
+    void while_a_voter_is_down_only_that_one_is_removed() {
+        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startSteady()) {
+            String leader = cluster.awaitLeader();
+            String down = cluster.awaitFollower();
+            cluster.stop(down);
+
+            Stream.of("n1", "n2", "n3").filter(name -> !name.equals(down))
+                    .forEach(needed -> refused(cluster.node(leader).removeMember(new NodeId(needed)),
+                            "would have no quorum; first start or replace " + down));
+
+            RaftTestCluster.get(cluster.node(leader).removeMember(new NodeId(down)));
+            cluster.put(leader, "r1", "a", "1");
         }
     }
 
