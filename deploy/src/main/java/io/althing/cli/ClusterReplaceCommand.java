@@ -210,12 +210,16 @@ final class ClusterReplaceCommand extends JoiningCommand {
         await(() -> members.beforeStopping(old).map("you to "::concat));
         until("another node than " + old.node() + " to lead",
                 () -> !members.all().contains(old) || members.relieve(old));
-        await(() -> members.runs(old)
-                ? Optional
-                        .of("you to stop the agent and the node of " + old.node() + "; " + traffic(members.agents(old)))
-                : Optional.empty());
+        await(() -> members.runs(old) ? Optional.of(stopping(members, old)) : Optional.empty());
         await(() -> lacking(members, fresh));
         remove(members, old, acceptLoss);
+    }
+
+    /** A voter may fail, or another old node leave, while a person is yet to act. */
+    private static String stopping(Members members, Genesis.Member old) {
+        return members.beforeStopping(old).map(first -> "you to keep " + old.node() + " running, and " + first)
+                .orElseGet(() -> "you to stop the agent and the node of " + old.node() + "; "
+                        + traffic(members.agents(old)));
     }
 
     private static String traffic(List<JsonNode> agents) {

@@ -109,9 +109,14 @@ abstract class GuidedCommand implements Callable<Integer> {
 
     /** Takes a node out, if it is a member. */
     void remove(Members members, Genesis.Member member, boolean acceptLoss) throws InterruptedException {
-        await(() -> members.beforeRemoving(member).map("you to "::concat));
-        until("another node than " + member.node() + " to lead", () -> !members.all().contains(member)
-                || (members.relieve(member) && members.remove(member, acceptLoss).map(ApiResponse::ok).orElse(true)));
+        await(() -> members.asOnlyRemoval(() -> members.beforeRemoving(member).map("you to "::concat).or(() -> {
+            // the turn and the count may have taken long
+            check.run();
+            boolean out = !members.all().contains(member)
+                    || (members.relieve(member)
+                            && members.remove(member, acceptLoss).map(ApiResponse::ok).orElse(true));
+            return out ? Optional.empty() : Optional.of("another node than " + member.node() + " to lead");
+        })));
         cluster.progress(member.node() + " is no member any more");
     }
 

@@ -58,12 +58,13 @@ final class RegionAddCommand extends JoiningCommand {
                 requireNoCosigner(all, region);
             }
         };
-        waves.inTurn(() -> {
+        // or another command would put the region that was just opened into a wave of its own choice
+        try (var unused = Turn.REGIONS.take(cluster)) {
             wave.ifPresent(waves::require);
             open(home, members, member);
             admit.accept(members.all());
             place(waves);
-        });
+        }
         join(members, member, admit);
         home.list(member);
         spreadTrust(members);

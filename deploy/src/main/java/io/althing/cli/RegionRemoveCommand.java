@@ -38,10 +38,21 @@ final class RegionRemoveCommand extends GuidedCommand {
     @Override
     int guide() throws IOException, ConfigException, InterruptedException {
         ClusterHome home = cluster.directory().required();
-        Path key = home.key(region.value());
-        Path retired = home.key(region + ".removed");
         var members = new Members(cluster, "admin");
         members.avoid(region);
+        // whether the global policy can do without the region depends on which others stay
+        try (var unused = Turn.REGIONS.take(cluster)) {
+            takeOut(home, members);
+        }
+        spreadTrust(members);
+        return cluster.print(JsonNodes.object().put("region", region.value()).put("trustPolicy", home.trust().newest()),
+                (json, out) -> out.println(
+                        region + " is removed; stop its processes and erase its machines, which hold the log's key"));
+    }
+
+    private void takeOut(ClusterHome home, Members members) throws IOException, ConfigException, InterruptedException {
+        Path key = home.key(region.value());
+        Path retired = home.key(region + ".removed");
         var waves = new Waves(cluster, members);
         waves.requireDispensable(region);
         Optional<JsonNode> known = members.find("/v1/regions/" + region);
@@ -60,11 +71,7 @@ final class RegionRemoveCommand extends GuidedCommand {
             new TrustChange(home.path()).write(new TrustChange.Step.Remove(region));
         }
         home.unlist(region);
-        waves.inTurn(() -> waves.change(region, text -> Waves.without(text, region)));
-        spreadTrust(members);
-        return cluster.print(JsonNodes.object().put("region", region.value()).put("trustPolicy", home.trust().newest()),
-                (json, out) -> out.println(
-                        region + " is removed; stop its processes and erase its machines, which hold the log's key"));
+        waves.change(region, text -> Waves.without(text, region));
     }
 
     private void requireOutOfService(JsonNode known) {

@@ -7,17 +7,14 @@ import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.files.EditedText;
 import io.althing.local.GlobalPolicyProposal;
-import io.althing.node.ConfigException;
 import io.althing.policy.PolicyFile;
 import io.althing.policy.YamlText;
 import io.althing.registry.Region;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +55,8 @@ record Waves(ClusterOptions cluster, Members members) {
 
     /** @throws UserError if the global policy needs the region for more than its waves, as for a veto or a quorum */
     void requireDispensable(Region region) {
-        members.find(PATH).map(this::text).ifPresent(text -> requireDispensable(text, region));
+        members.find(PATH).map(this::text)
+                .ifPresent(text -> requireDispensable(withOthers(text, region, change -> {}), region));
     }
 
     static void requireDispensable(String text, Region region) {
@@ -72,23 +70,6 @@ record Waves(ClusterOptions cluster, Members members) {
         }
     }
 
-    /** Steps that end with a change of the waves. */
-    interface Steps {
-        void take() throws IOException, ConfigException;
-    }
-
-    /** Commands take turns, or one would put the region that another has just opened into a wave of its own choice. */
-    void inTurn(Steps steps) throws IOException, ConfigException {
-        // a file's lock keeps out other processes only
-        synchronized (Waves.class) {
-            try (FileChannel turn = FileChannel.open(cluster.home().resolve("waves.lock"), StandardOpenOption.CREATE,
-                    StandardOpenOption.WRITE)) {
-                turn.lock();
-                steps.take();
-            }
-        }
-    }
-
     /** Proposes the edited text. It replaces {@code global.yaml} only if that file has no changes of its own, and is no link: a changed checkout would stop {@code git pull}. */
     void change(Region region, UnaryOperator<String> edit) throws IOException {
         Optional<JsonNode> proposed = members.find(PATH);
@@ -98,7 +79,7 @@ record Waves(ClusterOptions cluster, Members members) {
                         + ". The new waves count only once `althing policy show` has it as active"));
         Optional<String> before = proposed.map(this::text);
         Optional<String> after = before.map(edit)
-                .map(text -> before.equals(Optional.of(text)) ? text : withOthers(text, region));
+                .map(text -> before.equals(Optional.of(text)) ? text : withOthers(text, region, cluster::progress));
         Path own = cluster.home().resolve("global.yaml");
         if (before.isEmpty()) {
             changeUnproposed(own, edit);
@@ -123,7 +104,7 @@ record Waves(ClusterOptions cluster, Members members) {
     }
 
     /** The registry takes only waves with exactly its regions, and a command for another region may have ended before it changed them. */
-    private String withOthers(String text, Region own) {
+    private String withOthers(String text, Region own, Consumer<String> tell) {
         List<String> known = members.get("/v1/regions").path("items").valueStream()
                 .map(region -> region.path("region").asText()).toList();
         return edited(text, waves -> {
@@ -132,10 +113,10 @@ record Waves(ClusterOptions cluster, Members members) {
                     .filter(name -> !name.equals(own.value())).toList()) {
                 if (!known.contains(other)) {
                     waves.forEach(regions -> regions.remove(other));
-                    cluster.progress(other + " was removed, and leaves the waves too");
+                    tell.accept(other + " was removed, and leaves the waves too");
                 } else if (!placed.contains(other)) {
                     waves.add(new ArrayList<>(List.of(other)));
-                    cluster.progress(other + " is in no wave, and gets a new last one");
+                    tell.accept(other + " is in no wave, and gets a new last one");
                 }
             }
         });

@@ -80,6 +80,19 @@ class ChangingMachinesTest {
                 .containsExactly("us", "sa");
     }
 
+    @Test
+    void the_request_to_stop_the_old_node_is_withdrawn_when_the_quorum_needs_it() throws Exception {
+        install();
+
+        String said = guided("cluster replace us-1 --with us-2@" + address(2) + " --timeout 90",
+                Map.of("start the node", () -> nodes.start("us-2"), "stop the agent", () -> nodes.stop("eu-1"),
+                        "keep us-1 running", () -> {
+                            throw UserError.usage("broken off");
+                        }));
+
+        assertThat(said).contains("keep us-1 running, and start or replace eu-1", "broken off");
+    }
+
     private void a_voter_that_the_quorum_needs_is_neither_stopped_nor_removed() {
         assertThat(guided("cluster remove us-2", Map.of())).contains("start or replace eu-1", "no quorum");
         assertThat(guided("cluster replace us-2 --with us-3@" + address(2) + " --timeout 0", Map.of()))
