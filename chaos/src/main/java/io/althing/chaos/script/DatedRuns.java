@@ -101,9 +101,14 @@ record DatedRuns(Path out, String drill, InstantSource clock, Consumer<String> p
         }
     }
 
-    private void line(Instant start, String outcome, String rest) throws IOException {
+    private void line(Instant start, String outcome, String rest) {
         String line = String.format(Locale.ROOT, "%s %-7s %s %s", start, outcome, drill, rest);
+        try {
+            Files.writeString(out.resolve("runs.log"), line + "\n", StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            line += " (runs.log cannot be written: " + e + ")";
+        }
         print.accept(line);
-        Files.writeString(out.resolve("runs.log"), line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 }

@@ -72,6 +72,23 @@ class DatedRunsTest {
         assertThat(printed.getLast()).contains("no report can be written");
     }
 
+    @Test
+    void a_log_that_cannot_be_written_changes_no_outcome() throws Exception {
+        Files.createDirectory(out.resolve("runs.log"));
+
+        boolean held = thrice((directory, number) -> report(true));
+
+        assertThat(printed).hasSize(3).allMatch(line -> line.matches(".* HELD .*runs.log cannot be written.*"));
+        assertThat(held).isTrue();
+    }
+
+    @Test
+    void a_log_that_cannot_be_written_hides_no_refusal() throws Exception {
+        Files.createDirectory(out.resolve("runs.log"));
+
+        assertThatThrownBy(() -> thrice(refusing(0))).hasMessage("no room");
+    }
+
     private static DatedRuns.Run refusing(long refused) {
         return (directory, number) -> {
             if (number == refused) {
