@@ -71,10 +71,6 @@ final class ClusterCommands {
     int remove(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "NODE") NodeId node,
             @Option(names = "--accept-loss", description = "also if it is the last node with the files of a version, or with recorded requests") boolean acceptLoss) {
         var members = new Members(cluster, "admin");
-        return members.asOnlyRemoval(() -> takeOut(cluster, members, node, acceptLoss));
-    }
-
-    private static int takeOut(ClusterOptions cluster, Members members, NodeId node, boolean acceptLoss) {
         List<Genesis.Member> before = members.all();
         Optional<Genesis.Member> gone = before.stream().filter(member -> member.node().equals(node)).findFirst()
                 .or(() -> removedButListed(cluster, node, before));

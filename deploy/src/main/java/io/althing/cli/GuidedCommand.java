@@ -21,6 +21,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,6 +34,7 @@ import picocli.CommandLine.Option;
 abstract class GuidedCommand implements Callable<Integer> {
     static final Duration PAUSE = Duration.ofMillis(500);
     private static final Duration REMINDER = Duration.ofSeconds(15);
+    private static final Pattern PERSONS_STEP = Pattern.compile("you to \\w+");
 
     @Mixin
     ClusterOptions cluster = new ClusterOptions();
@@ -84,13 +87,19 @@ abstract class GuidedCommand implements Callable<Integer> {
                 throw new UserError(ExitCode.REFUSED,
                         "still waiting for " + open.get() + "\nThe same command goes on from here.");
             }
-            if (!open.get().equals(last) && now - told >= REMINDER.toNanos()) {
+            if (!open.get().equals(last) && (now - told >= REMINDER.toNanos() || asksAnew(open.get(), last))) {
                 last = open.get();
                 told = now;
                 cluster.progress("waiting for " + last);
             }
             Thread.sleep(PAUSE);
         }
+    }
+
+    /** Whether the person is to do something else now, which cannot wait for the next reminder as a changed figure can. */
+    private static boolean asksAnew(String open, String last) {
+        Matcher verb = PERSONS_STEP.matcher(open);
+        return verb.lookingAt() && !last.startsWith(verb.group());
     }
 
     private Optional<String> attempt(Supplier<Optional<String>> step) {
@@ -109,14 +118,14 @@ abstract class GuidedCommand implements Callable<Integer> {
 
     /** Takes a node out, if it is a member. */
     void remove(Members members, Genesis.Member member, boolean acceptLoss) throws InterruptedException {
-        await(() -> members.asOnlyRemoval(() -> members.beforeRemoving(member).map("you to "::concat).or(() -> {
-            // the turn and the count may have taken long
+        await(() -> members.beforeRemoving(member).map("you to "::concat).or(() -> {
+            // the count may have taken long
             check.run();
             boolean out = !members.all().contains(member)
                     || (members.relieve(member)
                             && members.remove(member, acceptLoss).map(ApiResponse::ok).orElse(true));
             return out ? Optional.empty() : Optional.of("another node than " + member.node() + " to lead");
-        })));
+        }));
         cluster.progress(member.node() + " is no member any more");
     }
 

@@ -14,9 +14,7 @@ import io.althing.node.MachinePort;
 import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
-import java.io.Closeable;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The cluster's nodes, each asked at its own API: only the leader changes members, and {@code endpoints.json} names one node of a region. */
@@ -274,21 +271,6 @@ final class Members {
         }
         return Optional.of((silent.isEmpty() ? "add a voter" : "start or replace " + String.join(", ", silent))
                 + ": without " + member.node() + " the cluster would have no quorum");
-    }
-
-    /** Two removals that each leave a quorum may not do so together, so none comes between another's count of the voters and its request. */
-    <T> T asOnlyRemoval(Supplier<T> step) {
-        Closeable turn;
-        try {
-            turn = portsInARow() ? Turn.REMOVAL.take(cluster) : () -> {};
-        } catch (IOException readOnly) {
-            return step.get();
-        }
-        try (turn) {
-            return step.get();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** Empty if the member is out already, as when the request was repeated because its answer was lost. */

@@ -6,22 +6,15 @@ import io.althing.local.ClusterHome;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.FutureTask;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Four voters of which eu-1 is down: the cluster can lose ap-1 or sa-1, but not both. */
 class RemovalsAtOnceTest {
     private static final String REMOVE_AP = "DELETE /v1/cluster/members/ap-1";
-    private static final String REMOVE_SA = "DELETE /v1/cluster/members/sa-1";
 
     private final FakeRegion us = new FakeRegion("us");
     private final FakeRegion eu = new FakeRegion("eu");
@@ -32,13 +25,12 @@ class RemovalsAtOnceTest {
 
     RemovalsAtOnceTest(@TempDir Path town) throws IOException {
         home = new ClusterHome(town.resolve("endpoints.json"));
-        run("cluster init " + town + " --cluster-id town --seed us-1.us@127.0.0.1:7700",
-                line -> {});
+        run("cluster init " + town + " --cluster-id town --seed us-1.us@127.0.0.1:7700");
         FakeRegion.endpoints(us).write(home.endpoints());
         voters(all);
         all.forEach(region -> region.answer("GET /v1/cluster", 200, "{\"node\": \"" + region.name + "-1\"}"));
         eu.answer("GET /v1/cluster", 502, "<html>");
-        us.answer(REMOVE_AP, 200, "{}").answer(REMOVE_SA, 200, "{}");
+        us.answer(REMOVE_AP, 200, "{}");
     }
 
     @AfterEach
@@ -51,39 +43,8 @@ class RemovalsAtOnceTest {
         us.answerOnce(REMOVE_AP, 409, "{\"type\": \"problems/not-now\", \"rule\": \"membership-busy\"}");
         saLeavesAt(REMOVE_AP);
 
-        assertThat(ask("region remove ap --reason over --timeout 1", line -> {})).contains("start or replace eu-1");
+        assertThat(ask("region remove ap --reason over --timeout 1")).contains("start or replace eu-1");
         assertThat(us.asked).map(FakeRegion.Asked::line).containsOnlyOnce(REMOVE_AP);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"cluster remove ap-1", "region remove ap --reason over --timeout 0"})
-    void a_second_removal_counts_the_voters_that_the_first_has_left(String command) throws Exception {
-        var firstCounts = new CountDownLatch(1);
-        var secondIsSettled = new CountDownLatch(1);
-        saLeavesAt(REMOVE_SA);
-        eu.beforeAnswer = () -> {
-            if (firstCounts.getCount() > 0) {
-                firstCounts.countDown();
-                secondIsSettled.await();
-            }
-        };
-        var first = new FutureTask<>(() -> ask("cluster remove sa-1", line -> {}));
-        new Thread(first).start();
-        firstCounts.await();
-
-        String said = ask(command, line -> secondIsSettled.countDown());
-        secondIsSettled.countDown();
-
-        assertThat(first.get()).contains("done");
-        assertThat(us.asked).map(FakeRegion.Asked::line).contains(REMOVE_SA).doesNotContain(REMOVE_AP);
-        assertThat(said).contains("waiting for another command", "no quorum");
-    }
-
-    @Test
-    void a_directory_without_room_for_a_lock_does_not_stop_a_removal() throws IOException {
-        Files.createDirectory(home.path().resolve("removal.lock"));
-
-        assertThat(ask("cluster remove sa-1", line -> {})).contains("done");
     }
 
     @Test
@@ -97,7 +58,7 @@ class RemovalsAtOnceTest {
                 spec: {waves: [[us, eu, ap, sa]], rollbackVote: {quorum: {votes: 3}}}
                 """);
 
-        String said = ask("region remove ap --reason over --timeout 0", line -> {});
+        String said = ask("region remove ap --reason over --timeout 0");
 
         assertThat(us.asked).map(FakeRegion.Asked::line).doesNotContain(REMOVE_AP);
         assertThat(said).contains("without ap the global policy would be at fault");
@@ -127,19 +88,13 @@ class RemovalsAtOnceTest {
                 .formatted(region.name, region.name, region.endpoint().api().getPort() - 1);
     }
 
-    private String ask(String command, Consumer<String> reader) {
-        return run(command + " --token secret --target " + home.endpoints(), reader);
+    private String ask(String command) {
+        return run(command + " --token secret --target " + home.endpoints());
     }
 
-    private static String run(String command, Consumer<String> reader) {
+    private static String run(String command) {
         var said = new StringWriter();
-        var out = new PrintWriter(said, true) {
-            @Override
-            public void println(String line) {
-                super.println(line);
-                reader.accept(line);
-            }
-        };
+        var out = new PrintWriter(said, true);
         Althing.commandLine(List.of(), command.split(" ")).setOut(out).setErr(out).execute(command.split(" "));
         return said.toString();
     }
