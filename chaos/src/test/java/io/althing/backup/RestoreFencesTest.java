@@ -95,11 +95,7 @@ class RestoreFencesTest {
 
     @Test
     void naming_the_version_that_a_region_went_back_to_does_not_return_it_to_one_that_it_went_past() throws Exception {
-        var v4 = new VersionId("v4");
-        town.does(Town.OPERATOR, Town.version(v4));
-        Town.REGIONS
-                .forEach(region -> town.does(Town.node(region), new Command.ConfirmArtifacts(Town.DIGITS, v4, region)));
-        List.of(Town.V2, Town.V3, v4).forEach(town::live);
+        liveUpToV4();
 
         Restore.Restored restored = restoreWithFenceAt(Town.V2, Town.V2);
 
@@ -113,7 +109,7 @@ class RestoreFencesTest {
     void a_named_version_is_quarantined_though_its_only_region_stopped_the_model() throws Exception {
         town.promote(town.rollout(Town.V2, Town.AP), Town.AP);
 
-        Restore.Restored restored = restoreWithFenceAt(Optional.empty(), Town.V2);
+        Restore.Restored restored = restore(List.of(Optional.empty()), Town.V2);
 
         assertThat(restored.notes().toString()).contains("v2 is rolled back and quarantined");
         assertThat(restored.serving()).extracting(Restore.Serving::version).containsExactly(Optional.empty(),
@@ -177,8 +173,7 @@ class RestoreFencesTest {
 
     @Test
     void nobody_is_advised_to_try_again_a_version_that_a_standby_rolled_back() throws Exception {
-        var report = new AgentReport("b", "b", Optional.empty(), List.of(), List.of(), List.of(begun(Town.V2)), false);
-        town.does(Town.agent(Town.AP), new Command.ReportAgent(Town.AP, report, 0, List.of(), Town.signed(Town.AP)));
+        standbyRollsBack(begun(Town.V2));
 
         assertThat(restoreWithFenceAt(Town.V1).notes()).singleElement().asString()
                 .contains("rolled back in [ap-south]", "--rolled-back digits:v2").doesNotContain("try again");
@@ -220,6 +215,65 @@ class RestoreFencesTest {
                 "[ap-south, eu-west, us-east] will serve it all the same");
     }
 
+    @Test
+    void regions_that_get_a_second_try_by_a_rollback_are_warned_that_it_failed_elsewhere() throws Exception {
+        town.live(Town.V2);
+        town.live(Town.V3);
+        standbyRollsBack(begun(Town.V2));
+
+        assertThat(restoreWithFenceAt(Town.V3, Town.V3).notes().toString()).contains(
+                "[eu-west, us-east] will serve it all the same", "rolled back in [ap-south]",
+                "--rolled-back digits:v2");
+    }
+
+    @Test
+    void a_failed_version_that_a_stop_leaves_quarantined_is_named() throws Exception {
+        failInAp();
+
+        assertThat(restoreWithFenceAt(Town.V1, Town.V1).notes()).filteredOn(note -> note.contains("digits v2"))
+                .singleElement().asString().contains("is ended by a rollback or stop", "It is quarantined");
+    }
+
+    @Test
+    void the_advised_rollout_leaves_out_a_region_that_is_on_hold() throws Exception {
+        town.promote(town.rollout(Town.V2, Town.AP, Town.US), Town.AP);
+        town.does(Town.OPERATOR, new Command.HoldRegion(Town.AP, "moving"));
+
+        assertThat(restoreWithFenceAt(Town.V2).notes().getFirst())
+                .endsWith("althing rollout start digits v2 --regions us-east");
+    }
+
+    @Test
+    void of_two_agents_that_went_back_the_one_that_went_further_counts() throws Exception {
+        liveUpToV4();
+
+        Restore.Restored restored = restore(List.of(Optional.of(Town.V1), Optional.of(Town.V2)));
+
+        assertThat(restored.serving().getFirst().version()).contains(Town.V1);
+        assertThat(restored.notes().toString()).contains("past digits v2").doesNotContain("past digits v1", "differ");
+    }
+
+    @Test
+    void a_rollback_that_only_one_of_two_agents_shows_is_put_in_doubt() throws Exception {
+        town.live(Town.V2);
+
+        assertThat(restore(List.of(Optional.of(Town.V2), Optional.of(Town.V1))).notes().toString())
+                .contains("v2 is rolled back and quarantined", "one that serves v1 only missed that rollout");
+    }
+
+    private void liveUpToV4() {
+        var v4 = new VersionId("v4");
+        town.does(Town.OPERATOR, Town.version(v4));
+        Town.REGIONS
+                .forEach(region -> town.does(Town.node(region), new Command.ConfirmArtifacts(Town.DIGITS, v4, region)));
+        List.of(Town.V2, Town.V3, v4).forEach(town::live);
+    }
+
+    private void standbyRollsBack(RolloutId id) {
+        var report = new AgentReport("b", "b", Optional.empty(), List.of(), List.of(), List.of(id), false);
+        town.does(Town.agent(Town.AP), new Command.ReportAgent(Town.AP, report, 0, List.of(), Town.signed(Town.AP)));
+    }
+
     private RolloutId begun(VersionId version) {
         RolloutId id = town.rollout(version);
         town.advance(id, Town.AP);
@@ -240,17 +294,18 @@ class RestoreFencesTest {
 
     private Restore.Restored restoreWithFenceAt(VersionId stable, VersionId... rolledBack)
             throws IOException, ConfigException {
-        return restoreWithFenceAt(Optional.of(stable), rolledBack);
+        return restore(List.of(Optional.of(stable)), rolledBack);
     }
 
-    private Restore.Restored restoreWithFenceAt(Optional<VersionId> stable, VersionId... rolledBack)
+    private Restore.Restored restore(List<Optional<VersionId>> fences, VersionId... rolledBack)
             throws IOException, ConfigException {
         var backups = new Backups(new DirectoryStorage(dir.resolve("place")), line -> {});
         List<Genesis.Member> seeds = Town.REGIONS.stream().map(region -> new Genesis.Member(
                 new NodeId("new-" + region), region, "127.0.0.1:" + (7700 + 10 * Town.REGIONS.indexOf(region))))
                 .toList();
         var plan = new Restore.Plan(dir.resolve("new"), seeds, Optional.empty(),
-                Map.of(Town.AP, List.of(new FenceStore.Fence(Town.DIGITS, 1_000_000, stable))),
+                Map.of(Town.AP,
+                        fences.stream().map(stable -> new FenceStore.Fence(Town.DIGITS, 1_000_000, stable)).toList()),
                 Stream.of(rolledBack).map(version -> new Restore.Version(Town.DIGITS, version)).toList(), "fire");
         try (var old = new OldCluster(dir.resolve("old"))) {
             old.follow(town);

@@ -17,12 +17,14 @@ import io.althing.registry.Rejection;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import io.althing.serving.route.FenceStore;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,15 +76,19 @@ final class Amendments {
         List<Rollout> unfinished = unfinished();
         List<Left> left = left();
         List<Left> back = left.stream().filter(one -> one.to().isPresent()).toList();
-        back.stream().map(Left::version).distinct()
-                .forEach(version -> quarantine(version, "an agent went back from it after the backup"));
+        List<Restore.Version> abandoned = back.stream().map(Left::version).distinct().toList();
+        abandoned.forEach(version -> quarantine(version, "an agent went back from it after the backup"));
+        back.stream().filter(this::disputed).forEach(one -> notes.add("the agents of " + one.region()
+                + " differ: one still serves " + one.version() + ". If the one that serves " + one.to().orElseThrow()
+                + " only missed that rollout, restore again without its fences"));
         // no region can go to a quarantined version, and one that no region would return to cannot be quarantined
         Predicate<Restore.Version> goal = version -> back.stream().anyMatch(one -> one.wentTo(version));
         quarantineNamed(goal.negate());
-        back.forEach(this::follow);
+        // of a region's agents, the one that went furthest back has the last word
+        back.stream().sorted(Comparator.comparingLong(this::goalLastServed).reversed()).forEach(this::follow);
         quarantineNamed(goal);
         left.stream().filter(one -> one.to().isEmpty()).forEach(this::follow);
-        end(unfinished);
+        end(unfinished, abandoned);
         rows.all(Table.TARGETS, "").stream().map(ServingTarget::model).distinct()
                 .forEach(model -> require(new Command.RenewTargets(model, reason)));
         plan.fences().forEach((region, fences) -> fences.forEach(fence -> compare(region, fence)));
@@ -120,6 +126,18 @@ final class Amendments {
                         .ifPresent(version -> left
                                 .add(new Left(region, new Restore.Version(fence.model(), version), fence.stable())))));
         return left;
+    }
+
+    /** An agent that drops an old canary takes the target's index before it has loaded the target's stable version. */
+    private boolean disputed(Left left) {
+        return plan.fences().getOrDefault(left.region(), List.of()).stream()
+                .anyMatch(fence -> fence.model().equals(left.version().model())
+                        && fence.stable().equals(Optional.of(left.version().id())));
+    }
+
+    private long goalLastServed(Left left) {
+        return rows.get(Table.SERVED, Table.key(left.version().model(), left.region(), left.to().orElseThrow()))
+                .map(Served::lastIndex).orElse(0L);
     }
 
     private boolean isEarlier(Region region, FenceStore.Fence fence) {
@@ -183,8 +201,12 @@ final class Amendments {
         return Rollout.current(rows).filter(rollout -> rollout.state().active() || rollout.state().analysed()).toList();
     }
 
-    /** The rollbacks and stops may have ended some of them. */
-    private void end(List<Rollout> atBackup) {
+    /**
+     * The rollbacks and stops may have ended some of them.
+     *
+     * @param abandoned versions that were rolled back because of the fences
+     */
+    private void end(List<Rollout> atBackup, List<Restore.Version> abandoned) {
         Map<RolloutId, List<Region>> aborted = new HashMap<>();
         for (Rollout rollout : unfinished()) {
             List<Region> remaining = regions(rollout, part -> part.phase() != RegionRollout.Phase.ROLLED_BACK);
@@ -200,31 +222,36 @@ final class Amendments {
             List<Region> remaining = aborted.get(rollout.id());
             if (remaining != null) {
                 notes.add("the rollout of " + version + " is aborted, since the backup does not know its end" + kept
-                        + (named ? "" : advice(rollout, remaining)));
-            } else if (!named && !isQuarantined(version.model(), version.id())) {
-                notes.add("the rollout of " + version + " is ended by a rollback or stop above" + kept);
+                        + (named ? "" : warning(rollout).orElseGet(() -> secondTry(rollout, remaining))));
+            } else if (!named && !abandoned.contains(version)) {
+                notes.add("the rollout of " + version + " is ended by a rollback or stop above" + kept
+                        + warning(rollout).orElse(""));
             }
         }
     }
 
-    /** @param remaining the regions that had not left the rollout when it was aborted */
-    private String advice(Rollout rollout, List<Region> remaining) {
-        String keepOut = ". To keep it from all regions, restore again with --rolled-back " + rollout.model() + ":"
-                + rollout.version();
+    /** What speaks against the rollout's version. */
+    private Optional<String> warning(Rollout rollout) {
+        String quarantined = isQuarantined(rollout.model(), rollout.version()) ? ". It is quarantined" : "";
+        String keepOut = quarantined + ". To keep it from all regions, restore again with --rolled-back "
+                + rollout.model() + ":" + rollout.version();
         List<Region> harmed = regions(rollout, this::wentBack);
         if (!harmed.isEmpty()) {
-            return ". It was rolled back in " + harmed + keepOut;
+            return Optional.of(". It was rolled back in " + harmed + keepOut);
         }
         if (rollout.rollbackVote().flatMap(id -> rows.get(Table.ROLLBACK_VOTES, id.value()))
                 .filter(vote -> vote.result() == RollbackVote.Result.UNDECIDED).isPresent()) {
-            return ". A vote on its rollback had no result" + keepOut;
+            return Optional.of(". A vote on its rollback had no result" + keepOut);
         }
-        if (isQuarantined(rollout.model(), rollout.version())) {
-            return ". It is quarantined";
-        }
-        List<Region> all = rows.all(Table.REGIONS, "").stream().map(RegionRecord::region).toList();
-        List<Region> scope = all.stream().filter(remaining::contains).toList();
-        String regions = scope.equals(all)
+        return Optional.of(quarantined).filter(text -> !text.isEmpty());
+    }
+
+    /** @param remaining the regions that had not left the rollout when it was aborted */
+    private String secondTry(Rollout rollout, List<Region> remaining) {
+        List<RegionRecord> all = rows.all(Table.REGIONS, "");
+        List<Region> scope = all.stream().filter(region -> !region.paused()).map(RegionRecord::region)
+                .filter(remaining::contains).toList();
+        String regions = scope.size() == all.size()
                 ? ""
                 : " --regions " + scope.stream().map(Region::value).collect(Collectors.joining(","));
         return scope.stream().allMatch(region -> serves(region, rollout))
