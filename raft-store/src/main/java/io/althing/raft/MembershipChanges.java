@@ -157,14 +157,15 @@ final class MembershipChanges {
                 : run(done -> node.removePeer(peer.get(), done))));
     }
 
-    /** The names of those that do not answer now. */
+    /** The names of those that do not answer now, or have no log: a node on an empty directory answers while it waits for its first start. */
     private CompletableFuture<List<String>> silent(List<Member> members) {
         List<CompletableFuture<Optional<String>>> asked = members.stream()
                 .filter(member -> !member.equals(identities.identity().self()))
                 .map(member -> links.ask(member, identities.question(), IDENTITY_TIMEOUT)
                         .handle((answer, failure) -> answer != null && answer.getMember().equals(member.toString())
-                                ? Optional.<String>empty()
-                                : Optional.of(member.node().value())))
+                                && answer.getStage() == IdentityResponse.Stage.FORMED
+                                        ? Optional.<String>empty()
+                                        : Optional.of(member.node().value())))
                 .toList();
         return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
                 .thenApply(all -> asked.stream().map(CompletableFuture::join).flatMap(Optional::stream).toList());

@@ -7,10 +7,13 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import io.althing.raft.formation.Member;
 import io.althing.raft.transport.LinkFaults;
 import io.althing.registry.NodeId;
+import io.althing.web.FreePorts;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -102,6 +105,33 @@ class MembershipChangesTest {
 
             RaftTestCluster.get(cluster.node(leader).removeMember(new NodeId(down)));
             cluster.put(leader, "r1", "a", "1");
+        }
+    }
+
+    @Test
+    void a_voter_that_waits_on_an_empty_directory_counts_as_down() throws Exception {
+        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startSteady()) {
+            RaftNode<String> leader = cluster.node(cluster.awaitLeader());
+            String needed = cluster.awaitFollower();
+            Member wiped = cluster.genesis().seeds().stream().filter(seed -> !seed.node().value().equals(needed)
+                    && !seed.node().equals(leader.status().self())).findFirst().orElseThrow();
+            String name = wiped.node().value();
+            cluster.stop(name);
+            cluster.forgetState(name);
+            Files.move(cluster.dir(name), dir.resolve("unmounted"));
+            // the nodes that it asks before its first start were replaced long ago
+            cluster.dial(name, needed, FreePorts.one());
+            cluster.dial(name, leader.status().self().value(), FreePorts.one());
+            var start = new FutureTask<>(() -> cluster.start(wiped));
+            Thread starting = Thread.ofPlatform().start(start);
+            try {
+                await(name + " to answer", () -> RaftTestCluster.get(leader.lacking(1)).isEmpty());
+
+                refused(leader.removeMember(new NodeId(needed)), "first start or replace " + name);
+            } finally {
+                starting.interrupt();
+                starting.join();
+            }
         }
     }
 

@@ -151,9 +151,10 @@ public final class Formation {
             met.putAll(askAll(identities, ask, others, seed));
             if (met.size() < needed) {
                 if (round % 20 == 0) {
-                    LOG.info("{} waits for {} before its first start; start them, or check their addresses",
+                    LOG.info("{} waits for {} before its first start; start them, or check their addresses."
+                            + " If this node has run before, its data in {} are missing: check that their volume is mounted, or replace the node",
                             config.self(),
-                            others.stream().filter(o -> !met.containsKey(o.node())).toList());
+                            others.stream().filter(o -> !met.containsKey(o.node())).toList(), config.dataDir());
                 }
                 TimeUnit.MILLISECONDS.sleep(250);
             }
