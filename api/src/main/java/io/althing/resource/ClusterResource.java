@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The replication group: how it stands and how administrators change it. A change that took effect is recorded in the log. */
 final class ClusterResource implements Resource {
@@ -158,8 +159,10 @@ final class ClusterResource implements Resource {
     }
 
     private Future<Boolean> requireOtherHolders(Call call, Genesis.Member leaving) {
-        List<NodeId> voters = voters();
-        return call.read(state -> heldOnlyBy(state, leaving, voters)).map(read -> {
+        Map<NodeId, Boolean> votes = api.store().status().members().stream()
+                .collect(Collectors.toMap(StoreStatus.MemberStatus::node, StoreStatus.MemberStatus::voter,
+                        Boolean::logicalOr));
+        return call.read(state -> heldOnlyBy(state, leaving, votes)).map(read -> {
             List<String> lost = read.value();
             if (!lost.isEmpty() && !call.query("acceptLoss", Boolean::parseBoolean).orElse(false)) {
                 throw Problem.of("not-now", 409, leaving.node() + " may be the last node with the files of "
@@ -172,11 +175,16 @@ final class ClusterResource implements Resource {
         });
     }
 
-    /** Files are confirmed by region, not by node. A learner beside a voter that leaves may have only begun to fetch them. */
-    private static List<String> heldOnlyBy(RegistryState state, Genesis.Member leaving, List<NodeId> voters) {
-        List<Region> staying = state.all(Table.MEMBERS, "").stream().filter(member -> !member.equals(leaving))
-                .filter(member -> !member.region().equals(leaving.region()) || voters.contains(member.node())
-                        || !voters.contains(leaving.node()))
+    /**
+     * Files are confirmed by region, not by node. A learner beside a voter that leaves may have only begun to fetch them.
+     *
+     * @param votes of each node in the group, whether it votes; the registry hears of a removal only afterwards
+     */
+    private static List<String> heldOnlyBy(RegistryState state, Genesis.Member leaving, Map<NodeId, Boolean> votes) {
+        List<Region> staying = state.all(Table.MEMBERS, "").stream()
+                .filter(member -> !member.equals(leaving) && votes.containsKey(member.node()))
+                .filter(member -> !member.region().equals(leaving.region()) || votes.getOrDefault(member.node(), false)
+                        || !votes.getOrDefault(leaving.node(), false))
                 .map(Genesis.Member::region).toList();
         return state.all(Table.VERSIONS, "").stream()
                 .filter(version -> version.verifiedIn().contains(leaving.region())

@@ -331,4 +331,17 @@ class NodeTest {
         assertThat(admin.delete("/v1/cluster/members/" + TestRegion.NODE).body()).contains("last-holder", "only-in-eu");
         assertThat(admin.delete("/v1/cluster/members/eu-empty").status()).isEqualTo(200);
     }
+
+    @Test
+    void a_node_whose_removal_is_not_recorded_yet_holds_no_files() {
+        var version = new VersionId("in-us-and-ap");
+        region.propose(Town.OPERATOR, Town.version(version));
+        Stream.of(Town.US, Town.AP).forEach(holder -> region.propose(Town.node(holder),
+                new Command.ConfirmArtifacts(Town.DIGITS, version, holder)));
+        faulty.members(new StoreStatus.MemberStatus(TestRegion.NODE, "eu", true),
+                new StoreStatus.MemberStatus(new NodeId("node-" + Town.US), "us", true));
+
+        assertThat(region.as(Town.ADMIN).delete("/v1/cluster/members/node-" + Town.US).body()).contains("last-holder",
+                "in-us-and-ap");
+    }
 }
