@@ -11,7 +11,9 @@ import io.althing.local.ClusterHome;
 import io.althing.node.ConfigException;
 import io.althing.node.TrustFiles;
 import io.althing.registry.Genesis;
+import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +80,11 @@ abstract class GuidedCommand implements Callable<Integer> {
      * @param step gives what completes "waiting for"; empty once it is done
      */
     void await(Supplier<Optional<String>> step) throws InterruptedException {
-        long began = System.nanoTime();
+        await(System.nanoTime(), step);
+    }
+
+    /** @param began {@link System#nanoTime} from which the timeout counts */
+    void await(long began, Supplier<Optional<String>> step) throws InterruptedException {
         long told = began - REMINDER.toNanos();
         String last = "";
         for (Optional<String> open = attempt(step); open.isPresent(); open = attempt(step)) {
@@ -114,6 +120,17 @@ abstract class GuidedCommand implements Callable<Integer> {
             }
             throw e;
         }
+    }
+
+    /** Waits until no other command adds or removes a region; none does until the result is closed. */
+    Closeable takeTurn() throws IOException, InterruptedException {
+        var turn = new RegionTurn(cluster.home());
+        try {
+            until("another command that adds or removes a region", turn::take);
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+        return turn;
     }
 
     /** Takes a node out, if it is a member. */

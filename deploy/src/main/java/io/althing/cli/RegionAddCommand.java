@@ -59,7 +59,7 @@ final class RegionAddCommand extends JoiningCommand {
             }
         };
         // or another command would put the region that was just opened into a wave of its own choice
-        try (var unused = RegionTurn.take(cluster)) {
+        try (var unused = takeTurn()) {
             wave.ifPresent(waves::require);
             open(home, members, member);
             admit.accept(members.all());

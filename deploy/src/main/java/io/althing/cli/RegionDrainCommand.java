@@ -75,8 +75,9 @@ final class RegionDrainCommand extends GuidedCommand {
     private void awaitLull(Members members, String path) throws InterruptedException {
         var lull = new Lull(atMost);
         var idle = new AtomicBoolean();
+        long began = System.nanoTime();
         for (boolean first = true;; first = false) {
-            await(() -> {
+            await(began, () -> {
                 JsonNode now = held(members, path);
                 idle.set(served(now).isEmpty());
                 return idle.get() ? Optional.empty() : lull.look(now, agents(members));

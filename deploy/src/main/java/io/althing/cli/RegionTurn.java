@@ -1,50 +1,53 @@
 package io.althing.cli;
 
-import io.althing.cli.options.ClusterOptions;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /** Only one command of a cluster directory adds or removes a region at a time. */
-final class RegionTurn {
-    private static final String WAITING = "waiting for another command that adds or removes a region";
+final class RegionTurn implements Closeable {
     /** A file's lock keeps out other processes only. */
-    private static final ReentrantLock IN_PROCESS = new ReentrantLock();
+    private static final Semaphore IN_PROCESS = new Semaphore(1);
 
-    private RegionTurn() {}
+    private final Path file;
+    private @Nullable FileChannel channel;
 
-    /** Waits for the turn, which lasts until the result is closed. */
-    static Closeable take(ClusterOptions cluster) throws IOException {
-        if (!IN_PROCESS.tryLock()) {
-            cluster.progress(WAITING);
-            IN_PROCESS.lock();
-        }
-        FileChannel channel = null;
-        try {
-            channel = FileChannel.open(cluster.home().resolve("waves.lock"), StandardOpenOption.CREATE,
-                    StandardOpenOption.WRITE);
-            if (channel.tryLock() == null) {
-                cluster.progress(WAITING);
-                channel.lock();
-            }
-        } catch (IOException | RuntimeException e) {
-            end(channel);
-            throw e;
-        }
-        FileChannel locked = channel;
-        return () -> end(locked);
+    RegionTurn(Path home) {
+        this.file = home.resolve("waves.lock");
     }
 
-    private static void end(@Nullable FileChannel channel) throws IOException {
+    /** False if another command has the turn. Otherwise it lasts until {@link #close}. */
+    boolean take() {
+        if (!IN_PROCESS.tryAcquire()) {
+            return false;
+        }
+        boolean taken = false;
         try {
-            if (channel != null) {
-                channel.close();
+            try {
+                channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                taken = channel.tryLock() != null;
+                return taken;
+            } finally {
+                if (!taken) {
+                    close();
+                }
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (FileChannel unused = channel) {
+            channel = null;
         } finally {
-            IN_PROCESS.unlock();
+            IN_PROCESS.release();
         }
     }
 }

@@ -61,6 +61,26 @@ class RegionDrainTest {
     }
 
     @Test
+    void a_probe_that_ends_every_lull_does_not_put_off_the_timeout(@TempDir Path dir) throws IOException {
+        String region = """
+                {"region": "eu", "paused": %s, "serving": [{"model": "a", "stable": "v1"}],
+                 "nodes": [{"node": "eu-1", "peer": "eu:7700"}]}""";
+        String agents = """
+                {"items": [{"at": "2027-01-01T00:00:00Z", "serving": [{"requestsPerSecond": %s}]}]}""";
+        try (var eu = new FakeRegion("eu")) {
+            eu.answer("GET /v1/regions", 200, "{\"items\": [" + region.formatted(true) + "]}");
+            eu.beforeAnswer = () -> {
+                long looks = eu.asked.stream().filter(asked -> asked.line().equals("GET /v1/agents")).count();
+                eu.answer("GET /v1/agents", 200, agents.formatted(looks % 2 == 0 ? "0.02" : "0"))
+                        .answer("GET /v1/regions/eu", 200, region.formatted(looks < 20));
+            };
+
+            assertThat(ask(dir, eu, "region drain eu --reason moving --timeout 2"))
+                    .contains("still waiting for you to send the users of eu elsewhere");
+        }
+    }
+
+    @Test
     void the_release_of_a_drained_region_names_the_models_that_only_the_others_serve(@TempDir Path dir)
             throws IOException {
         String drained = """

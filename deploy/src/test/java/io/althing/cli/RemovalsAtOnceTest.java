@@ -3,6 +3,7 @@ package io.althing.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.local.ClusterHome;
+import io.althing.raft.RaftTestCluster;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -42,8 +43,14 @@ class RemovalsAtOnceTest {
     void a_removal_that_met_another_counts_the_voters_again() {
         us.answerOnce(REMOVE_AP, 409, "{\"type\": \"problems/not-now\", \"rule\": \"membership-busy\"}");
         saLeavesAt(REMOVE_AP);
+        // a release ends the command once it has counted again
+        eu.beforeAnswer = () -> {
+            if (wasAsked(us, REMOVE_AP)) {
+                us.answer("GET /v1/regions/ap", 200, "{}");
+            }
+        };
 
-        assertThat(ask("region remove ap --reason over --timeout 1")).contains("start or replace eu-1");
+        assertThat(ask("region remove ap --reason over")).contains("start or replace eu-1");
         assertThat(us.asked).map(FakeRegion.Asked::line).containsOnlyOnce(REMOVE_AP);
     }
 
@@ -64,10 +71,21 @@ class RemovalsAtOnceTest {
         assertThat(said).contains("without ap the global policy would be at fault");
     }
 
+    @Test
+    void the_timeout_also_ends_the_wait_for_a_turn() throws IOException {
+        try (var another = new RegionTurn(home.path())) {
+            RaftTestCluster.await("the turn", another::take);
+
+            assertThat(ask("region remove ap --reason over --timeout 0")).contains("still waiting for another command");
+            assertThat(us.asked).isEmpty();
+        }
+    }
+
     private void saLeavesAt(String line) {
         us.beforeAnswer = () -> {
             if (wasAsked(us, line)) {
                 voters(List.of(us, eu, ap));
+                us.beforeAnswer = () -> {};
             }
         };
     }
