@@ -49,6 +49,11 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
         router.ifPresent(address -> ConfigFile.requireAddress("router", address));
         upstream.ifPresent(UpstreamRuntime::requireAddress);
         command.ifPresent(words -> ModelCommand.require(words, upstream.orElse(URI.create(""))));
+        if (command.isEmpty() && router.isEmpty()
+                && upstream.filter(at -> at.toString().contains("$port")).isPresent()) {
+            throw new IllegalArgumentException(
+                    "upstream names $port, which needs a command; add one, or write the server's port");
+        }
         if (modelMemory.filter(mebibytes -> mebibytes < 256).isPresent()) {
             throw new IllegalArgumentException("modelMemory must be 256 (MiB) or more, not " + modelMemory.get());
         }
@@ -63,6 +68,11 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
                 : Stream.of(upstream.map(given -> "upstream"), command.map(given -> "command"),
                         upstreamRequests.map(given -> "upstreamRequests"),
                         modelMemory.map(given -> "modelMemory")).flatMap(Optional::stream).toList();
+    }
+
+    /** Whether Prometheus is asked for the user's own requests, but for the gateway's errors. */
+    boolean mayMissErrors() {
+        return prometheus.filter(own -> own.requests().isPresent() && own.errors().isEmpty()).isPresent();
     }
 
     /** How the gateway behaves, as far as no other file is needed for it. */

@@ -103,6 +103,10 @@ public final class AgentMain implements AutoCloseable {
             LOG.warn("{} in the configuration has no effect: the service named by router runs the models; remove one or"
                     + " the other", String.join(", ", config.withoutEffect()));
         }
+        if (config.mayMissErrors()) {
+            LOG.warn("the configuration has prometheus.requests but no prometheus.errors, so only the gateway's errors"
+                    + " count and a failing canary may pass; add an expression for the errors of those requests");
+        }
         var region = new Region(config.region());
         var json = new RecordJson();
         Path data = config.data();

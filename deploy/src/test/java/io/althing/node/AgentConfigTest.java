@@ -123,6 +123,21 @@ class AgentConfigTest {
     }
 
     @Test
+    void an_upstream_with_a_port_for_a_command_is_refused_without_one() {
+        assertThatThrownBy(() -> read(GOOD + "upstream: http://127.0.0.1:$port\n")).isInstanceOf(ConfigException.class)
+                .hasMessageContainingAll("upstream", "$port", "command");
+    }
+
+    @Test
+    void own_requests_beside_the_default_errors_are_noticed() throws Exception {
+        String own = GOOD + "prometheus:\n  server: http://127.0.0.1:9090\n";
+        String requests = "  requests: r{track=\"$arm\"}\n";
+        assertThat(read(own + requests).mayMissErrors()).isTrue();
+        assertThat(read(own + requests + "  errors: e{track=\"$arm\"}\n").mayMissErrors()).isFalse();
+        assertThat(read(own).mayMissErrors()).isFalse();
+    }
+
+    @Test
     void every_question_and_the_patience_may_be_ones_own() throws Exception {
         PrometheusSource.Settings settings = prometheus("""
                 server: 'https://metrics.example/prometheus', requests: 'r{track="$arm"}', errors: 'e{track="$arm"}',
