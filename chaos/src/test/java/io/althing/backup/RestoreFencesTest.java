@@ -250,7 +250,8 @@ class RestoreFencesTest {
         Restore.Restored restored = restore(List.of(Optional.of(Town.V1), Optional.of(Town.V2)));
 
         assertThat(restored.serving().getFirst().version()).contains(Town.V1);
-        assertThat(restored.notes().toString()).contains("past digits v2").doesNotContain("past digits v1", "differ");
+        assertThat(restored.notes().toString()).contains("past digits v2", "they serve v1 and v2")
+                .doesNotContain("past digits v1");
     }
 
     @Test
@@ -258,7 +259,23 @@ class RestoreFencesTest {
         town.live(Town.V2);
 
         assertThat(restore(List.of(Optional.of(Town.V2), Optional.of(Town.V1))).notes().toString())
-                .contains("v2 is rolled back and quarantined", "one that serves v1 only missed that rollout");
+                .contains("v2 is rolled back and quarantined", "differ on digits: they serve v1 and v2");
+    }
+
+    @Test
+    void a_standby_that_missed_two_rollouts_is_put_in_doubt() throws Exception {
+        town.live(Town.V2);
+
+        assertThat(restore(List.of(Optional.of(Town.V3), Optional.of(Town.V1))).notes())
+                .filteredOn(note -> note.contains("differ")).singleElement().asString()
+                .contains("they serve v1 and v3", "only missed a rollout");
+    }
+
+    @Test
+    void a_rollback_that_the_only_agent_shows_is_not_put_in_doubt() throws Exception {
+        town.live(Town.V2);
+
+        assertThat(restoreWithFenceAt(Town.V1).notes().toString()).doesNotContain("differ");
     }
 
     private void liveUpToV4() {

@@ -78,9 +78,7 @@ final class Amendments {
         List<Left> back = left.stream().filter(one -> one.to().isPresent()).toList();
         List<Restore.Version> abandoned = back.stream().map(Left::version).distinct().toList();
         abandoned.forEach(version -> quarantine(version, "an agent went back from it after the backup"));
-        back.stream().filter(this::disputed).forEach(one -> notes.add("the agents of " + one.region()
-                + " differ: one still serves " + one.version() + ". If the one that serves " + one.to().orElseThrow()
-                + " only missed that rollout, restore again without its fences"));
+        back.stream().flatMap(one -> dispute(one).stream()).distinct().forEach(notes::add);
         // no region can go to a quarantined version, and one that no region would return to cannot be quarantined
         Predicate<Restore.Version> goal = version -> back.stream().anyMatch(one -> one.wentTo(version));
         quarantineNamed(goal.negate());
@@ -129,10 +127,16 @@ final class Amendments {
     }
 
     /** An agent that drops an old canary takes the target's index before it has loaded the target's stable version. */
-    private boolean disputed(Left left) {
-        return plan.fences().getOrDefault(left.region(), List.of()).stream()
-                .anyMatch(fence -> fence.model().equals(left.version().model())
-                        && fence.stable().equals(Optional.of(left.version().id())));
+    private Optional<String> dispute(Left left) {
+        ModelName model = left.version().model();
+        List<String> served = plan.fences().getOrDefault(left.region(), List.of()).stream()
+                .filter(fence -> fence.model().equals(model)).flatMap(fence -> fence.stable().stream())
+                .map(VersionId::value).distinct().sorted().toList();
+        return served.size() < 2
+                ? Optional.empty()
+                : Optional.of("the agents of " + left.region() + " differ on " + model + ": they serve "
+                        + String.join(" and ", served)
+                        + ". If one only missed a rollout, restore again without its fences");
     }
 
     private long goalLastServed(Left left) {
