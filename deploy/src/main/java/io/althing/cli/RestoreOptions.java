@@ -89,12 +89,18 @@ final class RestoreOptions {
             if (!Files.isRegularFile(file)) {
                 throw UserError.usage("--fences: there is no file " + file);
             }
-            if (Files.size(file) == 0) {
-                throw UserError.usage("--fences: " + file + " is empty; copy it again from the agent");
-            }
-            all.merge(new Region(parts[0]), FileFenceStore.open(file).all(), RestoreOptions::newest);
+            all.merge(new Region(parts[0]), read(file), RestoreOptions::newest);
         }
         return all;
+    }
+
+    private static List<FenceStore.Fence> read(Path file) throws IOException {
+        try {
+            return FileFenceStore.open(file).all();
+        } catch (FileFenceStore.Damaged e) {
+            throw new UserError(ExitCode.USAGE, "--fences: " + file + " is empty, damaged or not one agent's fences;"
+                    + " copy it again from the agent, and repeat --fences for each agent", e);
+        }
     }
 
     /** Agents differ at one index if one has yet to load the stable version. A stop needs no loading, so all of them would show it. */

@@ -48,6 +48,20 @@ class RestoreOptionsTest {
         assertThatThrownBy(() -> plan(dir, "")).hasMessageContaining("copy it again");
     }
 
+    @Test
+    void nobody_is_advised_to_remove_fences_whose_copy_broke_off(@TempDir Path dir) {
+        assertThatThrownBy(() -> plan(dir, "{\"digits\": {\"highestIndex\": 9"))
+                .hasMessageContainingAll("--fences", "copy it again").hasMessageNotContaining("remove");
+    }
+
+    @Test
+    void the_second_of_two_agents_in_one_file_is_not_passed_over(@TempDir Path dir) {
+        assertThatThrownBy(() -> plan(dir, """
+                {"digits": {"highestIndex": 40, "stable": "v2"}}
+                {"digits": {"highestIndex": 90, "stable": "v1"}}
+                """)).hasMessageContaining("--fences for each agent");
+    }
+
     private static Restore.Plan plan(Path dir, String... fences) throws IOException {
         List<String> words = new ArrayList<>(List.of("--into=" + dir.resolve("new"), "--new-secrets", "--reason=fire",
                 "--seed=eu-2.eu-west@127.0.0.1:7700"));

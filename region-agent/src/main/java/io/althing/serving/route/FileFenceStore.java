@@ -1,6 +1,7 @@
 package io.althing.serving.route;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -23,7 +24,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * use by several threads of one process, and reads do not wait for a write; a directory belongs to one process.
  */
 public final class FileFenceStore implements FenceStore {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final String INDEX = "highestIndex";
     private static final String STABLE = "stable";
 
