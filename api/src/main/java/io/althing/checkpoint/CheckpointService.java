@@ -7,6 +7,7 @@ import io.althing.audit.proof.TlogProof;
 import io.althing.audit.witness.WitnessAnswer;
 import io.althing.store.AuditReader;
 import io.althing.store.RegistryStore;
+import io.althing.web.Rarely;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -30,6 +31,7 @@ public final class CheckpointService implements AutoCloseable {
     private final CheckpointLoop loop;
     private final String originHash;
     private final ScheduledExecutorService thread;
+    private final Rarely warnings = new Rarely(System::nanoTime);
     private volatile CheckpointSettings settings;
     private volatile Optional<RegionCosigner> cosigner;
 
@@ -82,8 +84,8 @@ public final class CheckpointService implements AutoCloseable {
                 .add(new CosignRequest("this region", own::addCheckpoint, settings.trust().cosigners())));
         peers.forEach(peer -> all.add(
                 new CosignRequest(peer.base().toString(), peer.witness(), settings.trust().cosigners())));
-        settings.outside().forEach(outside -> all.add(new CosignRequest(outside.prefix().toString(),
-                new HttpWitness(client, outside.prefix(), settings.pace().answer()), List.of(outside.key()))));
+        settings.outside().forEach(outside -> all.add(CosignRequest.outside(outside.prefix().toString(),
+                new HttpWitness(client, outside.prefix(), settings.pace().answer()), outside.key(), warnings)));
         return all;
     }
 

@@ -9,12 +9,15 @@ import io.althing.audit.note.SignedNote;
 import io.althing.audit.witness.AddCheckpoint;
 import io.althing.audit.witness.WitnessAnswer;
 import io.althing.store.ColdStoreFault;
+import io.althing.web.Rarely;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * One cosigner as the log sees it: where it listens, which keys it may sign with, and the size it cosigned last as far as is known here.
@@ -28,12 +31,23 @@ final class CosignRequest {
     private final String name;
     private final WitnessLink link;
     private final List<NoteKey> keys;
+    private final BooleanSupplier warns;
     private final AtomicLong known = new AtomicLong();
 
     CosignRequest(String name, WitnessLink link, List<NoteKey> keys) {
+        this(name, link, keys, () -> false);
+    }
+
+    private CosignRequest(String name, WitnessLink link, List<NoteKey> keys, BooleanSupplier warns) {
         this.name = name;
         this.link = link;
         this.keys = List.copyOf(keys);
+        this.warns = warns;
+    }
+
+    /** An outside witness is in no status and no metric, so only the log can tell that its cosignature is missing. */
+    static CosignRequest outside(String name, WitnessLink link, NoteKey key, Rarely warnings) {
+        return new CosignRequest(name, link, List.of(key), () -> warnings.says(name));
     }
 
     /** Its good cosignatures on the checkpoint; empty if it refuses or cannot be reached. Blocks; interrupting gives up. */
@@ -45,7 +59,11 @@ final class CosignRequest {
                 switch (answer.status()) {
                     case 200 -> {
                         known.set(size);
-                        return good(note, answer);
+                        List<NoteSignature> good = good(note, answer);
+                        if (good.isEmpty()) {
+                            missed(size, "its answer has no signature of the configured key");
+                        }
+                        return good;
                     }
                     case 409 -> known.set(Long.parseLong(answer.body().strip()));
                     case 503 -> TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
@@ -55,14 +73,18 @@ final class CosignRequest {
                     }
                 }
             }
-            known.set(Math.min(known.get(), size));
+            long ahead = known.getAndUpdate(last -> Math.min(last, size));
+            missed(size, ahead > size
+                    ? "it has cosigned a longer log, of " + ahead + " entries"
+                    : "it answers 409 or 503 again and again");
         } catch (InterruptedException e) {
+            missed(size, "no answer in time");
             Thread.currentThread().interrupt();
         } catch (ColdStoreFault e) {
             // it may have gone on meanwhile, and tells its size when asked from 0
             LOG.warn("{} is not asked to cosign from size {} on: {}", name, known.getAndSet(0), e.getMessage());
         } catch (IOException | MalformedException | NumberFormatException e) {
-            LOG.debug("{} gave no cosignature for size {}: {}", name, size, e.toString());
+            missed(size, e.toString());
         }
         return List.of();
     }
@@ -81,8 +103,13 @@ final class CosignRequest {
             case 403 ->
                 LOG.warn("{} does not know the key that signs size {}: {}. Give it the newest trust policy", name,
                         size, said);
-            default -> LOG.debug("{} answers {} to size {}: {}", name, answer.status(), size, said);
+            default -> missed(size, "it answers %d: %.200s".formatted(answer.status(), said.replaceAll("\\s+", " ")));
         }
+    }
+
+    private void missed(long size, String why) {
+        LOG.atLevel(warns.getAsBoolean() ? Level.WARN : Level.DEBUG).log("{} gave no cosignature for size {}: {}", name,
+                size, why);
     }
 
     private List<NoteSignature> good(SignedNote note, WitnessAnswer answer) {
