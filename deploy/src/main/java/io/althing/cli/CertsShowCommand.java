@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "show", mixinStandardHelpOptions = true, description = "Show whose certificates these are and when they end. Exit code 1 if one has ended or ends within --within days.")
 final class CertsShowCommand implements Callable<Integer> {
-    @Parameters(arity = "1..*", paramLabel = "PATH", description = "PEM files, or directories of them")
+    @Parameters(arity = "1..*", paramLabel = "PATH", description = "PEM files, or directories with .pem or .crt files")
     private List<Path> paths = List.of();
 
     @Option(names = "--within", paramLabel = "DAYS", defaultValue = "0", description = "also count what ends that soon as ended")
@@ -77,9 +77,10 @@ final class CertsShowCommand implements Callable<Integer> {
             return List.of(path);
         }
         try (Stream<Path> entries = Files.list(path)) {
-            List<Path> found = entries.filter(p -> p.toString().endsWith(".pem")).sorted().toList();
+            List<Path> found = entries.filter(p -> p.toString().endsWith(".pem") || p.toString().endsWith(".crt"))
+                    .sorted().toList();
             if (found.isEmpty()) {
-                throw UserError.usage("there is no .pem file in " + path);
+                throw UserError.usage("there is no .pem or .crt file in " + path);
             }
             return found;
         }

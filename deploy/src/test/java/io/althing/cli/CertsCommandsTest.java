@@ -119,6 +119,14 @@ class CertsCommandsTest {
     }
 
     @Test
+    void show_finds_a_certificate_under_the_name_that_cert_manager_gives_it() throws IOException {
+        issued();
+        Files.move(node.files().certificate(), node.path().resolve("tls.crt"));
+        assertThat(certs("show", "--within", "400", node.path().toString())).isEqualTo(ExitCode.REFUSED);
+        assertThat(out.toString()).contains("althing://town/us/a-1");
+    }
+
+    @Test
     void a_new_cluster_comes_with_certificates_unless_it_brings_its_own() {
         String[] init = {"cluster", "init", dir.resolve("own").toString(), "--cluster-id", "town", "--seed",
                 "a-1.us@127.0.0.1:9001"};
