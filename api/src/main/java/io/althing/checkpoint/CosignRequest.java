@@ -78,6 +78,8 @@ final class CosignRequest {
                     ? "it has cosigned a longer log, of " + ahead + " entries"
                     : "it answers 409 or 503 again and again");
         } catch (InterruptedException e) {
+            // it has probably cosigned; the round trip of a 409 would make its next answer late too
+            known.set(size);
             missed(size, "no answer in time");
             Thread.currentThread().interrupt();
         } catch (ColdStoreFault e) {

@@ -76,6 +76,19 @@ class CosignRequestTest {
     }
 
     @Test
+    void a_witness_whose_answer_came_too_late_is_next_asked_from_the_size_that_it_was_shown() {
+        var late = new CosignRequest("a witness", body -> {
+            oldSizes.add(AddCheckpoint.parse(body).oldSize());
+            throw new InterruptedException();
+        }, List.of(Signers.of(Town.EU).key()));
+        for (long size : List.of(10L, 12L)) {
+            late.ask(log.tree(), log.note(size));
+            assertThat(Thread.interrupted()).isTrue();
+        }
+        assertThat(oldSizes).containsExactly(0L, 10L);
+    }
+
+    @Test
     void one_that_is_ahead_is_left_alone_until_the_log_has_caught_up() {
         answers.add(of(409, "15\n"));
         assertThat(ask(10)).isEmpty();
