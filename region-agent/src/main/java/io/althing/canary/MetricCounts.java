@@ -12,13 +12,22 @@ public record MetricCounts(String metric, ArmCounts canary, ArmCounts stable) {
     /** A few values may be trials by hand, or labels that are right by accident. */
     static final long FEWEST = 14;
 
-    /** Whether both versions have shown nothing but the worst: a rate's harm for all users, or 0 where less is worse, as when the values never arrive. */
+    /**
+     * Whether both versions have shown nothing but the worst: a rate's harm for all users, 0 where less is worse, as when the values never arrive, or a
+     * mean's cap where more is worse, as when it is in another unit.
+     */
     boolean blank(MetricSettings settings) {
         return canary.n() + stable.n() > 0
                 && Stream.of(canary, stable).allMatch(arm -> settings.kind() instanceof MetricKind.Rate
                         ? arm.bad() == arm.n()
-                        : settings.bad() == HarmDirection.DECREASE
-                                && arm.cells().stream().allMatch(cell -> cell.cell() == 0));
+                        : arm.cells().stream().allMatch(cell -> worst(settings, cell.cell())));
+    }
+
+    private static boolean worst(MetricSettings settings, int cell) {
+        return settings.bad() == HarmDirection.DECREASE
+                ? cell == 0
+                : settings.kind() instanceof MetricKind.Mean
+                        && cell == MixtureProcesses.scale(settings.kind()).cells() - 1;
     }
 
     /** Whether less is worse, and too few values were above 0 to know that they arrive. */

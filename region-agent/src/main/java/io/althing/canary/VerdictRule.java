@@ -77,8 +77,11 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
         if (counts.canary().n() == 0 || counts.stable().n() == 0) {
             return " (known of one version only)";
         }
-        return metric.bad() == HarmDirection.DECREASE
-                ? " (0 for all users of both versions; check that it is sent under this name)"
+        if (metric.bad() == HarmDirection.DECREASE) {
+            return " (0 for all users of both versions; check that it is sent under this name)";
+        }
+        return metric.kind() instanceof MetricKind.Mean
+                ? " (at its cap for all users of both versions; raise the cap, which is in milliseconds for a latency)"
                 : " (100 % in both versions)";
     }
 

@@ -130,6 +130,21 @@ class SharedTroubleTest {
     }
 
     @Test
+    void a_mean_at_its_cap_for_all_users_proves_nothing() {
+        String mean = "{name: latency_mean, kind: mean, cap: %d, bad: increase, promoteWithin: {ratio: 1.5}}";
+        var inSeconds = analysis(QUARTER, mean.formatted(2));
+        var inMillis = analysis(QUARTER, mean.formatted(200));
+        for (int check = 0; check < 10; check++) {
+            inSeconds.check(new ArmWindows(arm(3_000, 0, 50), arm(1_000, 0, 500)), later());
+            inMillis.check(new ArmWindows(arm(3_000, 0, 50), arm(1_000, 0, 50)), later());
+        }
+
+        assertThat(inSeconds.state().result()).isEqualTo(AnalysisResult.CONTINUE);
+        assertThat(inSeconds.state().words()).contains("latency_mean (at its cap for all users of both versions");
+        assertThat(inMillis.state().result()).isEqualTo(AnalysisResult.PROMOTE);
+    }
+
+    @Test
     void other_regions_find_no_harm_in_a_slow_spell_of_both_under_a_bandit() {
         var analysis = analysis("{bandit: {metric: error_rate}}", ERRORS + ", " + LATENCY);
         for (int check = 0; check < 10; check++) {
