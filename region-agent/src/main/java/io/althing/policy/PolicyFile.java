@@ -262,7 +262,12 @@ public final class PolicyFile {
         if (field.equals("spec.monitoring.duration") && millis(document, keep) > millis(document, field)) {
             return keep;
         }
-        return field.replace("spec.strategy.steps", "spec.strategy." + (name.equals("canary") ? "canary.steps" : name));
+        if (name.equals("canary")) {
+            return field.replace("spec.strategy.steps", "spec.strategy.canary.steps");
+        }
+        return field
+                .replaceFirst("^spec\\.strategy\\.steps(\\[[0-9]+])?(\\.explore|\\.pause)?", "spec.strategy." + name)
+                .replace("abTest.setWeight", "abTest.weight").replace("bandit.setWeight", "bandit.ceiling");
     }
 
     private static long millis(YamlDocument document, String field) {
