@@ -42,8 +42,8 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
         var unused = new Region(region);
         if (name.filter(given -> !given.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,63}")).isPresent()) {
             throw new IllegalArgumentException(
-                    "name must be 1 to 64 letters, digits, dots, dashes or underscores, such as the host's name, not '"
-                            + name.get() + "'");
+                    "name must be a letter or digit, then up to 63 letters, digits, dots, dashes or underscores, such"
+                            + " as the host's name, not '" + name.get() + "'");
         }
         ConfigFile.requireAddress("api", api);
         router.ifPresent(address -> ConfigFile.requireAddress("router", address));
