@@ -2,12 +2,13 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.local.Await;
 import io.althing.local.ClusterHome;
-import io.althing.raft.RaftTestCluster;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -72,9 +73,9 @@ class RemovalsAtOnceTest {
     }
 
     @Test
-    void the_timeout_also_ends_the_wait_for_a_turn() throws IOException {
+    void the_timeout_also_ends_the_wait_for_a_turn() throws Exception {
         try (var another = new RegionTurn(home.path())) {
-            RaftTestCluster.await("the turn", another::take);
+            Await.fixed().until("the turn", Duration.ofMinutes(1), another::take);
 
             assertThat(ask("region remove ap --reason over --timeout 0")).contains("still waiting for another command");
             assertThat(us.asked).isEmpty();
