@@ -27,6 +27,7 @@ final class CosignRequest {
     /** A region that has not applied the size yet will have soon: it is asked again. */
     private static final int TRIES = 12;
     private static final long PAUSE_MILLIS = 100;
+    private static final String MISSED = "{} gave no cosignature for size {}: {}";
 
     private final String name;
     private final WitnessLink link;
@@ -97,21 +98,18 @@ final class CosignRequest {
     }
 
     private void refused(long size, WitnessAnswer answer) {
-        String said = answer.body().strip();
+        String why = "it answers %d: %.200s".formatted(answer.status(), answer.body().strip().replaceAll("\\s+", " "));
         switch (answer.status()) {
             case 422 ->
-                LOG.error("{} refuses to cosign size {}: {}. Compare the regions with `althing audit diff`", name,
-                        size, said);
+                LOG.error(MISSED + ". Compare the regions with `althing audit diff`", name, size, why);
             case 403 ->
-                LOG.warn("{} does not know the key that signs size {}: {}. Give it the newest trust policy", name,
-                        size, said);
-            default -> missed(size, "it answers %d: %.200s".formatted(answer.status(), said.replaceAll("\\s+", " ")));
+                LOG.warn(MISSED + ". Give it the log's key of the newest trust policy", name, size, why);
+            default -> missed(size, why);
         }
     }
 
     private void missed(long size, String why) {
-        LOG.atLevel(warns.getAsBoolean() ? Level.WARN : Level.DEBUG).log("{} gave no cosignature for size {}: {}", name,
-                size, why);
+        LOG.atLevel(warns.getAsBoolean() ? Level.WARN : Level.DEBUG).log(MISSED, name, size, why);
     }
 
     private List<NoteSignature> good(SignedNote note, WitnessAnswer answer) {

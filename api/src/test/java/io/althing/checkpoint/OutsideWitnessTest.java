@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 class OutsideWitnessTest {
@@ -85,6 +86,15 @@ class OutsideWitnessTest {
         assertThat(warningsAfterAsking(request)).hasSize(1);
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(61));
         assertThat(warningsAfterAsking(request)).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {403, 422})
+    void a_refusal_of_the_key_or_the_proof_is_one_short_line_with_the_same_words(int status) {
+        outside(answering(status, "<html>\n" + "x".repeat(5000))).ask(LOG.tree(), LOG.note(10));
+        assertThat(lines.list).map(ILoggingEvent::getFormattedMessage).filteredOn(line -> line.contains("xxx"))
+                .singleElement().asString().hasSizeLessThan(400)
+                .startsWith("the witness gave no cosignature for size 10: it answers " + status + ": <html> xxx");
     }
 
     @Test
