@@ -10,6 +10,7 @@ import io.althing.client.UserError;
 import io.althing.raft.transport.PeerIdentity;
 import io.althing.raft.transport.PemFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -78,11 +79,21 @@ final class CertsShowCommand implements Callable<Integer> {
         }
         try (Stream<Path> entries = Files.list(path)) {
             List<Path> found = entries.filter(p -> p.toString().endsWith(".pem") || p.toString().endsWith(".crt"))
-                    .sorted().toList();
+                    .filter(p -> !isKey(p)).sorted().toList();
             if (found.isEmpty()) {
-                throw UserError.usage("there is no .pem or .crt file in " + path);
+                throw UserError.usage("there is no .pem or .crt file with certificates in " + path);
             }
             return found;
+        }
+    }
+
+    /** False for a file that cannot be read, which may be a certificate and is reported as one. */
+    private static boolean isKey(Path file) {
+        try {
+            String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+            return text.contains("PRIVATE KEY-----") && !text.contains("CERTIFICATE-----");
+        } catch (IOException e) {
+            return false;
         }
     }
 

@@ -127,6 +127,17 @@ class CertsCommandsTest {
     }
 
     @Test
+    void show_leaves_out_a_directory_s_keys_but_no_damaged_certificate() throws IOException {
+        issued();
+        Path key = Files.move(node.files().key(), node.path().resolve("privkey.pem"));
+        assertThat(certs("show", node.path().toString())).isEqualTo(ExitCode.OK);
+        assertThat(out.toString()).contains("althing://town/us/a-1").doesNotContain("privkey.pem");
+        assertThat(certs("show", key.toString())).isEqualTo(ExitCode.USAGE);
+        Files.writeString(node.files().certificate(), "");
+        assertThat(certs("show", node.path().toString())).isEqualTo(ExitCode.USAGE);
+    }
+
+    @Test
     void a_new_cluster_comes_with_certificates_unless_it_brings_its_own() {
         String[] init = {"cluster", "init", dir.resolve("own").toString(), "--cluster-id", "town", "--seed",
                 "a-1.us@127.0.0.1:9001"};
