@@ -150,8 +150,6 @@ abstract class GuidedCommand implements Callable<Integer> {
     void spreadTrust(Members members) throws IOException, ConfigException, InterruptedException {
         ClusterHome home = cluster.directory();
         TrustVersions trust = home.trust();
-        // a node that lacks an earlier version takes no later one, and does not start with the gap
-        String files = "all files of " + home.path().resolve("trust");
         List<Genesis.Member> all = members.all();
         for (Genesis.Member member : all) {
             if (Files.isDirectory(home.machine(member.node()))) {
@@ -159,17 +157,28 @@ abstract class GuidedCommand implements Callable<Integer> {
             }
             if (!members.runs(member)) {
                 cluster.progress(
-                        member.node() + " does not answer; copy " + files + " into its trust/ before it starts again");
+                        member.node() + " does not answer; copy " + trustFiles()
+                                + " into its trust/ before it starts again");
             }
         }
-        await(() -> Optional
-                .of(all.stream()
-                        .filter(member -> members.ask(member, "/audit/policy/" + trust.newest())
-                                .filter(answer -> !answer.ok()).isPresent())
-                        .map(member -> member.node().value()).collect(Collectors.joining(", ")))
-                .filter(nodes -> !nodes.isEmpty())
-                .map(nodes -> "you to copy " + files + " into trust/ on " + nodes));
+        awaitTrust(members, all, trust.newest());
         cluster.progress(
                 "trust policy " + trust.newest() + " is active; give it to everybody who verifies the audit log");
+    }
+
+    /** Waits until none of the nodes answers that it lacks this version of the trust policy. */
+    void awaitTrust(Members members, List<Genesis.Member> nodes, int version) throws InterruptedException {
+        await(() -> Optional
+                .of(nodes.stream()
+                        .filter(member -> members.ask(member, "/audit/policy/" + version)
+                                .filter(answer -> !answer.ok()).isPresent())
+                        .map(member -> member.node().value()).collect(Collectors.joining(", ")))
+                .filter(lacking -> !lacking.isEmpty())
+                .map(lacking -> "you to copy " + trustFiles() + " into trust/ on " + lacking));
+    }
+
+    /** A node that lacks an earlier version takes no later one, and does not start with the gap. */
+    private String trustFiles() {
+        return "all files of " + cluster.directory().path().resolve("trust");
     }
 }

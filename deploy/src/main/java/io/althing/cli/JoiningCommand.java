@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.audit.EntryBundle;
 import io.althing.audit.Tile;
+import io.althing.checkpoint.TrustVersions;
 import io.althing.client.ApiProblemException;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
@@ -15,7 +16,9 @@ import io.althing.local.NewMachine;
 import io.althing.node.ConfigException;
 import io.althing.node.MachinePort;
 import io.althing.node.NodeConfig;
+import io.althing.node.TrustFiles;
 import io.althing.raft.formation.HostPort;
+import io.althing.raft.formation.Member;
 import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
@@ -28,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -121,7 +125,7 @@ abstract class JoiningCommand extends GuidedCommand {
     }
 
     static List<Genesis.Member> running(Members members) {
-        List<Genesis.Member> running = members.all().stream().filter(members::runs).toList();
+        List<Genesis.Member> running = members.all().stream().filter(members::follows).toList();
         if (running.isEmpty()) {
             throw new UserError(ExitCode.UNREACHABLE,
                     "no member's API answers on the port after its own; run this command where the machines' addresses can be reached."
@@ -178,16 +182,19 @@ abstract class JoiningCommand extends GuidedCommand {
     }
 
     /** Waits for the node's start, makes it a learner, waits for log and files, and gives it a vote. */
-    void join(Members members, Genesis.Member member) throws InterruptedException {
+    void join(Members members, Genesis.Member member) throws IOException, ConfigException, InterruptedException {
         join(members, member, all -> {});
     }
 
     /** @param admit sees the members just before the node is added, and throws if it must not be */
     void join(Members members, Genesis.Member member, Consumer<List<Genesis.Member>> admit)
-            throws InterruptedException {
-        await(() -> members.whyNotRunning(member).map(why -> "you to start the node: copy "
-                + cluster.directory().machine(member.node()) + " to " + HostPort.parse(member.peer()).host()
-                + " and run there: althing node --config node.json\n  (if it runs already: " + why + ")"));
+            throws IOException, ConfigException, InterruptedException {
+        await(() -> members.whyNotRunning(member).map(why -> {
+            renewJoin(members, member);
+            return "you to start the node: copy " + cluster.directory().machine(member.node()) + " to "
+                    + HostPort.parse(member.peer()).host()
+                    + " and run there: althing node --config node.json\n  (if it runs already: " + why + ")";
+        }));
         ObjectNode named = JsonNodes.object().put("node", member.node().value());
         ApiRequest add = ApiRequest.post("/v1/cluster/learners",
                 named.deepCopy().put("region", member.region().value()).put("peer", member.peer()));
@@ -221,6 +228,41 @@ abstract class JoiningCommand extends GuidedCommand {
         });
         cluster.progress(member.node() + " has the log and the files" + (learner ? "" : ", and votes"));
         endIfRemoved(members, member);
+        renewTrust(members, member);
+    }
+
+    /** Before its first start a node waits for a majority of {@code raft.join}, which former members never give it. */
+    private void renewJoin(Members members, Genesis.Member member) {
+        Path machine = cluster.directory().machine(member.node());
+        List<NodeId> all = members.all().stream().map(Genesis.Member::node).toList();
+        Optional<NodeConfig.Raft> raft = settings(machine).map(NodeConfig::raft);
+        List<String> left = raft.stream().flatMap(written -> written.join().stream())
+                .map(other -> Member.parse(other).node()).filter(other -> !all.contains(other)).map(NodeId::value)
+                .toList();
+        if (left.isEmpty() || all.contains(member.node())) {
+            return;
+        }
+        Path file = machine.resolve("node.json");
+        try {
+            NewMachine.rewriteJoin(file, running(members));
+        } catch (IOException | ConfigException e) {
+            throw new UserError(ExitCode.USAGE, "raft.join of " + file + " cannot be renewed: " + e.getMessage(), e);
+        }
+        cluster.progress(String.join(", ", left) + " left the cluster, so raft.join in " + file
+                + " names other members now. If the machine has its directory, copy that file there again and restart the node with its data");
+    }
+
+    /** Versions that the members took after the directory was written were given only to them. */
+    private void renewTrust(Members members, Genesis.Member member)
+            throws IOException, ConfigException, InterruptedException {
+        ClusterHome home = cluster.directory();
+        TrustVersions trust = home.trust();
+        Predicate<Genesis.Member> has = node -> members.ask(node, "/audit/policy/" + trust.newest())
+                .filter(ApiResponse::ok).isPresent();
+        if (!has.test(member) && members.all().stream().anyMatch(has)) {
+            TrustFiles.in(home.machine(member.node())).write(trust);
+            awaitTrust(members, List.of(member), trust.newest());
+        }
     }
 
     /** The leader gives the node two seconds, which one that has just started may miss. The refusal has no rule of its own. */

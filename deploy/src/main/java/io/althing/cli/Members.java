@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The cluster's nodes, each asked at its own API: only the leader changes members, and {@code endpoints.json} names one node of a region. */
@@ -30,6 +31,7 @@ final class Members {
     static final String LACKING = "/v1/cluster/lacking";
 
     private static final int SERVER_ERRORS = 500;
+    private static final long CUT_OFF_MILLIS = 5000;
     private static final String SILENT = "it does not answer";
 
     private final ClusterOptions cluster;
@@ -176,6 +178,18 @@ final class Members {
         return whyNotRunning(member).isEmpty();
     }
 
+    /** Whether it runs and hears the leader. Its API may be reached from here although the other nodes cannot reach it. */
+    boolean follows(Genesis.Member member) {
+        return runs(member) && !isCutOff(member);
+    }
+
+    /** A node that cannot judge a token lacks the leader's log. */
+    private boolean isCutOff(Genesis.Member member) {
+        return ask(member, "/v1/cluster").filter(answer -> answer.ok()
+                ? answer.json().path("leaderSilenceMillis").asLong() > CUT_OFF_MILLIS
+                : answer.status() >= SERVER_ERRORS).isPresent();
+    }
+
     /** Its API, and what happens there. A node that has not joined knows no issued token, so one that refuses to tell its name counts as running. */
     Optional<String> whyNotRunning(Genesis.Member member) {
         ApiClient.Place place = place(member);
@@ -233,7 +247,7 @@ final class Members {
         }
         Optional<ApiResponse> answer = Optional.empty();
         for (Genesis.Member other : voters()) {
-            if (answer.filter(ApiResponse::ok).isEmpty() && !other.equals(member) && runs(other)) {
+            if (answer.filter(ApiResponse::ok).isEmpty() && !other.equals(member) && follows(other)) {
                 answer = Optional.of(client.send(
                         ApiRequest.post("/v1/cluster/transfer", JsonNodes.object().put("node", other.node().value()))
                                 .withKey(UUID.randomUUID().toString())));
@@ -260,17 +274,26 @@ final class Members {
     /** If no majority answers here although the cluster works, silence tells nothing about a node. */
     private Optional<String> beforeLosing(Genesis.Member member, int fewerVoters) {
         List<Genesis.Member> voters = portsInARow() ? voters() : List.of();
-        if (voters.size() < 2 || !voters.contains(member) || !runs(member)) {
+        if (voters.size() < 2 || !voters.contains(member) || !follows(member)) {
             return Optional.empty();
         }
-        List<String> silent = voters.stream().filter(voter -> !voter.equals(member) && !runs(voter))
-                .map(voter -> voter.node().value()).toList();
-        int running = voters.size() - silent.size();
-        if (2 * running <= voters.size() || 2 * (running - 1) > voters.size() - fewerVoters) {
+        var byRunning = voters.stream().filter(voter -> !voter.equals(member))
+                .collect(Collectors.partitioningBy(this::runs));
+        List<Genesis.Member> running = byRunning.getOrDefault(true, List.of());
+        List<Genesis.Member> cutOff = running.stream().filter(this::isCutOff).toList();
+        if (2 * (running.size() + 1) <= voters.size()
+                || 2 * (running.size() - cutOff.size()) > voters.size() - fewerVoters) {
             return Optional.empty();
         }
-        return Optional.of((silent.isEmpty() ? "add a voter" : "start or replace " + String.join(", ", silent))
-                + ": without " + member.node() + " the cluster would have no quorum");
+        String step = Stream.concat(
+                names(byRunning.getOrDefault(false, List.of())).map("start or replace "::concat).stream(),
+                names(cutOff).map(nodes -> "reconnect or replace " + nodes + " (cut off from the leader)").stream())
+                .reduce((one, other) -> one + ", or " + other).orElse("add a voter");
+        return Optional.of(step + ": without " + member.node() + " the cluster would have no quorum");
+    }
+
+    private static Optional<String> names(List<Genesis.Member> nodes) {
+        return nodes.stream().map(member -> member.node().value()).reduce((one, other) -> one + ", " + other);
     }
 
     /** Empty if the member is out already, as when the request was repeated because its answer was lost. */

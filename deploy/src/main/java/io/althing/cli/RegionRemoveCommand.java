@@ -103,13 +103,14 @@ final class RegionRemoveCommand extends GuidedCommand {
             throw new UserError(ExitCode.REFUSED, "without " + region
                     + " fewer than two voters would remain. Add one first: althing cluster add NODE.REGION@HOST:PORT");
         }
-        long running = voters.stream().filter(members::runs).count();
+        long running = voters.stream().filter(members::follows).count();
         if (2 * running <= voters.size()) {
             throw new UserError(ExitCode.REFUSED, "without " + region + " the cluster would have no quorum: " + running
-                    + " of " + voters.size() + " other voters answer. Start or replace the rest first");
+                    + " of " + voters.size()
+                    + " other voters answer and hear the leader. Start, reconnect or replace the rest first");
         }
         // those that run go last: the quorum may need them until then
-        var byRunning = members.in(region).stream().collect(Collectors.partitioningBy(members::runs));
+        var byRunning = members.in(region).stream().collect(Collectors.partitioningBy(members::follows));
         for (Genesis.Member member : Stream.of(false, true).map(byRunning::get).flatMap(List::stream).toList()) {
             remove(members, member, acceptLoss);
         }

@@ -95,12 +95,23 @@ public final class NewMachine {
         raft.put("listen",
                 host(HostPort.parse(raft.path("listen").asText()).host()) + ":" + MachinePort.RAFT.of(member.peer()))
                 .put("advertise", member.peer()).remove("replaces");
-        ArrayNode members = raft.putArray("join");
-        join.forEach(other -> members.add(other.node() + "." + other.region() + "@" + other.peer()));
+        putJoin(raft, join);
         ObjectNode api = listen(node.withObjectProperty("api"), MachinePort.API);
         List<String> found = home.genesis().seeds().stream().filter(seed -> !raft.path("dial").has(seed.node().value()))
                 .map(seed -> MachinePort.API.at("https", seed.peer()).getAuthority()).toList();
         api.withArrayProperty("peers").removeIf(peer -> found.contains(URI.create(peer.asText()).getAuthority()));
+    }
+
+    private static void putJoin(ObjectNode raft, List<Genesis.Member> join) {
+        ArrayNode members = raft.putArray("join");
+        join.forEach(other -> members.add(other.node() + "." + other.region() + "@" + other.peer()));
+    }
+
+    /** Changes, in a {@code node.json} that was written before, the members that its node asks before its first start. */
+    public static void rewriteJoin(Path file, List<Genesis.Member> join) throws IOException, ConfigException {
+        var node = (ObjectNode) JsonNodes.mapper().readTree(ConfigFile.asJson(file));
+        putJoin(node.withObjectProperty("raft"), join);
+        JsonNodes.writeAtomically(file, JsonNodes.pretty(node) + "\n", true);
     }
 
     private void certify() throws IOException, ConfigException {

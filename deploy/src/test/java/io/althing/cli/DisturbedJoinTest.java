@@ -6,6 +6,8 @@ import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import io.althing.local.ClusterHome;
 import io.althing.local.NewMachine;
+import io.althing.node.NodeConfig;
+import io.althing.node.TrustChange;
 import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
@@ -77,6 +79,39 @@ class DisturbedJoinTest {
         assertThat(add()).as(said.toString()).isEqualTo(ExitCode.REFUSED);
         assertThat(said.toString()).contains("us-2 was removed meanwhile");
         assertThat(wasAsked(leader, ADD)).isFalse();
+    }
+
+    @Test
+    void a_node_whose_directory_names_a_former_member_is_given_the_present_ones() throws Exception {
+        replaceFirstNode("");
+        joiner.answer("GET /v1/cluster", 502, "<html>");
+
+        run("cluster add us-2.us@" + peer + " --timeout 0 --token secret --target " + endpoints);
+
+        assertThat(said.toString()).contains("us-1 left the cluster", "copy that file");
+        assertThat(NodeConfig.read(endpoints.resolveSibling("machines/us-2/node.json")).raft().join()).singleElement()
+                .asString().startsWith("us-3.us@");
+    }
+
+    @Test
+    void a_node_gets_the_trust_policy_that_the_others_took_after_its_directory_was_written() throws Exception {
+        replaceFirstNode(", " + learner);
+        new TrustChange(endpoints.getParent()).write(new TrustChange.Step.Add(new Region("sa"), Optional.empty()));
+        String add = "cluster add us-2.us@" + peer + " --timeout 0 --token secret --target " + endpoints;
+        assertThat(run(add)).as("no node has it yet").isZero();
+
+        leader.answer("GET /audit/policy/2", 200, "{}");
+        assertThat(run(add)).isEqualTo(ExitCode.REFUSED);
+        assertThat(said.toString()).contains("into trust/ on us-2");
+        assertThat(endpoints.resolveSibling("machines/us-2/trust/2.tlog-policy")).exists();
+
+        joiner.answer("GET /audit/policy/2", 200, "{}");
+        assertThat(run(add)).isZero();
+    }
+
+    private void replaceFirstNode(String others) {
+        list("{\"node\": \"us-3\", \"peer\": \"127.0.0.1:" + (leader.endpoint().api().getPort() - 1) + "\"}" + others);
+        leader.answer("GET /v1/cluster", 200, "{\"node\": \"us-3\"}");
     }
 
     @Test
