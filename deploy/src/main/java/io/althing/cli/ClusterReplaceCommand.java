@@ -10,11 +10,13 @@ import io.althing.node.ConfigException;
 import io.althing.node.MachinePort;
 import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
+import io.althing.registry.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -63,6 +65,9 @@ final class ClusterReplaceCommand extends JoiningCommand {
             until("you to stop " + old.node() + " and its agent, whose address the new machine takes",
                     () -> members.runs(fresh) || !members.runs(old));
         }
+        if (hasAgent) {
+            watchPolicy(members, fresh);
+        }
         join(members, fresh, admit);
         if (hasAgent) {
             // standbys report to the old address, too
@@ -104,6 +109,23 @@ final class ClusterReplaceCommand extends JoiningCommand {
         List<String> keys = region.path("publicKeys").valueStream().map(JsonNode::asText).toList();
         return new NewMachine(cluster.directory(), fresh, template, others).asReplacement(keys,
                 members.find("/v1/policies/" + old.region()).map(members::text));
+    }
+
+    /** The file is not overwritten, since a person may have changed it on purpose. */
+    private void watchPolicy(Members members, Genesis.Member fresh) throws IOException, ConfigException {
+        Path machine = cluster.directory().machine(fresh.node());
+        Path file = AgentConfig.read(machine.resolve("agent.json")).policy();
+        if (!file.startsWith(machine) || !Files.isRegularFile(file)) {
+            return;
+        }
+        Set<String> told = new HashSet<>(Set.of(Sha256.of(Files.readAllBytes(file)).value()));
+        beforeEachStep(() -> members.find("/v1/policies/" + fresh.region())
+                .filter(proposed -> told.add(Views.text(proposed, "file")))
+                .ifPresent(proposed -> cluster.progress("warning: " + file + " differs from the present policy of "
+                        + fresh.region()
+                        + ", and the new agent may put it in force. To keep the present one, write what"
+                        + " `althing policy show " + fresh.region()
+                        + "` prints into that file, here and on the new machine, before its agent starts")));
     }
 
     private static Optional<String> agentName(Path machine) throws ConfigException {

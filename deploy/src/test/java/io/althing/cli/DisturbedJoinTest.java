@@ -6,13 +6,16 @@ import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import io.althing.local.ClusterHome;
 import io.althing.local.NewMachine;
+import io.althing.node.KeyFiles;
 import io.althing.node.NodeConfig;
 import io.althing.node.TrustChange;
 import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
+import io.althing.registry.Sha256;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -96,7 +99,8 @@ class DisturbedJoinTest {
     @Test
     void a_node_gets_the_trust_policy_that_the_others_took_after_its_directory_was_written() throws Exception {
         replaceFirstNode(", " + learner);
-        new TrustChange(endpoints.getParent()).write(new TrustChange.Step.Add(new Region("sa"), Optional.empty()));
+        new TrustChange(new ClusterHome(endpoints).path())
+                .write(new TrustChange.Step.Add(new Region("sa"), Optional.empty()));
         String add = "cluster add us-2.us@" + peer + " --timeout 0 --token secret --target " + endpoints;
         assertThat(run(add)).as("no node has it yet").isZero();
 
@@ -107,6 +111,26 @@ class DisturbedJoinTest {
 
         joiner.answer("GET /audit/policy/2", 200, "{}");
         assertThat(run(add)).isZero();
+    }
+
+    @Test
+    void who_replaces_a_machine_hears_that_the_policy_changed_after_its_directory_was_written() throws Exception {
+        var home = new ClusterHome(endpoints);
+        var fresh = new Genesis.Member(new NodeId("us-3"), new Region("us"), peer);
+        new NewMachine(home, fresh, home.machine(new NodeId("us-1")), home.genesis().seeds())
+                .asReplacement(List.of(KeyFiles.publicKey(home.key("us"))), Optional.empty()).write();
+        list("{\"node\": \"us-1\", \"peer\": \"127.0.0.1:7700\"}");
+        String replace = "cluster replace us-1 --with us-3@" + peer + " --timeout 0 --token secret --target "
+                + endpoints;
+        Path file = home.machine(fresh.node()).resolve("policy.yaml");
+
+        leader.answer("GET /v1/policies/us", 200, "{\"file\": \"" + Sha256.of(Files.readAllBytes(file)) + "\"}");
+        run(replace);
+        assertThat(said.toString()).contains("start the node").doesNotContain("warning");
+
+        leader.answer("GET /v1/policies/us", 200, "{\"file\": \"" + Sha256.of("a later one") + "\"}");
+        run(replace);
+        assertThat(said.toString()).contains("warning: " + file, "althing policy show us");
     }
 
     private void replaceFirstNode(String others) {
