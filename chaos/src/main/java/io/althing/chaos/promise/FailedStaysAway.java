@@ -1,8 +1,10 @@
 package io.althing.chaos.promise;
 
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.ModelName;
+import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
@@ -43,8 +45,16 @@ final class FailedStaysAway implements Promise {
             target.stable().filter(v -> !was.equals(Optional.of(v)) || now.contains(key(target.model(), v)))
                     .filter(v -> !lastChoice(moment, target, v) && !neverLeft(moment, before, v))
                     .ifPresent(v -> judge(target, v, wrong));
-            target.canary().ifPresent(share -> judge(target, share.version(), wrong));
+            target.canary().filter(share -> !waitsForPerson(moment, before, share))
+                    .ifPresent(share -> judge(target, share.version(), wrong));
         });
+    }
+
+    /** Only the holdback moved: the canary of a paused rollout keeps the users that it had. */
+    private static boolean waitsForPerson(Moment moment, Optional<ServingTarget> before, CanaryShare share) {
+        return before.flatMap(ServingTarget::canary).equals(Optional.of(share))
+                && moment.state().get(Table.ROLLOUTS, share.rollout().value())
+                        .filter(rollout -> rollout.state() == Rollout.State.PAUSED).isPresent();
     }
 
     /** The next version did not load, so users still get this one. */
