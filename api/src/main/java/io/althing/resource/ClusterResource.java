@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -39,6 +40,7 @@ final class ClusterResource implements Resource {
     private final ApiContext api;
     private final Membership membership;
     private final History history;
+    private final AtomicBoolean removing = new AtomicBoolean();
 
     /** A body that names a node. */
     record Named(NodeId node) {}
@@ -151,11 +153,20 @@ final class ClusterResource implements Resource {
             if (known.isEmpty() && !replicates(node)) {
                 throw Problems.notFound("member", node.value()).asException();
             }
-            return known
-                    .map(member -> requireOtherHolders(call, member)
-                            .compose(safe -> change(call, member, MembershipChange.REMOVED, () -> gone(node))))
+            return known.map(member -> removeInTurn(call, member))
                     .orElseGet(() -> act(call, () -> membership.remove(node)).map(done -> status()));
         });
+    }
+
+    /** Two removals at once could each count the other's node as a holder of the last files. */
+    private Future<Answer> removeInTurn(Call call, Genesis.Member member) {
+        if (!removing.compareAndSet(false, true)) {
+            throw Problem.of("not-now", 409, "another member is being removed; ask again when that has ended")
+                    .with("rule", Membership.Refused.BUSY).asException();
+        }
+        return Future.succeededFuture(member).compose(leaving -> requireOtherHolders(call, leaving))
+                .compose(safe -> change(call, member, MembershipChange.REMOVED, () -> gone(member.node())))
+                .andThen(ended -> removing.set(false));
     }
 
     private Future<Boolean> requireOtherHolders(Call call, Genesis.Member leaving) {

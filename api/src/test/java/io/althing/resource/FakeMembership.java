@@ -16,6 +16,15 @@ import java.util.concurrent.CompletionStage;
 final class FakeMembership implements Membership {
     private final List<String> done = Collections.synchronizedList(new ArrayList<>());
     private volatile Optional<RuntimeException> refusal = Optional.empty();
+    private volatile CompletableFuture<Void> removalBegins = new CompletableFuture<>();
+    private volatile CompletableFuture<Void> removalEnds = CompletableFuture.completedFuture(null);
+
+    /** Lets no removal end before {@code end}. The result is completed when one begins. */
+    CompletableFuture<Void> holdRemovals(CompletableFuture<Void> end) {
+        removalEnds = end;
+        removalBegins = new CompletableFuture<>();
+        return removalBegins;
+    }
 
     List<String> done() {
         return List.copyOf(done);
@@ -46,7 +55,10 @@ final class FakeMembership implements Membership {
 
     @Override
     public CompletionStage<Void> remove(NodeId node) {
-        return act("remove " + node);
+        return act("remove " + node).thenCompose(done -> {
+            removalBegins.complete(null);
+            return removalEnds;
+        });
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -330,6 +331,28 @@ class NodeTest {
 
         assertThat(admin.delete("/v1/cluster/members/" + TestRegion.NODE).body()).contains("last-holder", "only-in-eu");
         assertThat(admin.delete("/v1/cluster/members/eu-empty").status()).isEqualTo(200);
+    }
+
+    @Test
+    void a_second_removal_waits_until_the_first_has_ended() {
+        Ask admin = region.as(Town.ADMIN);
+        for (int port : List.of(7801, 7811)) {
+            assertThat(admin.post("/v1/cluster/learners", """
+                    {"node": "eu-%1$d", "region": "eu-west", "peer": "127.0.0.1:%1$d"}""".formatted(port)).status())
+                    .isEqualTo(200);
+        }
+        var end = new CompletableFuture<Void>();
+        CompletableFuture<Void> begun = region.membership().holdRemovals(end);
+        var first = CompletableFuture.supplyAsync(() -> admin.delete("/v1/cluster/members/eu-7801"));
+        try {
+            CompletableFuture.anyOf(begun, first).join();
+            assertThat(admin.delete("/v1/cluster/members/eu-7811").body()).contains("membership-busy");
+        } finally {
+            end.complete(null);
+        }
+
+        assertThat(first.join().status()).isEqualTo(200);
+        assertThat(admin.delete("/v1/cluster/members/eu-7811").status()).isEqualTo(200);
     }
 
     @Test
