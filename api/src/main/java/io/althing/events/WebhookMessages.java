@@ -335,8 +335,8 @@ final class WebhookMessages {
     /** A long one loses its middle: after the figures, a reason may say that a region serves nothing. */
     private static String summary(Trouble trouble) {
         String whole = trouble.about().words() + (trouble.escalated()
-                ? " needs a person: "
-                : " is rolled back: ") + trouble.why();
+                ? " needs a person: " + trouble.why()
+                : " is rolled back: " + trouble.why().replaceFirst("^rolled back: ", ""));
         return whole.length() <= LONGEST_SUMMARY
                 ? whole
                 : whole.substring(0, whole.offsetByCodePoints(LONGEST_SUMMARY - KEPT_END, -1)) + "…"

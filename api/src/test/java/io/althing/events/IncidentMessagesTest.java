@@ -25,6 +25,13 @@ class IncidentMessagesTest extends MessagesSetUp {
     }
 
     @Test
+    void an_emergency_rollback_is_named_once_in_the_summary() {
+        assertThat(told(webhook(Format.PAGERDUTY), "back",
+                new Event.RolloutMoved(ROLLOUT, Rollout.State.ROLLING_BACK, "rolled back: harm"))).singleElement()
+                .asString().contains("digits v3 is rolled back: harm");
+    }
+
+    @Test
     void an_incident_lasts_from_the_rollback_to_the_recovery() {
         var pager = webhook(Format.PAGERDUTY);
         assertThat(moved(pager, Rollout.State.RUNNING)).isEmpty();
