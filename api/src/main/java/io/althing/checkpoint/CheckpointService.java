@@ -84,7 +84,7 @@ public final class CheckpointService implements AutoCloseable {
                 .add(new CosignRequest("this region", own::addCheckpoint, settings.trust().cosigners())));
         peers.forEach(peer -> all.add(
                 new CosignRequest(peer.base().toString(), peer.witness(), settings.trust().cosigners())));
-        settings.outside().forEach(outside -> all.add(CosignRequest.outside(outside.prefix().toString(),
+        settings.outside().forEach(outside -> all.add(CosignRequest.outside(outside.name(),
                 new HttpWitness(client, outside.prefix(), settings.pace().answer()), outside.key(), warnings)));
         return all;
     }

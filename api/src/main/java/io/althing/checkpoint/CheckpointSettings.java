@@ -51,7 +51,12 @@ public record CheckpointSettings(NoteSigner log, TrustVersions trust, Optional<C
      *
      * @param prefix what stands before {@code /add-checkpoint}
      */
-    public record Outside(URI prefix, NoteKey key) {}
+    public record Outside(URI prefix, NoteKey key) {
+        /** The address for logs, without a user and password. */
+        String name() {
+            return prefix.toString().replaceFirst("^([^/]*//)[^/]*@", "$1");
+        }
+    }
 
     /**
      * How often and how long.

@@ -12,6 +12,7 @@ import io.althing.audit.witness.WitnessAnswer;
 import io.althing.registry.Town;
 import io.althing.web.Rarely;
 import java.net.ConnectException;
+import java.net.URI;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -52,6 +53,12 @@ class OutsideWitnessTest {
 
     private static WitnessLink signingAs(NoteSigner key) {
         return answering(200, key.cosign(LOG.note(10).unverifiedCheckpoint(), 1).line() + "\n");
+    }
+
+    @Test
+    void a_password_in_its_address_stays_out_of_logs() {
+        assertThat(new CheckpointSettings.Outside(URI.create("https://me:secret@witness.example/a@b"), WITNESS.key())
+                .name()).isEqualTo("https://witness.example/a@b");
     }
 
     private CosignRequest outside(WitnessLink link) {
