@@ -345,6 +345,12 @@ class AuditCommandsTest {
     }
 
     @Test
+    void a_report_of_a_mistyped_model_warns_that_it_is_empty() {
+        assertThat(run("report", "--dir", log.toString(), "--model", "digit", "--out", at("r.html"))).isZero();
+        assertThat(err.toString()).contains("no entry matches");
+    }
+
+    @Test
     void a_report_is_written_as_html_and_pdf() throws IOException {
         assertThat(run("report", "--dir", log.toString(), "--model", "digits", "--out", at("r.html")))
                 .as(err.toString()).isEqualTo(ExitCode.OK);

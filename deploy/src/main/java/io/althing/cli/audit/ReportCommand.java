@@ -49,8 +49,13 @@ final class ReportCommand implements Callable<Integer> {
         Trust.Trusted trust = log.trusted();
         long size = trust.checkpoint().head().size();
         logs.warnOfUncovered(cluster, log, size, filter.filter().until());
-        String html = new AuditReport(trust, log.demanded(), filter.filter(), clock.instant(),
-                new BundleEntries(log.tiles(), size)).html();
+        var report = new AuditReport(trust, log.demanded(), filter.filter(), clock.instant(),
+                new BundleEntries(log.tiles(), size));
+        if (report.shown() == 0) {
+            cluster.err().println("warning: no entry matches, so the report is empty; check the names and times");
+            cluster.err().flush();
+        }
+        String html = report.html();
         OutFile.write(out, file -> {
             if (pdf) {
                 ReportPdf.write(html, file);
