@@ -11,7 +11,6 @@ import io.althing.raft.transport.PemFiles;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,8 +55,7 @@ class AuthorityDirectoryTest {
     private int certs(String line) {
         String[] words = Arrays.stream(("certs " + line).split(" +"))
                 .map(word -> word.startsWith("/") ? dir + word : word).toArray(String[]::new);
-        var out = new PrintWriter(said, true);
-        return Althing.commandLine(List.of(), words).setOut(out).setErr(out).execute(words);
+        return Cli.run(said, words);
     }
 
     private void done(String line) {

@@ -1,12 +1,13 @@
 package io.althing.cli;
 
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs a command in this process and returns its exit code. */
+/** Runs a command in this process. */
 final class Cli {
     private Cli() {}
 
@@ -18,6 +19,13 @@ final class Cli {
     static int run(Writer out, Writer err, String... words) {
         return Althing.commandLine(List.of(), words).setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true)).execute(words);
+    }
+
+    /** Runs a line of words, and returns its output and errors. */
+    static String said(String command) {
+        var said = new StringWriter();
+        run(said, command.split(" "));
+        return said.toString();
     }
 
     /** Asks the regions of an endpoints file, with the token {@code secret}. */

@@ -6,8 +6,6 @@ import io.althing.local.ClusterHome;
 import io.althing.node.NodeConfig;
 import io.althing.registry.NodeId;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -24,7 +22,7 @@ class CutOffVoterTest {
 
     CutOffVoterTest(@TempDir Path town) throws IOException {
         home = new ClusterHome(town.resolve("endpoints.json"));
-        run("cluster init " + town + " --cluster-id town --seed us-1.us@127.0.0.1:7700");
+        Cli.said("cluster init " + town + " --cluster-id town --seed us-1.us@127.0.0.1:7700");
         FakeRegion.endpoints(us).write(home.endpoints());
         voters(ap, eu, sa, us);
         ap.answer("GET /v1/cluster", 200, "{\"node\": \"ap-1\", \"leaderSilenceMillis\": 60000}");
@@ -91,13 +89,6 @@ class CutOffVoterTest {
     }
 
     private String ask(String command) {
-        return run(command + " --token secret --target " + home.endpoints());
-    }
-
-    private static String run(String command) {
-        var said = new StringWriter();
-        var out = new PrintWriter(said, true);
-        Althing.commandLine(List.of(), command.split(" ")).setOut(out).setErr(out).execute(command.split(" "));
-        return said.toString();
+        return Cli.said(command + " --token secret --target " + home.endpoints());
     }
 }

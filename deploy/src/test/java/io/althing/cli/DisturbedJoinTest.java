@@ -13,7 +13,6 @@ import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import io.althing.registry.Sha256;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,8 +63,7 @@ class DisturbedJoinTest {
     }
 
     private int run(String command) {
-        var out = new PrintWriter(said, true);
-        return Althing.commandLine(List.of(), command.split(" ")).setOut(out).setErr(out).execute(command.split(" "));
+        return Cli.run(said, command.split(" "));
     }
 
     private int add() {

@@ -10,7 +10,6 @@ import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -131,7 +130,6 @@ class LastRecordedRequestsTest {
 
     private int execute(String... words) {
         said.getBuffer().setLength(0);
-        var out = new PrintWriter(said, true);
-        return Althing.commandLine(List.of(), words).setOut(out).setErr(out).execute(words);
+        return Cli.run(said, words);
     }
 }

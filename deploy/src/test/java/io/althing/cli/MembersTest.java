@@ -59,7 +59,7 @@ class MembersTest {
     void who_gives_up_a_region_before_its_trust_policy_was_copied_is_asked_for_that_version_too(@TempDir Path town)
             throws Exception {
         try (var us = new FakeRegion("us")) {
-            run("cluster init " + town + " --cluster-id town --seed us-1.us@127.0.0.1:7700");
+            Cli.said("cluster init " + town + " --cluster-id town --seed us-1.us@127.0.0.1:7700");
             new TrustChange(town).write(new TrustChange.Step.Add(new Region("typo"), Optional.empty()));
             KeyFiles.create(town.resolve("keys/typo.key"));
             us.answer("GET /v1/regions", 200, "{\"items\": [" + record(us) + "]}");
@@ -173,7 +173,7 @@ class MembersTest {
     @Test
     void a_node_that_is_added_after_the_regions_last_one_is_asked_in_its_place(@TempDir Path town) throws Exception {
         try (var us = new FakeRegion("us"); var eu = new FakeRegion("eu")) {
-            run("cluster init " + town
+            Cli.said("cluster init " + town
                     + " --cluster-id town --seed us-1.us@127.0.0.1:7700 --seed eu-1.eu@127.0.0.1:24930");
             var home = new ClusterHome(town.resolve("endpoints.json"));
             machine(home, member("eu-2", eu)).write();
@@ -183,8 +183,10 @@ class MembersTest {
             eu.answer("GET /v1/cluster", 200, "{\"node\": \"eu-2\"}").answer("GET /v1/cluster/lacking", 200, "{}");
             list(home, us.endpoint(), listed("eu", "127.0.0.1:24930"));
 
-            assertThat(run("cluster add eu-2.eu@" + member("eu-2", eu).peer() + " --timeout 0 --token secret --target "
-                    + home.endpoints())).contains("althing cluster replace", "eu-2 is a member");
+            assertThat(Cli
+                    .said("cluster add eu-2.eu@" + member("eu-2", eu).peer() + " --timeout 0 --token secret --target "
+                            + home.endpoints()))
+                    .contains("althing cluster replace", "eu-2 is a member");
             assertThat(Endpoints.read(home.endpoints()).region("eu").api()).isEqualTo(eu.endpoint().api());
         }
     }
@@ -218,7 +220,7 @@ class MembersTest {
                     .answer("GET /v1/regions/us", 200, region).answer("DELETE /v1/cluster/members/us-2", 200, "{}");
             list(home, listed("us", peer));
 
-            run("cluster remove us-2 --token secret --target " + home.endpoints());
+            Cli.said("cluster remove us-2 --token secret --target " + home.endpoints());
 
             assertThat(Endpoints.read(home.endpoints()).regions()).containsExactly(listed("us", old));
         }
@@ -238,7 +240,8 @@ class MembersTest {
             us.answer("GET /v1/policies/global", 200, "{\"file\": \"f\"}").answer("GET /v1/blobs/f", 200, policy)
                     .answer("PUT /v1/policies/global", 200, "{}");
 
-            String said = run("region remove eu --reason over --timeout 0 --token secret --target " + home.endpoints());
+            String said = Cli
+                    .said("region remove eu --reason over --timeout 0 --token secret --target " + home.endpoints());
 
             assertThat(home.endpoints()).isSymbolicLink();
             assertThat(Endpoints.read(shared.resolve("endpoints.json")).regions()).containsExactly(us.endpoint());
@@ -260,7 +263,7 @@ class MembersTest {
             // permissions would not stop root
             Files.createDirectories(town.resolve("endpoints.json.new/in the way"));
 
-            assertThat(run("cluster remove us-1 --token secret --target " + home.endpoints()))
+            assertThat(Cli.said("cluster remove us-1 --token secret --target " + home.endpoints()))
                     .contains("endpoints.json still names us-1", "done").doesNotContain("should not happen");
         }
     }
@@ -299,7 +302,7 @@ class MembersTest {
     @Test
     void a_removal_that_was_broken_off_is_finished_at_a_node_that_runs(@TempDir Path town) throws Exception {
         try (var us = new FakeRegion("us"); var down = new FakeRegion("us"); var third = new FakeRegion("us")) {
-            run("cluster init " + town + " --cluster-id town --seed us-1.us@" + member("us-1", us).peer());
+            Cli.said("cluster init " + town + " --cluster-id town --seed us-1.us@" + member("us-1", us).peer());
             var home = new ClusterHome(town.resolve("endpoints.json"));
             String region = both(down, third).replace("us-2", "us-3").replace("us-1", "us-2");
             us.answer("GET /v1/regions", 200, "{\"items\": [" + region + "]}").answer("GET /v1/regions/us", 200, region)
@@ -335,7 +338,7 @@ class MembersTest {
     @Test
     void a_machine_whose_traffic_is_not_known_is_not_called_idle(@TempDir Path town) throws Exception {
         try (var old = new FakeRegion("us"); var fresh = new FakeRegion("us")) {
-            run("cluster init " + town + " --cluster-id town --seed us-1.us@" + member("us-1", old).peer());
+            Cli.said("cluster init " + town + " --cluster-id town --seed us-1.us@" + member("us-1", old).peer());
             var home = new ClusterHome(town.resolve("endpoints.json"));
             machine(home, member("us-2", fresh))
                     .asReplacement(List.of(KeyFiles.publicKey(home.key("us"))), Optional.empty()).write();
@@ -373,7 +376,7 @@ class MembersTest {
     }
 
     private static ClusterHome founded(Path town, FakeRegion us) {
-        run("cluster init " + town + " --cluster-id town --seed us-1.us@127.0.0.1:7700");
+        Cli.said("cluster init " + town + " --cluster-id town --seed us-1.us@127.0.0.1:7700");
         us.answer("GET /v1/regions", 200, "{\"items\": [" + record(us) + "]}").answer("GET /v1/cluster", 200,
                 "{\"node\": \"us-1\"}");
         return new ClusterHome(town.resolve("endpoints.json"));
@@ -383,16 +386,9 @@ class MembersTest {
         return new NewMachine(home, member, home.machine(new NodeId("us-1")), home.genesis().seeds());
     }
 
-    private static String run(String command) {
-        var said = new StringWriter();
-        var out = new PrintWriter(said, true);
-        Althing.commandLine(List.of(), command.split(" ")).setOut(out).setErr(out).execute(command.split(" "));
-        return said.toString();
-    }
-
     private static String ask(Path town, FakeRegion listed, String command) throws IOException {
         var home = new ClusterHome(town.resolve("endpoints.json"));
         list(home, listed.endpoint());
-        return run(command + " --token secret --target " + home.endpoints());
+        return Cli.said(command + " --token secret --target " + home.endpoints());
     }
 }

@@ -9,7 +9,6 @@ import io.althing.local.NewMachine;
 import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,8 +52,7 @@ class OneRegionTest {
     }
 
     private int run(String command) {
-        var out = new PrintWriter(said, true);
-        return Althing.commandLine(List.of(), command.split(" ")).setOut(out).setErr(out).execute(command.split(" "));
+        return Cli.run(said, command.split(" "));
     }
 
     @Test

@@ -10,7 +10,6 @@ import io.althing.node.ConfigException;
 import io.althing.node.DataLock;
 import io.althing.node.GenesisFiles;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,8 +33,7 @@ class OwnDirectoriesTest {
     }
 
     private int run(String... args) {
-        var out = new PrintWriter(told, true);
-        return Althing.commandLine(List.of(), args).setOut(out).setErr(out).execute(args);
+        return Cli.run(told, args);
     }
 
     private int init(String more) {

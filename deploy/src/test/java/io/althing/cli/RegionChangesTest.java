@@ -6,8 +6,6 @@ import io.althing.local.ClusterHome;
 import io.althing.node.KeyFiles;
 import io.althing.node.TrustChange;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +27,7 @@ class RegionChangesTest {
     RegionChangesTest(@TempDir Path town) throws IOException {
         home = new ClusterHome(town.resolve("endpoints.json"));
         global = town.resolve("global.yaml");
-        run("cluster init " + town + " --cluster-id town --seed us-1.us@127.0.0.1:7700");
+        Cli.said("cluster init " + town + " --cluster-id town --seed us-1.us@127.0.0.1:7700");
         FakeRegion.endpoints(us).write(home.endpoints());
         us.answer("GET /v1/regions", 200,
                 "{\"items\": " + all.stream().map(region -> record(region, false, false)).toList() + "}")
@@ -198,13 +196,6 @@ class RegionChangesTest {
     }
 
     private String ask(String command) {
-        return run(command + " --token secret --target " + home.endpoints());
-    }
-
-    private static String run(String command) {
-        var said = new StringWriter();
-        var out = new PrintWriter(said, true);
-        Althing.commandLine(List.of(), command.split(" ")).setOut(out).setErr(out).execute(command.split(" "));
-        return said.toString();
+        return Cli.said(command + " --token secret --target " + home.endpoints());
     }
 }

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.local.Await;
 import io.althing.local.ClusterHome;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +25,7 @@ class RemovalsAtOnceTest {
 
     RemovalsAtOnceTest(@TempDir Path town) throws IOException {
         home = new ClusterHome(town.resolve("endpoints.json"));
-        run("cluster init " + town + " --cluster-id town --seed us-1.us@127.0.0.1:7700");
+        Cli.said("cluster init " + town + " --cluster-id town --seed us-1.us@127.0.0.1:7700");
         FakeRegion.endpoints(us).write(home.endpoints());
         voters(all);
         all.forEach(region -> region.answer("GET /v1/cluster", 200, "{\"node\": \"" + region.name + "-1\"}"));
@@ -108,13 +106,6 @@ class RemovalsAtOnceTest {
     }
 
     private String ask(String command) {
-        return run(command + " --token secret --target " + home.endpoints());
-    }
-
-    private static String run(String command) {
-        var said = new StringWriter();
-        var out = new PrintWriter(said, true);
-        Althing.commandLine(List.of(), command.split(" ")).setOut(out).setErr(out).execute(command.split(" "));
-        return said.toString();
+        return Cli.said(command + " --token secret --target " + home.endpoints());
     }
 }

@@ -10,8 +10,6 @@ import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +27,7 @@ class ReplaceBesideStandbyTest {
     private final ClusterHome home;
 
     ReplaceBesideStandbyTest(@TempDir Path town) throws IOException {
-        run("cluster init " + town + " --cluster-id town --seed us-1.us@" + peer(old));
+        Cli.said("cluster init " + town + " --cluster-id town --seed us-1.us@" + peer(old));
         home = new ClusterHome(town.resolve("endpoints.json"));
         Path agent = town.resolve("machines/us-1/agent.json");
         Files.writeString(agent, Files.readString(agent).replaceFirst("\\{", "{\"name\": \"first\","));
@@ -148,14 +146,7 @@ class ReplaceBesideStandbyTest {
 
     private String replace(String with) throws IOException {
         new Endpoints("town", List.of(other.endpoint()), Optional.empty(), Optional.empty()).write(home.endpoints());
-        return run("cluster replace us-1 --with " + with
+        return Cli.said("cluster replace us-1 --with " + with
                 + " --learner --timeout 0 --token secret --target " + home.endpoints());
-    }
-
-    private static String run(String command) {
-        var said = new StringWriter();
-        var out = new PrintWriter(said, true);
-        Althing.commandLine(List.of(), command.split(" ")).setOut(out).setErr(out).execute(command.split(" "));
-        return said.toString();
     }
 }
