@@ -81,6 +81,11 @@ final class Gate {
             throw Problems.invalidField("If-Match",
                     "nothing here is compared with a revision; leave out If-Match").asException();
         }
+        if (!spec.conditional() && !spec.creates() && method.equals("PUT")
+                && request.getHeader("If-None-Match") != null) {
+            throw Problems.invalidField("If-None-Match",
+                    "this replaces whatever is there; leave out If-None-Match").asException();
+        }
         context.next();
     }
 

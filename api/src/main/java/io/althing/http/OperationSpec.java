@@ -14,8 +14,9 @@ import java.util.stream.Stream;
  * @param takes media types of its body, empty if it has none
  * @param gives media types of its answers; empty if it answers whatever the caller accepts
  * @param conditional whether it compares revisions ({@code If-Match})
+ * @param creates whether it answers 201; such an operation replaces nothing
  */
-record OperationSpec(Set<String> queries, Set<String> takes, Set<String> gives, boolean conditional) {
+record OperationSpec(Set<String> queries, Set<String> takes, Set<String> gives, boolean conditional, boolean creates) {
     /** Load balancers and scrapers ask these with all sorts of Accept headers; an answer is worth more to them than its form. */
     private static final String ANY_FORM = "node";
 
@@ -36,7 +37,8 @@ record OperationSpec(Set<String> queries, Set<String> takes, Set<String> gives, 
         }
         Set<String> takes = new TreeSet<>();
         Optional.ofNullable(operation.getJsonObject("requestBody")).ifPresent(body -> types(body).forEach(takes::add));
-        return new OperationSpec(queries, takes, gives, conditional);
+        return new OperationSpec(queries, takes, gives, conditional,
+                operation.getJsonObject("responses").containsKey("201"));
     }
 
     private static Stream<String> types(JsonObject holder) {
