@@ -10,7 +10,6 @@ import io.althing.client.UserError;
 import io.althing.raft.transport.PeerIdentity;
 import io.althing.raft.transport.PemFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -53,9 +52,7 @@ final class CertsShowCommand implements Callable<Integer> {
         List<Shown> all = new ArrayList<>();
         try {
             for (Path path : paths) {
-                for (Path file : files(path)) {
-                    PemFiles.certificates(file).forEach(c -> all.add(new Shown(file, c)));
-                }
+                all.addAll(certificates(path));
             }
         } catch (IOException e) {
             throw CertsCommands.refused(e);
@@ -70,6 +67,19 @@ final class CertsShowCommand implements Callable<Integer> {
         return all.stream().anyMatch(s -> s.ends().isBefore(least)) ? ExitCode.REFUSED : ExitCode.OK;
     }
 
+    private static List<Shown> certificates(Path path) throws IOException {
+        List<Shown> found = new ArrayList<>();
+        for (Path file : files(path)) {
+            PemFiles.certificatesAmongKeys(file).forEach(c -> found.add(new Shown(file, c)));
+        }
+        if (found.isEmpty()) {
+            throw UserError.usage((Files.isDirectory(path)
+                    ? "there is no .pem or .crt file with certificates in "
+                    : "there is no certificate in ") + path);
+        }
+        return found;
+    }
+
     private static List<Path> files(Path path) throws IOException {
         if (!Files.exists(path)) {
             throw UserError.usage("there is no file or directory " + path);
@@ -78,22 +88,8 @@ final class CertsShowCommand implements Callable<Integer> {
             return List.of(path);
         }
         try (Stream<Path> entries = Files.list(path)) {
-            List<Path> found = entries.filter(p -> p.toString().endsWith(".pem") || p.toString().endsWith(".crt"))
-                    .filter(p -> !isKey(p)).sorted().toList();
-            if (found.isEmpty()) {
-                throw UserError.usage("there is no .pem or .crt file with certificates in " + path);
-            }
-            return found;
-        }
-    }
-
-    /** False for a file that cannot be read, which may be a certificate and is reported as one. */
-    private static boolean isKey(Path file) {
-        try {
-            String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-            return text.contains("PRIVATE KEY-----") && !text.contains("CERTIFICATE-----");
-        } catch (IOException e) {
-            return false;
+            return entries.filter(p -> p.toString().endsWith(".pem") || p.toString().endsWith(".crt")).sorted()
+                    .toList();
         }
     }
 

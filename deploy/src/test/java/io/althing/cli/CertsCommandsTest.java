@@ -138,6 +138,22 @@ class CertsCommandsTest {
     }
 
     @Test
+    void show_reads_a_certificate_that_shares_its_file_with_its_key() throws IOException {
+        issued();
+        String key = Files.readString(node.files().key());
+        String certificate = Files.readString(node.files().certificate());
+        Files.writeString(node.path().resolve("public.pem"), key.replace("PRIVATE", "PUBLIC"));
+        for (String text : List.of(key + certificate, certificate + key)) {
+            Path both = Files.writeString(node.path().resolve("both.pem"), text);
+            assertThat(certs("show", both.toString())).isEqualTo(ExitCode.OK);
+            assertThat(certs("show", "--within", "400", both.toString())).isEqualTo(ExitCode.REFUSED);
+            assertThat(certs("show", node.path().toString())).isEqualTo(ExitCode.OK);
+        }
+        Files.writeString(node.path().resolve("both.pem"), key + certificate.substring(0, 100));
+        assertThat(certs("show", node.path().toString())).isEqualTo(ExitCode.USAGE);
+    }
+
+    @Test
     void a_new_cluster_comes_with_certificates_unless_it_brings_its_own() {
         String[] init = {"cluster", "init", dir.resolve("own").toString(), "--cluster-id", "town", "--seed",
                 "a-1.us@127.0.0.1:9001"};

@@ -22,11 +22,15 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 
 /** Certificates and keys as PEM files. Each is replaced whole; a key is written for its owner only, and read if not everybody can. */
 public final class PemFiles {
+    private static final Pattern KEY = Pattern
+            .compile("-----BEGIN ([A-Z ]*(?:KEY|PARAMETERS))-----.*?-----END \\1-----", Pattern.DOTALL);
+
     private PemFiles() {}
 
     /**
@@ -35,9 +39,22 @@ public final class PemFiles {
      * @throws IOException naming the file, if it is missing, holds none, or holds something else
      */
     public static List<X509Certificate> certificates(Path file) throws IOException {
+        return certificates(file, read(file));
+    }
+
+    /** Like {@link #certificates}, but passes over keys and their parameters; empty if the file holds only those. */
+    public static List<X509Certificate> certificatesAmongKeys(Path file) throws IOException {
+        String text = new String(read(file), StandardCharsets.ISO_8859_1);
+        String rest = KEY.matcher(text).replaceAll("");
+        return !rest.equals(text) && !rest.contains("-----BEGIN")
+                ? List.of()
+                : certificates(file, rest.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    private static List<X509Certificate> certificates(Path file, byte[] content) throws IOException {
         try {
             List<X509Certificate> found = CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(read(file))).stream()
+                    .generateCertificates(new ByteArrayInputStream(content)).stream()
                     .map(X509Certificate.class::cast).toList();
             if (found.isEmpty()) {
                 throw new IOException("there is no certificate in " + file);
