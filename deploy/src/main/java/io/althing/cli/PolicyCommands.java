@@ -198,7 +198,8 @@ final class PolicyCommands {
         if (cluster.json()) {
             cluster.write(proposed);
         } else {
-            cluster.out().println(effective ? effective(region, file) : EditedText.lenient(file));
+            String text = effective ? effective(region, file) : EditedText.lenient(file);
+            cluster.out().print(text.endsWith("\n") ? text : text + "\n");
             if (!says(region, file, Views.text(proposed, "digest"))) {
                 cluster.out()
                         .println("# This text is not what was proposed with it, or another build reads it otherwise."

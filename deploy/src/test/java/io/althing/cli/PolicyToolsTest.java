@@ -169,7 +169,8 @@ class PolicyToolsTest extends PolicyCommandsSetUp {
         us.answer("GET /v1/policies/us-east", 200, proposed(policy, "")).answer("GET /v1/policy-sets", 200,
                 "{\"items\": [{\"state\": \"active\", \"files\": {\"us-east\": \"" + policy.digest() + "\"}}]}");
         assertThat(ask("policy", "show", "us-east")).as(err.toString()).isEqualTo(ExitCode.OK);
-        assertThat(out.toString()).doesNotContain("not active");
+        assertThat(out.toString()).as("an agent takes a copy with other bytes for another file")
+                .isEqualTo(Files.readString(POLICIES.resolve("us-east.yaml")));
         us.answer("GET /v1/policy-sets", 200, "{\"items\": []}");
         assertThat(ask("policy", "show", "us-east")).isEqualTo(ExitCode.OK);
         assertThat(out.toString()).contains("# This file is not active: the regions have not agreed on it yet");
