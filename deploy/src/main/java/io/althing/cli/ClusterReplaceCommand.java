@@ -74,7 +74,7 @@ final class ClusterReplaceCommand extends JoiningCommand {
             Optional<String> name = sameAddress ? agentName(home.machine(fresh.node())) : Optional.empty();
             Supplier<List<JsonNode>> reports = () -> members.agents(fresh).stream()
                     .filter(page -> name.map(page.path("name").asText()::equals).orElse(true)).toList();
-            awaitAgent(fresh, name, reports);
+            awaitAgent(members, fresh, name, reports);
             await(() -> unserved(members, fresh, reports.get()));
             cluster.progress(fresh.node() + " serves: send the users of " + fresh.region() + " to "
                     + home.gateway(fresh).getAuthority());
@@ -118,14 +118,22 @@ final class ClusterReplaceCommand extends JoiningCommand {
         if (!file.startsWith(machine) || !Files.isRegularFile(file)) {
             return;
         }
-        Set<String> told = new HashSet<>(Set.of(Sha256.of(Files.readAllBytes(file)).value()));
+        Set<String> told = new HashSet<>();
         beforeEachStep(() -> members.find("/v1/policies/" + fresh.region())
-                .filter(proposed -> told.add(Views.text(proposed, "file")))
-                .ifPresent(proposed -> cluster.progress("warning: " + file + " differs from the present policy of "
-                        + fresh.region()
-                        + ", and the new agent may put it in force. To keep the present one, write what"
-                        + " `althing policy show " + fresh.region()
-                        + "` prints into that file, here and on the new machine, before its agent starts")));
+                .map(proposed -> Views.text(proposed, "file"))
+                .filter(present -> differs(file, present) && told.add(present))
+                .ifPresent(present -> cluster.progress("warning: " + file + " differs from the present policy of "
+                        + fresh.region() + ", and the new agent may put it in force. To keep the present one,"
+                        + " copy the old machine's policy file there and to the new machine, before its agent starts."
+                        + " If the old machine is lost, `althing policy show " + fresh.region() + "` prints it")));
+    }
+
+    private static boolean differs(Path file, String digest) {
+        try {
+            return !Sha256.of(Files.readAllBytes(file)).value().equals(digest);
+        } catch (IOException beingReplaced) {
+            return false;
+        }
     }
 
     private static Optional<String> agentName(Path machine) throws ConfigException {

@@ -174,7 +174,8 @@ abstract class GuidedCommand implements Callable<Integer> {
                                 .filter(answer -> !answer.ok()).isPresent())
                         .map(member -> member.node().value()).collect(Collectors.joining(", ")))
                 .filter(lacking -> !lacking.isEmpty())
-                .map(lacking -> "you to copy " + trustFiles() + " into trust/ on " + lacking));
+                .map(lacking -> "you to copy " + trustFiles() + " into trust/ on " + lacking
+                        + "\n  (if they are there: the node's log says what else it needs, such as a replaced key)"));
     }
 
     /** A node that lacks an earlier version takes no later one, and does not start with the gap. */

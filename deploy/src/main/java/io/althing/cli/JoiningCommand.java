@@ -354,13 +354,26 @@ abstract class JoiningCommand extends GuidedCommand {
     }
 
     void awaitAgent(Members members, Genesis.Member member) throws InterruptedException {
-        awaitAgent(member, Optional.empty(), () -> members.agents(member));
+        awaitAgent(members, member, Optional.empty(), () -> members.agents(member));
     }
 
-    void awaitAgent(Genesis.Member member, Optional<String> name, Supplier<List<JsonNode>> reports)
+    /** An agent reports and serves also with a key that was replaced since its directory was written, but nothing that it signs counts. */
+    void awaitAgent(Members members, Genesis.Member member, Optional<String> name, Supplier<List<JsonNode>> reports)
             throws InterruptedException {
-        until("you to start the agent beside " + member.node() + name.map(", under the name "::concat).orElse("")
-                + ": althing agent --config agent.json", () -> !reports.get().isEmpty());
+        Region region = member.region();
+        await(() -> {
+            List<JsonNode> agents = reports.get();
+            if (agents.isEmpty()) {
+                return Optional.of("you to start the agent beside " + member.node()
+                        + name.map(", under the name "::concat).orElse("") + ": althing agent --config agent.json");
+            }
+            List<JsonNode> keys = members.get("/v1/regions/" + region).path("publicKeys").valueStream().toList();
+            return agents.stream().filter(agent -> agent.has("publicKey") && !keys.contains(agent.get("publicKey")))
+                    .findFirst()
+                    .map(agent -> "you to give the agent beside " + member.node() + " the present key of " + region
+                            + ": copy " + cluster.directory().key(region.value())
+                            + " to the file that `key` names in its agent.json");
+        });
     }
 
     /** Prints the region, after a line for people. */

@@ -1,6 +1,7 @@
 package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
@@ -29,6 +30,8 @@ class DisturbedJoinTest {
 
     private final FakeRegion leader = new FakeRegion("us");
     private final FakeRegion joiner = new FakeRegion("us");
+    private final FakeRegion stopped = new FakeRegion("us").answer("GET /v1/cluster", 502, "<html>");
+    private final String first = "127.0.0.1:" + (stopped.endpoint().api().getPort() - 1);
     private final String peer = "127.0.0.1:" + (joiner.endpoint().api().getPort() - 1);
     private final String recorded = "{\"node\": \"us-2\", \"peer\": \"" + peer + "\"}";
     private final String learner = recorded.replace("}", ", \"voter\": false}");
@@ -37,7 +40,7 @@ class DisturbedJoinTest {
 
     DisturbedJoinTest(@TempDir Path town) throws Exception {
         endpoints = town.resolve("endpoints.json");
-        run("cluster init " + town + " --cluster-id town --seed us-1.us@127.0.0.1:7700");
+        run("cluster init " + town + " --cluster-id town --seed us-1.us@" + first);
         var home = new ClusterHome(endpoints);
         new NewMachine(home, new Genesis.Member(new NodeId("us-2"), new Region("us"), peer),
                 home.machine(new NodeId("us-1")), home.genesis().seeds()).write();
@@ -49,7 +52,7 @@ class DisturbedJoinTest {
 
     @AfterEach
     void stop() {
-        List.of(leader, joiner).forEach(FakeRegion::close);
+        List.of(leader, joiner, stopped).forEach(FakeRegion::close);
     }
 
     private void list(String nodes) {
@@ -104,7 +107,7 @@ class DisturbedJoinTest {
 
         leader.answer("GET /audit/policy/2", 200, "{}");
         assertThat(run(add)).isEqualTo(ExitCode.REFUSED);
-        assertThat(said.toString()).contains("into trust/ on us-2");
+        assertThat(said.toString()).contains("into trust/ on us-2", "such as a replaced key");
         assertThat(endpoints.resolveSibling("machines/us-2/trust/2.tlog-policy")).exists();
 
         joiner.answer("GET /audit/policy/2", 200, "{}");
@@ -113,22 +116,64 @@ class DisturbedJoinTest {
 
     @Test
     void who_replaces_a_machine_hears_that_the_policy_changed_after_its_directory_was_written() throws Exception {
+        Path file = writeReplacement().resolve("policy.yaml");
+
+        propose(Files.readString(file));
+        replace();
+        assertThat(said.toString()).contains("start the node").doesNotContain("warning");
+
+        propose("a later one");
+        replace();
+        assertThat(said.toString()).contains("warning: " + file, "copy the old machine's", "althing policy show us");
+    }
+
+    @Test
+    void a_policy_that_is_changed_in_both_files_while_the_command_waits_is_not_warned_of() throws Exception {
+        Path file = writeReplacement().resolve("policy.yaml");
+        propose("a later one");
+        leader.beforeAnswer = () -> {
+            if (wasAsked(leader, "GET /v1/policies/us")) {
+                assertThatCode(() -> Files.writeString(file, "a later one")).doesNotThrowAnyException();
+            }
+        };
+
+        replace();
+
+        assertThat(said.toString()).contains("start the node").doesNotContain("warning");
+    }
+
+    @Test
+    void an_agent_whose_key_was_replaced_after_its_directory_was_written_gets_no_users() throws Exception {
+        writeReplacement();
+        String region = "{\"region\": \"us\", \"publicKeys\": [\"newest\", \"new\"], \"nodes\": ["
+                + learner.replace("us-2", "us-3") + "]}";
+        leader.answer("GET /v1/regions", 200, "{\"items\": [" + region + "]}").answer("GET /v1/regions/us", 200,
+                region);
+        joiner.answer("GET /v1/cluster", 200, "{\"node\": \"us-3\"}").answer("GET /v1/agents", 200,
+                "{\"items\": [{\"publicKey\": \"former\"}]}");
+
+        assertThat(replace()).isEqualTo(ExitCode.REFUSED);
+        assertThat(said.toString()).contains("the present key of us", "us.key").doesNotContain("send the users");
+
+        joiner.answer("GET /v1/agents", 200, "{\"items\": [{\"publicKey\": \"new\"}]}");
+        assertThat(replace()).as(said.toString()).isZero();
+    }
+
+    private Path writeReplacement() throws Exception {
         var home = new ClusterHome(endpoints);
         var fresh = new Genesis.Member(new NodeId("us-3"), new Region("us"), peer);
         new NewMachine(home, fresh, home.machine(new NodeId("us-1")), home.genesis().seeds())
                 .asReplacement(List.of(KeyFiles.publicKey(home.key("us"))), Optional.empty()).write();
-        list("{\"node\": \"us-1\", \"peer\": \"127.0.0.1:7700\"}");
-        String replace = "cluster replace us-1 --with us-3@" + peer + " --timeout 0 --token secret --target "
-                + endpoints;
-        Path file = home.machine(fresh.node()).resolve("policy.yaml");
+        list("{\"node\": \"us-1\", \"peer\": \"" + first + "\"}");
+        return home.machine(fresh.node());
+    }
 
-        leader.answer("GET /v1/policies/us", 200, "{\"file\": \"" + Sha256.of(Files.readAllBytes(file)) + "\"}");
-        run(replace);
-        assertThat(said.toString()).contains("start the node").doesNotContain("warning");
+    private void propose(String policy) {
+        leader.answer("GET /v1/policies/us", 200, "{\"file\": \"" + Sha256.of(policy) + "\"}");
+    }
 
-        leader.answer("GET /v1/policies/us", 200, "{\"file\": \"" + Sha256.of("a later one") + "\"}");
-        run(replace);
-        assertThat(said.toString()).contains("warning: " + file, "althing policy show us");
+    private int replace() {
+        return run("cluster replace us-1 --with us-3@" + peer + " --timeout 0 --token secret --target " + endpoints);
     }
 
     private void replaceFirstNode(String others) {
