@@ -112,6 +112,7 @@ public final class Processes implements AutoCloseable {
             throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        JvmFlags.VARIABLES.forEach(builder.environment()::remove);
         builder.environment().putAll(environment);
         Process process = builder.start();
         process.getOutputStream().close();

@@ -9,6 +9,9 @@ import java.util.Objects;
 
 /** The flags of {@code jvm.flags}, which the launcher reads too. */
 public final class JvmFlags {
+    /** Java reads more flags from these. A child does not inherit them: they may name another collector, or a port that its parent has. */
+    public static final List<String> VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+
     private JvmFlags() {}
 
     /** @param kind a kind of process in that file, such as {@code node}; the flags of {@code all} are a kind of their own */

@@ -1,6 +1,7 @@
 package io.althing.serving.onnx;
 
 import ai.onnxruntime.OrtException;
+import io.althing.files.JvmFlags;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
 import io.althing.serving.oip.InferenceException;
@@ -35,8 +36,6 @@ public final class TrialProcess {
 
     /** What a JVM ends with under {@code -XX:+ExitOnOutOfMemoryError}, and after the signal by which Linux frees memory. */
     private static final List<Integer> SHORT_OF_MEMORY = List.of(3, 128 + 9);
-    /** They may name another collector, or a port that this process has already. */
-    private static final List<String> OPTIONS = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
     private static final List<String> DESCRIPTORS = List.of("/dev/stdin", "/dev/fd", "/proc/self");
 
     private TrialProcess() {}
@@ -46,7 +45,7 @@ public final class TrialProcess {
             throws ModelLoadException, ModelFile.Untried {
         try {
             var builder = new ProcessBuilder(command(wanted, examples)).redirectError(ProcessBuilder.Redirect.INHERIT);
-            OPTIONS.forEach(builder.environment()::remove);
+            JvmFlags.VARIABLES.forEach(builder.environment()::remove);
             Process process = builder.start();
             try {
                 try (var in = new DataOutputStream(process.getOutputStream())) {
