@@ -1,5 +1,6 @@
 package io.althing.cli;
 
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.Contexts;
 import io.althing.client.ExitCode;
 import io.althing.client.GitIgnore;
@@ -12,6 +13,7 @@ import io.althing.local.ClusterFiles;
 import io.althing.local.LocalCluster;
 import io.althing.local.Ports;
 import io.althing.node.Build;
+import io.althing.policy.PolicyFile;
 import io.althing.registry.Region;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -19,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -52,6 +55,7 @@ final class UpCommand implements Callable<Integer> {
         requireOwn(data);
         try (LocalCluster cluster = LocalCluster.prepare("local", files, policies(), console::say)) {
             cluster.stopAtExit();
+            tellFaultyPolicies(files, console::say);
             try {
                 start(cluster, console);
             } catch (UserError e) {
@@ -78,6 +82,16 @@ final class UpCommand implements Callable<Integer> {
         cluster.awaitGateways(PATIENCE);
         if (demo) {
             DigitsLife.begin(cluster, console);
+        }
+    }
+
+    /** An agent says so only in its log, while a first start waits for the region's policy. */
+    static void tellFaultyPolicies(ClusterFiles files, Consumer<String> tell) {
+        for (Region region : files.ports().regions()) {
+            if (PolicyFile.read(files.policy(region)) instanceof PolicyFile.Result.Faulty faulty) {
+                tell.accept(
+                        "the agent of " + region + " proposes its policy once this is corrected:\n" + faulty.text());
+            }
         }
     }
 
@@ -113,7 +127,7 @@ final class UpCommand implements Callable<Integer> {
         cluster.endpoints().regions().forEach(
                 r -> out.printf("%-9s API %s (docs at /docs)  gateway %s%n", r.region(), r.api(), r.gateway()));
         String model = demo ? "rollout start digits v2 --reason better" : "model create iris --owner me";
-        String target = target(data, Contexts.exist());
+        String target = target(data, Contexts.exist() || ClusterOptions.targetOfEnvironment().isPresent());
         out.printf("""
 
                 Addresses are in %1$s/endpoints.json, tokens in %1$s/tokens.json. Worth trying next:
@@ -130,10 +144,10 @@ final class UpCommand implements Callable<Integer> {
     /**
      * What makes a command reach the cluster whose files lie there, to be pasted into a shell.
      *
-     * @param contexts whether a command without it would mean the current context, which is another cluster
+     * @param elsewhere whether a command without it would mean another cluster, by a context or {@code ALTHING_TARGET}
      */
-    static String target(Path data, boolean contexts) {
-        if (data.equals(Path.of("althing-data")) && !contexts) {
+    static String target(Path data, boolean elsewhere) {
+        if (data.equals(Path.of("althing-data")) && !elsewhere) {
             return "";
         }
         String file = data.resolve("endpoints.json").toString();

@@ -8,11 +8,15 @@ import io.althing.demo.digits.DigitsModels;
 import io.althing.demo.digits.TrainedVersion;
 import io.althing.demo.step.RegisterVersions;
 import io.althing.demo.step.Rollouts;
+import io.althing.local.ClusterFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class UpCommandTest {
     private static final String ROLLOUTS = "GET /v1/rollouts?model=digits";
@@ -28,6 +32,19 @@ class UpCommandTest {
     void a_shell_takes_a_directory_with_spaces_and_quotes_as_one_word() {
         assertThat(UpCommand.target(Path.of("/my data/it's"), false))
                 .isEqualTo(" --target '/my data/it'\\''s/endpoints.json'");
+    }
+
+    @Test
+    void a_mistake_in_a_policy_file_is_told_with_its_line(@TempDir Path dir) throws IOException {
+        var files = new ClusterFiles(dir, UpCommand.ports(UpCommand.BASE_PORT));
+        files.prepare("test", Path.of("policies"));
+        Path file = files.policy(UpCommand.REGIONS.get(1));
+        Files.writeString(file, Files.readString(file).replace("\nspec:", "\nspce:"));
+        List<String> told = new ArrayList<>();
+
+        UpCommand.tellFaultyPolicies(files, told::add);
+
+        assertThat(told).singleElement().asString().contains("the agent of eu-west", "policy.yaml:", "spce");
     }
 
     /** The registry has forgotten the idempotency keys by then. */
