@@ -5,6 +5,7 @@ import io.althing.client.Contexts;
 import io.althing.client.ExitCode;
 import io.althing.client.GitIgnore;
 import io.althing.client.Tokens;
+import io.althing.client.ShellWord;
 import io.althing.client.UserError;
 import io.althing.client.WholePath;
 import io.althing.demo.DigitsLife;
@@ -150,7 +151,6 @@ final class UpCommand implements Callable<Integer> {
         if (data.equals(Path.of("althing-data")) && !elsewhere) {
             return "";
         }
-        String file = data.resolve("endpoints.json").toString();
-        return " --target " + (file.matches("[\\w./+-]+") ? file : "'" + file.replace("'", "'\\''") + "'");
+        return " --target " + ShellWord.of(data.resolve("endpoints.json"));
     }
 }

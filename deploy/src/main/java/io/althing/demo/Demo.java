@@ -1,5 +1,6 @@
 package io.althing.demo;
 
+import io.althing.client.ShellWord;
 import io.althing.demo.digits.Digits;
 import io.althing.demo.report.DemoReport;
 import io.althing.demo.report.StepReport;
@@ -119,7 +120,7 @@ public final class Demo {
             reports.add(new StepReport(step.name(), false, since(began), Map.of(), why));
             console.say("DID NOT HOLD: " + why);
             console.say("logs: " + cluster.files().home() + "/*/node.log and agent.log; what was written stays there: "
-                    + Build.command() + " up --data " + cluster.files().home());
+                    + Build.command() + " up --data " + ShellWord.of(cluster.files().home()));
             return false;
         }
     }

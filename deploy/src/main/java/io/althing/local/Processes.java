@@ -112,7 +112,8 @@ public final class Processes implements AutoCloseable {
             throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        JvmFlags.VARIABLES.forEach(builder.environment()::remove);
+        JvmFlags.VARIABLES.forEach(variable -> builder.environment().computeIfPresent(variable,
+                (same, flags) -> JvmFlags.withoutCollector(flags)));
         builder.environment().putAll(environment);
         Process process = builder.start();
         process.getOutputStream().close();

@@ -27,8 +27,9 @@ class UpEnvironmentTest {
                 Processes.java(List.of("-XX:TieredStopAtLevel=1", "-Dalthing.home=" + Path.of("..").toAbsolutePath()),
                         "io.althing.cli.Althing", "up", "--base-port", Integer.toString(ports.base())));
         try (var processes = new Processes()) {
-            Running up = processes.start("up", dir.resolve("log"), command, Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC",
-                    "ALTHING_TARGET", "/town/endpoints.json", "XDG_CONFIG_HOME", dir.toString()));
+            Running up = processes.start("up", dir.resolve("log"), command,
+                    Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC -Dkept=1",
+                            "ALTHING_TARGET", "/town/endpoints.json", "XDG_CONFIG_HOME", dir.toString()));
             try {
                 Await.fixed().until("up to greet", PATIENCE, () -> !up.alive() || greets(up));
             } finally {
@@ -36,6 +37,7 @@ class UpEnvironmentTest {
             }
 
             assertThat(up.output()).contains("model create iris --owner me --target althing-data/endpoints.json");
+            assertThat(dir.resolve("althing-data/us-east/node.log")).content().contains("-Dkept=1");
         }
     }
 

@@ -9,10 +9,15 @@ import java.util.Objects;
 
 /** The flags of {@code jvm.flags}, which the launcher reads too. */
 public final class JvmFlags {
-    /** Java reads more flags from these. A child does not inherit them: they may name another collector, or a port that its parent has. */
+    /** Java reads more flags from these. They may name another collector than a child has, or a port that its parent holds. */
     public static final List<String> VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     private JvmFlags() {}
+
+    /** Java refuses two collectors, and a child has its own. */
+    public static String withoutCollector(String flags) {
+        return flags.replaceAll("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC", "");
+    }
 
     /** @param kind a kind of process in that file, such as {@code node}; the flags of {@code all} are a kind of their own */
     public static List<String> of(String kind) {
