@@ -63,7 +63,8 @@ public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock)
                 long copied = copy(named, stored, staging.path().resolve("artifact"));
                 List<NamedFile> missing = named.stream().filter(file -> !stored.containsKey(file.digest().value()))
                         .toList();
-                var backup = new Manifest(name(at, earlier), id, at, region, state.index(), state.head().size(),
+                Instant until = survivor.isPresent() && state.lastWritten().isBefore(at) ? state.lastWritten() : at;
+                var backup = new Manifest(name(at, earlier), id, until, region, state.index(), state.head().size(),
                         state.head().root().base64(), state.cosigned(), digest(image), named.size() - missing.size(),
                         named.stream().mapToLong(file -> stored.getOrDefault(file.digest().value(), 0L)).sum(),
                         missing);

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
  * What a backup holds. It is written last: without it there is no backup.
  *
  * @param name sorts by time
+ * @param at it has every write that was acknowledged before; for a survivor without a quorum, the time of its last log entry
  * @param region whose node gave the state
  * @param index the last log index in it
  * @param entries size of its audit log

@@ -115,6 +115,11 @@ public final class VerifiedState implements AutoCloseable {
         return rows().get(Table.GENESIS, Table.ONLY).orElseThrow();
     }
 
+    /** When the last log entry in it was written. */
+    Instant lastWritten() {
+        return rows().get(Table.CLOCK, Table.ONLY).orElseThrow().time();
+    }
+
     TreeHead head() {
         return applier.auditHead();
     }

@@ -48,10 +48,10 @@ final class RecoverCommand implements Callable<Integer> {
             return status.path("appliedIndex").asLong();
         }
 
-        String mayBeMissing() {
+        String mayBeMissing(Manifest backup) {
             long uncertain = status.path("lastIndex").asLong() - applied();
-            return "changes that the lost nodes acknowledged without " + name + ", which has had no leader since "
-                    + heard + " or longer" + (uncertain > 0
+            return "changes after " + backup.at() + " that the lost nodes acknowledged without " + name
+                    + ", which has had no leader since " + heard + " or longer" + (uncertain > 0
                             ? ", and at most " + uncertain
                                     + " log entries that it does not know to be committed"
                             : "");
@@ -80,9 +80,9 @@ final class RecoverCommand implements Callable<Integer> {
             Manifest backup = new BackupRun(backups, sources, Clock.systemUTC()).take(Optional.of(survivor.place()))
                     .backup();
             Restore.Restored restored = new Restore(backups, Clock.systemUTC()).run(backup, plan);
-            cluster.print(
-                    BackupPlace.json(Restore.Restored.class, restored).put("mayBeMissing", survivor.mayBeMissing()),
-                    (json, out) -> options.print(restored, survivor.mayBeMissing(), out));
+            String missing = survivor.mayBeMissing(backup);
+            cluster.print(BackupPlace.json(Restore.Restored.class, restored).put("mayBeMissing", missing),
+                    (json, out) -> options.print(restored, missing, out));
             return RestoreOptions.exitCode(restored);
         });
     }
