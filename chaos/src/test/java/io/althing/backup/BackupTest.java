@@ -13,7 +13,6 @@ import io.althing.client.Tokens;
 import io.althing.codec.Codecs;
 import io.althing.files.Trees;
 import io.althing.node.ConfigException;
-import io.althing.node.KeyFiles;
 import io.althing.node.TrustChange;
 import io.althing.node.TrustFiles;
 import io.althing.raft.FirstSnapshot;
@@ -169,9 +168,7 @@ class BackupTest {
         Restore.Restored restored = restore(plan("new", Optional.of(dir.resolve("old")), Town.V1));
         assertThat(restored.serving()).extracting(Restore.Serving::version).containsOnly(Optional.of(Town.V1));
         assertThat(restored.notes().toString()).contains("digits v2 is rolled back and quarantined");
-        assertThat(KeyFiles.publicKey(dir.resolve("new/keys/eu-west.key"))).as("a key that the registry does not know")
-                .isNotEqualTo(KeyFiles.publicKey(dir.resolve("old/keys/eu-west.key")));
-        for (String kept : List.of("agent.token", "token-digests.json", "keys/cosigner.key")) {
+        for (String kept : List.of("agent.token", "token-digests.json", "keys/cosigner.key", "keys/region.key")) {
             assertThat(dir.resolve("new/machines/new-eu-west/" + kept))
                     .hasSameTextualContentAs(dir.resolve("old/machines/node-eu-west/" + kept));
         }

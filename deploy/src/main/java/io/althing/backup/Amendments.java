@@ -103,8 +103,10 @@ final class Amendments {
             require(new Command.SetRegionKeys(region, List.of(key)));
         } else if (!known.contains(key)) {
             require(new Command.SetRegionKeys(region, List.of(key, known.getFirst())));
-            notes.add("--secrets lacks the key that " + region + " had at the backup. That key stays valid, and the"
-                    + " region's new directory has a second one");
+        }
+        if (rows.get(Table.REGIONS, region.value()).orElseThrow().publicKeys().size() > 1) {
+            notes.add("a former key of " + region + " is valid beside its new one. Once its agents have the new one:"
+                    + " althing region key " + region + " --finish");
         }
     }
 

@@ -20,6 +20,7 @@ import io.althing.node.TrustFiles;
 import io.althing.registry.Blob;
 import io.althing.registry.Genesis;
 import io.althing.registry.GlobalPolicyFile;
+import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicyFile;
 import io.althing.registry.RegionRecord;
@@ -47,13 +48,14 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
     /** @return what is left for a person to do */
     List<String> write() throws IOException, ConfigException {
         DurableFiles.replace(path.resolve("genesis.json"), new RecordJson().write(Genesis.class, genesis()));
+        List<String> notes = new ArrayList<>();
         if (plan.secrets().isPresent()) {
             copySecrets(plan.secrets().get());
-            replaceRetiredKeys();
+            notes.addAll(replaceRetiredKeys());
         } else {
             drawSecrets();
         }
-        List<String> notes = fitCosigners();
+        notes.addAll(fitCosigners());
         boolean issues = CertificateAuthority.canBeOpened(path.resolve("ca"));
         if (issues) {
             var authority = CertificateAuthority.open(path.resolve("ca"), CertificateAuthority.Sources.system());
@@ -80,6 +82,7 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
         if (plan.secrets().isPresent()) {
             notes.add("the tokens of tokens.json are valid on the new nodes. If you took one out of the old nodes'"
                     + " token-digests.json, take it out again");
+            notes.addAll(laterTokens(plan.secrets().get(), kept));
         }
         return notes;
     }
@@ -117,6 +120,31 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
         return plan.secrets().isEmpty()
                 ? kept
                 : KeptTokens.withAgents(kept, plan.secrets().get(), state.rows().all(Table.MEMBERS, ""));
+    }
+
+    /** A machine that the backup does not know may have joined later, or never, so only a person knows whose tokens are current. */
+    private List<String> laterTokens(Path old, Tokens kept) throws IOException {
+        return new DirectoryStorage(old).list("machines").keySet().stream().map(old.resolve("machines")::resolve)
+                .flatMap(machine -> withOtherTokens(machine, old, kept).filter(node -> !state.everHad(node.node()))
+                        .map(node -> machine + " is newer than the backup and has other tokens, which are not"
+                                + " restored. If " + node.region() + " uses them, copy its *.token files to its"
+                                + " predecessor's directory beside it, and restore again")
+                        .stream())
+                .toList();
+    }
+
+    /** The machine's node, without its address. A restore does not need this directory, so it may be unreadable. */
+    private Optional<Genesis.Member> withOtherTokens(Path machine, Path old, Tokens kept) {
+        try {
+            NodeConfig config = NodeConfig.read(machine.resolve("node.json"));
+            var node = new Genesis.Member(new NodeId(config.node()), new Region(config.region()), "");
+            return genesis().regions().contains(node.region())
+                    && !KeptTokens.withAgents(kept, old, List.of(node)).all().equals(kept.all())
+                            ? Optional.of(node)
+                            : Optional.empty();
+        } catch (IOException | ConfigException | IllegalArgumentException unreadable) {
+            return Optional.empty();
+        }
     }
 
     /** The first genesis with the new seeds. */
@@ -198,15 +226,23 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
         }
     }
 
-    /** A key that was rotated out may have leaked, and must not count again. */
-    private void replaceRetiredKeys() throws IOException, ConfigException {
+    /** A key that was rotated out may have leaked, and must not count again. One that the backup never knew is newer, and the agents have it. */
+    private List<String> replaceRetiredKeys() throws IOException, ConfigException {
+        List<String> notes = new ArrayList<>();
         for (RegionRecord region : state.rows().all(Table.REGIONS, "")) {
             Path file = key(region.region());
-            if (!Files.exists(file) || !region.publicKeys().contains(KeyFiles.publicKey(file))) {
+            if (!Files.exists(file) || isRetired(KeyFiles.publicKey(file), region)) {
                 Files.deleteIfExists(file);
                 KeyFiles.create(file);
+                notes.add("--secrets lacks the key that " + region.region() + " had at the backup, so its new"
+                        + " directory has a new one");
             }
         }
+        return notes;
+    }
+
+    private boolean isRetired(String key, RegionRecord region) {
+        return !region.publicKeys().contains(key) && state.everHadRegionKey(key);
     }
 
     private void drawSecrets() throws IOException, ConfigException {

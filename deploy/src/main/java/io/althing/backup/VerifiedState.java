@@ -13,7 +13,9 @@ import io.althing.codec.Codecs;
 import io.althing.codec.RecordJson;
 import io.althing.node.ConfigException;
 import io.althing.node.TrustFiles;
+import io.althing.registry.Event;
 import io.althing.registry.Genesis;
+import io.althing.registry.NodeId;
 import io.althing.registry.Proposal;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
@@ -26,6 +28,7 @@ import io.althing.store.Ed25519Check;
 import io.althing.store.KeyValue;
 import io.althing.store.LogRecord;
 import io.althing.store.StateImage;
+import io.althing.store.StoredAudit;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -39,6 +42,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /** A backup's registry, unpacked on disk. Its rows follow from its audit log, and that log agrees with a cosigned checkpoint. */
@@ -113,6 +118,25 @@ public final class VerifiedState implements AutoCloseable {
 
     Genesis genesis() {
         return rows().get(Table.GENESIS, Table.ONLY).orElseThrow();
+    }
+
+    /** May read the whole audit log. */
+    boolean everHadRegionKey(String key) {
+        return genesis().regionKeys().containsValue(key) || events()
+                .anyMatch(event -> (event instanceof Event.RegionKeysSet set && set.publicKeys().contains(key))
+                        || (event instanceof Event.RegionAdded added && added.publicKey().equals(key)));
+    }
+
+    /** May read the whole audit log. */
+    boolean everHad(NodeId node) {
+        return genesis().seeds().stream().anyMatch(seed -> seed.node().equals(node)) || events()
+                .anyMatch(event -> event instanceof Event.MembershipChanged changed && changed.node().equals(node));
+    }
+
+    private Stream<Event> events() {
+        var audit = new StoredAudit(() -> applier);
+        return LongStream.range(0, audit.size()).boxed()
+                .flatMap(index -> codecs.entries().read(audit.entries(index, 1).getFirst()).events().stream());
     }
 
     /** When the last log entry in it was written. */
