@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -82,11 +83,33 @@ public final class NewMachine {
     }
 
     private void noteApiCertificate() {
-        String host = HostPort.parse(member.peer()).host();
-        if (node.path("api").hasNonNull("certificate") && node.at("/api/certificateFor").isEmpty()
-                && !host.equals(HostPort.parse(former.peer()).host())) {
-            notes.add("api.certificate is " + node.at("/api/certificate").asText() + ", as on " + former.node()
-                    + ". Unless it names " + host + ", replace it: no node and no command would reach the API");
+        if (node.at("/api/certificateFor").isEmpty()) {
+            noteCertificate(node, "api", "no node and no command would reach the API");
+        }
+    }
+
+    private void noteCertificate(JsonNode config, String listener, String otherwise) {
+        if (config.path(listener).hasNonNull("certificate") && hasAnotherHost()) {
+            notes.add(listener + ".certificate is " + config.path(listener).path("certificate").asText() + ", as on "
+                    + former.node() + ". Unless it names " + HostPort.parse(member.peer()).host() + ", replace it: "
+                    + otherwise);
+        }
+    }
+
+    private boolean hasAnotherHost() {
+        return !HostPort.parse(member.peer()).host().equals(HostPort.parse(former.peer()).host());
+    }
+
+    /** They answer until the old machine is erased, so no step of the replacement misses them. An address may hold a secret. */
+    private void noteServersLeftBehind(JsonNode config, String name) {
+        String host = HostPort.parse(former.peer()).host();
+        Pattern there = Pattern.compile("\\w+://([^/]*@)?" + Pattern.quote(host) + "([:/?].*)?",
+                Pattern.CASE_INSENSITIVE);
+        for (String field : List.of("upstream", "router", "server", "url", "issuer")) {
+            if (hasAnotherHost() && config.findValuesAsText(field).stream().anyMatch(there.asMatchPredicate())) {
+                notes.add("warning: `" + field + "` in " + name + " names " + host + ", the machine of " + former.node()
+                        + ". If that machine goes, move the server and correct the address first");
+            }
         }
     }
 
@@ -156,8 +179,14 @@ public final class NewMachine {
         }
         if (Files.exists(template.resolve("agent.json"))) {
             Path key = regionKey(publicKeys);
-            agent(settings("agent.json"), key, policy);
+            ObjectNode agent = settings("agent.json");
+            agent(agent, key, policy);
+            noteServersLeftBehind(agent, "agent.json");
+            for (String listener : List.of("gateway", "operations")) {
+                noteCertificate(agent, listener, "callers that dial that host would refuse it");
+            }
         }
+        noteServersLeftBehind(node, "node.json");
         return this;
     }
 
@@ -299,9 +328,12 @@ public final class NewMachine {
     }
 
     private String host(String configured) {
-        return configured.equals(HostPort.parse(former.peer()).host())
-                ? HostPort.parse(member.peer()).host()
-                : configured;
+        HostPort from = HostPort.parse(former.peer());
+        HostPort to = HostPort.parse(member.peer());
+        if (configured.equals(from.host())) {
+            return to.host();
+        }
+        return configured.equals(from.bareHost()) ? to.bareHost() : configured;
     }
 
     private ObjectNode settings(String name) throws IOException, ConfigException {

@@ -104,6 +104,53 @@ class NewMachineTest {
     }
 
     @Test
+    void servers_on_the_machine_that_is_replaced_are_named_without_their_addresses() throws Exception {
+        add("agent.json", "upstream: 'http://127.0.0.2:8000/$model', prometheus: {server: 'http://127.0.0.22:9090'}");
+        add("node.json", "webhooks: [{name: a, url: 'http://127.0.0.2/hush'}]");
+
+        assertThat(replace(FRESH.peer())).satisfiesExactly(
+                note -> assertThat(note).contains("agent.json", "`upstream`", "127.0.0.2"),
+                note -> assertThat(note).contains("node.json", "`url`").doesNotContain("hush"));
+        Trees.delete(fresh);
+        assertThat(replace("127.0.0.2:24910")).isEmpty();
+        Trees.delete(fresh);
+        assertThat(machine().write()).isEmpty();
+    }
+
+    @Test
+    void the_certificate_of_a_gateway_is_named_when_it_moves_to_another_host() throws Exception {
+        Path config = old.resolve("agent.json");
+        Files.writeString(config,
+                Files.readString(config).replace("\"proxy\"", "certificate: gateway.pem, key: gateway.key, proxy"));
+        Files.writeString(old.resolve("gateway.pem"), "for 127.0.0.2");
+        Files.writeString(old.resolve("gateway.key"), "its key");
+
+        assertThat(replace(FRESH.peer())).singleElement().asString().contains("gateway.pem", "127.0.0.3");
+    }
+
+    @Test
+    void a_port_that_is_bound_to_the_old_machines_ipv6_address_gets_the_new_one() throws Exception {
+        machine().write();
+        Path config = fresh.resolve("node.json");
+        Files.writeString(config, Files.readString(config).replace("127.0.0.3", "[fd00::1]")
+                .replace("\"0.0.0.0\"", "\"fd00::1\""));
+        var next = new Genesis.Member(new NodeId("eu-3"), FRESH.region(), "[fd00::2]:24910");
+
+        new NewMachine(home, next, fresh, home.genesis().seeds()).write();
+
+        assertThat(NodeConfig.read(home.machine(next.node()).resolve("node.json")).api().host()).isEqualTo("fd00::2");
+    }
+
+    private void add(String name, String settings) throws Exception {
+        Files.writeString(old.resolve(name), "{" + settings + "," + Files.readString(old.resolve(name)).substring(1));
+    }
+
+    private List<String> replace(String peer) throws Exception {
+        return new NewMachine(home, new Genesis.Member(FRESH.node(), FRESH.region(), peer), old, home.genesis().seeds())
+                .asReplacement(List.of(KeyFiles.publicKey(home.key("eu"))), Optional.empty()).write();
+    }
+
+    @Test
     void the_endpoints_follow_a_replacement() throws Exception {
         home.move(home.owner(old), FRESH, EnumSet.allOf(MachinePort.class));
         assertThat(Endpoints.read(home.endpoints()).regions()).extracting(region -> region.gateway().getAuthority())
