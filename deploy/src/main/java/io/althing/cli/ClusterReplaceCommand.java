@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -222,7 +223,12 @@ final class ClusterReplaceCommand extends JoiningCommand {
                 .filter(target -> target.has("stable") && !served.contains(stable(target))
                         && !isGivenUp(members, target))
                 .findFirst()
-                .map(target -> "the agent beside " + fresh.node() + " to load " + stable(target));
+                .map(target -> "the agent beside " + fresh.node() + " to load " + stable(target) + troubles(reports));
+    }
+
+    private static String troubles(List<JsonNode> agents) {
+        return agents.stream().flatMap(page -> page.path("troubles").valueStream()).map(JsonNode::asText).limit(NAMED)
+                .map("\n  "::concat).collect(Collectors.joining());
     }
 
     private boolean isGivenUp(Members members, JsonNode target) {
@@ -240,16 +246,27 @@ final class ClusterReplaceCommand extends JoiningCommand {
         await(() -> members.beforeStopping(old).map("you to "::concat));
         until("another node than " + old.node() + " to lead",
                 () -> !members.all().contains(old) || members.relieve(old));
-        await(() -> members.runs(old) ? Optional.of(stopping(members, old)) : Optional.empty());
+        await(() -> members.runs(old) ? Optional.of(stopping(members, old, fresh)) : Optional.empty());
         await(() -> lacking(members, fresh));
         remove(members, old, acceptLoss);
     }
 
     /** A voter may fail, or another old node leave, while a person is yet to act. */
-    private static String stopping(Members members, Genesis.Member old) {
+    private static String stopping(Members members, Genesis.Member old, Genesis.Member fresh) {
         return members.beforeStopping(old).map(first -> "you to keep " + old.node() + " running, and " + first)
+                .or(() -> unreported(members, old, fresh))
                 .orElseGet(() -> "you to stop the agent and the node of " + old.node() + "; "
                         + traffic(members.agents(old)));
+    }
+
+    /** What an agent did alone reaches the audit log only through a node that hears the leader. */
+    private static Optional<String> unreported(Members members, Genesis.Member old, Genesis.Member fresh) {
+        return members.agents(old).stream().anyMatch(page -> page.at("/journal/waiting").asLong() > 0)
+                && !members.follows(old)
+                        ? Optional.of("you to give the agent at " + old.node() + " the API of " + fresh.node()
+                                + " as `api`, and restart it: " + old.node()
+                                + " is cut off, and the agent's journal has entries that the audit log lacks")
+                        : Optional.empty();
     }
 
     private static String traffic(List<JsonNode> agents) {

@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
 
 /** A command that brings a new machine into the cluster. */
 abstract class JoiningCommand extends GuidedCommand {
-    private static final int NAMED = 5;
+    static final int NAMED = 5;
 
     @Option(names = "--from", paramLabel = "DIR", description = "take the settings from this copy of a machine's directory (default: from machines/)")
     Optional<Path> from = Optional.empty();

@@ -62,6 +62,31 @@ class ReplaceBesideStandbyTest {
     }
 
     @Test
+    void a_cut_off_agent_hands_in_its_journal_before_it_is_stopped() throws Exception {
+        written(fresh);
+        runs(fresh, "us-2", "us-2", "standby");
+        old.answer("GET /v1/agents", 200, "{\"items\": [{\"name\": \"first\", \"journal\": {\"waiting\": 1}}]}");
+        assertThat(replace("us-2@" + peer(fresh))).contains("stop the agent and the node");
+
+        old.answer("GET /v1/cluster", 200, "{\"node\": \"us-1\", \"leaderSilenceMillis\": 60000}");
+        assertThat(replace("us-2@" + peer(fresh))).contains("the API of us-2", "journal").doesNotContain("you to stop");
+
+        old.answer("GET /v1/agents", 200, "{\"items\": []}");
+        assertThat(replace("us-2@" + peer(fresh))).contains("stop the agent and the node");
+    }
+
+    @Test
+    void who_waits_for_a_model_to_be_loaded_hears_the_agents_troubles() throws Exception {
+        written(fresh);
+        runs(fresh, "us-2");
+        fresh.answer("GET /v1/agents", 200, "{\"items\": [{\"troubles\": [\"its server does not answer\"]}]}");
+        list(region(node("us-2", fresh), node("us-1", old)).replaceFirst("\\{",
+                "{\"serving\": [{\"model\": \"price\", \"stable\": \"v1\"}],"));
+
+        assertThat(replace("us-2@" + peer(fresh))).contains("to load price v1", "its server does not answer");
+    }
+
+    @Test
     void a_standby_whose_node_is_lost_is_named() throws Exception {
         written(fresh);
         runs(fresh, "us-2", "us-2");
