@@ -13,6 +13,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.file.AccessDeniedException;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,6 +70,7 @@ final class Failures {
             case StoreFailure e -> Problems.of(e, "");
             case ArtifactFailure e -> Problems.of(e);
             case ColdStoreFault e -> Problem.of("cold-store", 503, String.valueOf(e.getMessage()));
+            case RejectedExecutionException e -> Problem.of("stopped", 503, "this node is stopping; ask another node");
             case AccessDeniedException e -> Problem.of("internal-error", 500,
                     "this node may not use one of its own files; its log names the file, whose owner must be corrected");
             case CompletionException e when e.getCause() != null -> problem(e.getCause());
