@@ -113,7 +113,7 @@ public final class Processes implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         JvmFlags.VARIABLES.forEach(variable -> builder.environment().computeIfPresent(variable,
-                (same, flags) -> JvmFlags.withoutCollector(flags)));
+                (same, flags) -> JvmFlags.forChild(flags)));
         builder.environment().putAll(environment);
         Process process = builder.start();
         process.getOutputStream().close();

@@ -6,17 +6,23 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /** The flags of {@code jvm.flags}, which the launcher reads too. */
 public final class JvmFlags {
     /** Java reads more flags from these. They may name another collector than a child has, or a port that its parent holds. */
     public static final List<String> VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
+    private static final Pattern PARENTS_OWN = Pattern.compile("(?<!\\S)([\"']?)("
+            + String.join("|", "-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC", "-Xms\\w+",
+                    "-(agentlib:jdwp=|Xrunjdwp:)[^\\s\"']*", "-Dcom\\.sun\\.management\\.jmxremote[.a-z]*\\.port=\\d+")
+            + ")\\1(?!\\S)");
+
     private JvmFlags() {}
 
-    /** Java refuses two collectors, and a child has its own. */
-    public static String withoutCollector(String flags) {
-        return flags.replaceAll("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC", "");
+    /** Without what would stop a child: a second collector, a first heap that may exceed its largest, and the ports of a debugger and of JMX. */
+    public static String forChild(String flags) {
+        return PARENTS_OWN.matcher(flags).replaceAll("");
     }
 
     /** @param kind a kind of process in that file, such as {@code node}; the flags of {@code all} are a kind of their own */
