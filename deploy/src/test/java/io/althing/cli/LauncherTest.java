@@ -248,14 +248,15 @@ class LauncherTest {
         assertThat(output("bash", "12:00/althing", "node")).contains("colon").doesNotContain("running");
     }
 
-    @Test
-    void a_release_holds_no_file_that_git_does_not_track() throws Exception {
+    private void stubRelease(String build) throws IOException {
         write("deploy/release/build", Files.readString(Path.of("../deploy/release/build")));
         write("althing", """
                 mkdir -p deploy/target/jars deploy/target/start-cache target
+                echo why >deploy/target/build.log
+                %s
                 touch deploy/target/classpath.txt deploy/target/fingerprint target/bom.json target/THIRD-PARTY.txt
                 echo althing 0.1.0
-                """);
+                """.formatted(build));
         for (String file : List.of(".mvn/a", "LICENSE", "README.md", "CHANGELOG.md", "SECURITY.md", "ARCHITECTURE.md",
                 "CONTRIBUTING.md", "build/sbom", "docs/a page.md", "docs/deleted.md", "deploy/policies/a",
                 "deploy/monitoring/a", "deploy/systemd/a", "deploy/compose/compose.yaml", "deploy/helm/a",
@@ -263,6 +264,30 @@ class LauncherTest {
                 "deploy/src/main/resources/io/althing/demo/digits/README.md")) {
             write(file, "");
         }
+    }
+
+    @Test
+    void a_release_that_could_not_be_built_keeps_the_log() throws Exception {
+        stubRelease("exit 2");
+        assertThat(release()).contains("target/release/build.log", "failed").doesNotContain(".tar.gz");
+        assertThat(checkout.resolve("target/release/build.log")).hasContent("why");
+    }
+
+    @Test
+    void a_release_without_prepared_starts_says_so_and_keeps_the_log() throws Exception {
+        stubRelease("");
+        assertThat(release()).contains("no prepared starts", ".tar.gz").doesNotContain("failed");
+        assertThat(checkout.resolve("target/release/build.log")).hasContent("why");
+    }
+
+    private String release() throws IOException {
+        return output("bash", "-c",
+                "chmod +x althing build/sbom && git init -q && git add . && bash deploy/release/build || echo failed");
+    }
+
+    @Test
+    void a_release_holds_no_file_that_git_does_not_track() throws Exception {
+        stubRelease("mkdir -p deploy/target/start-cache/1");
         assertThat(output("bash", "-c", """
                 chmod +x althing build/sbom && git init -q && git add . && rm docs/deleted.md
                 touch deploy/compose/tokens.json
