@@ -4,8 +4,8 @@ import io.althing.cli.options.ClusterOptions;
 import io.althing.client.Contexts;
 import io.althing.client.ExitCode;
 import io.althing.client.GitIgnore;
-import io.althing.client.Tokens;
 import io.althing.client.ShellWord;
+import io.althing.client.Tokens;
 import io.althing.client.UserError;
 import io.althing.client.WholePath;
 import io.althing.demo.DigitsLife;
@@ -16,10 +16,12 @@ import io.althing.local.Ports;
 import io.althing.node.Build;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.Region;
+import io.althing.registry.RegionPolicy;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -88,12 +90,21 @@ final class UpCommand implements Callable<Integer> {
 
     /** An agent says so only in its log, while a first start waits for the region's policy. */
     static void tellFaultyPolicies(ClusterFiles files, Consumer<String> tell) {
+        List<RegionPolicy> good = new ArrayList<>();
         for (Region region : files.ports().regions()) {
-            if (PolicyFile.read(files.policy(region)) instanceof PolicyFile.Result.Faulty faulty) {
-                tell.accept(
-                        "the agent of " + region + " proposes its policy once this is corrected:\n" + faulty.text());
+            Path file = files.policy(region);
+            PolicyFile.Result read = PolicyFile.read(file);
+            if (read instanceof PolicyFile.Result.ForRegion own && own.policy().region().equals(region)) {
+                good.add(own.policy());
+            } else {
+                tell.accept("the agent of " + region + " proposes its policy once this is corrected:\n"
+                        + (read instanceof PolicyFile.Result.Faulty faulty
+                                ? faulty.text()
+                                : file + ": must be a RegionPolicy whose metadata.region is " + region));
             }
         }
+        good.stream().flatMap(policy -> PolicyDiff.Objection.to(policy, good).stream()).map(PolicyDiff.Objection::text)
+                .distinct().forEach(tell);
     }
 
     /** The cluster replaces files there, and hides all from Git. Regions' policy files may be put there before the first start. */

@@ -9,6 +9,7 @@ import io.althing.demo.digits.TrainedVersion;
 import io.althing.demo.step.RegisterVersions;
 import io.althing.demo.step.Rollouts;
 import io.althing.local.ClusterFiles;
+import io.althing.registry.Region;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class UpCommandTest {
     private static final String ROLLOUTS = "GET /v1/rollouts?model=digits";
@@ -45,6 +48,21 @@ class UpCommandTest {
         UpCommand.tellFaultyPolicies(files, told::add);
 
         assertThat(told).singleElement().asString().contains("the agent of eu-west", "policy.yaml:", "spce");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"us-east.yaml, metadata.region is ap-south", "global.yaml, must be a RegionPolicy",
+            "ap-south-rejected.yaml, eu-west objects: ap-south's"})
+    void a_valid_file_that_the_regions_will_not_agree_on_is_told(String name, String words, @TempDir Path dir)
+            throws IOException {
+        var files = new ClusterFiles(dir, UpCommand.ports(UpCommand.BASE_PORT));
+        files.prepare("test", Path.of("policies"));
+        Files.write(files.policy(new Region("ap-south")), Files.readAllBytes(Path.of("policies", name)));
+        List<String> told = new ArrayList<>();
+
+        UpCommand.tellFaultyPolicies(files, told::add);
+
+        assertThat(told).anySatisfy(line -> assertThat(line).contains(words));
     }
 
     /** The registry has forgotten the idempotency keys by then. */
