@@ -41,6 +41,8 @@ public final class HttpRouter implements TrafficRouter {
     private static final Set<Integer> REFUSALS = Set.of(400, NOT_FOUND, 409, 410, 422);
 
     private final URI url;
+    /** Without the query, which may hold a key: refusals enter the audit log. */
+    private final String shown;
     private final Duration timeout;
     private final HttpClient http;
     private final AsyncFenceStore fences;
@@ -49,6 +51,7 @@ public final class HttpRouter implements TrafficRouter {
     /** @param timeout how long one call may take */
     public HttpRouter(URI url, Duration timeout, FenceStore fences) {
         this.url = Addresses.withoutPassword(url, "router");
+        this.shown = this.url.toString().replaceFirst("\\?.*", "");
         this.timeout = timeout;
         this.http = Http.client(timeout);
         this.fences = new AsyncFenceStore(fences);
@@ -61,7 +64,7 @@ public final class HttpRouter implements TrafficRouter {
             fenced.learn(target.model(), this::get);
         } catch (RouterUnavailableException e) {
             LOG.warn("the traffic that {} applies for model {} cannot be read; the new target is sent all the "
-                    + "same", url,
+                    + "same", shown,
                     target.model(), e);
         }
         return fenced.apply(target);
@@ -121,7 +124,8 @@ public final class HttpRouter implements TrafficRouter {
         Optional<String> shortfall = whole
                 ? Optional.empty()
                 : Optional
-                        .of("the service at " + url + " applied something else than it was asked for: " + words(answer)
+                        .of("the service at " + shown + " applied something else than it was asked for: "
+                                + words(answer)
                                 + " in place of " + words(wanted));
         return new ActualWeights(answer.model(), answer.index(), answer.stable(),
                 whole ? wanted.canary() : answer.canary(), wanted.refusal().or(() -> shortfall));
@@ -137,8 +141,9 @@ public final class HttpRouter implements TrafficRouter {
     }
 
     private String complaint(HttpResponse<byte[]> response) {
-        return "the traffic service at " + url + " answers " + response.statusCode() + ": "
-                + UpstreamErrors.in(response.body());
+        String said = UpstreamErrors.in(response.body());
+        return "the traffic service at " + shown + " answers " + response.statusCode() + ": "
+                + (url.getRawQuery() == null ? said : said.replace("?" + url.getRawQuery(), "?…"));
     }
 
     private static String words(ActualWeights weights) {
@@ -167,7 +172,7 @@ public final class HttpRouter implements TrafficRouter {
         try {
             return parse(expected, JSON.readTree(response.body()));
         } catch (IOException | IllegalArgumentException e) {
-            throw new RouterUnavailableException("the traffic service at " + url + " gives no"
+            throw new RouterUnavailableException("the traffic service at " + shown + " gives no"
                     + " traffic weights that can be read: " + e.getMessage(), e);
         }
     }
@@ -177,10 +182,10 @@ public final class HttpRouter implements TrafficRouter {
             return Http.send(http, request.timeout(timeout).build(), HttpResponse.BodyHandlers.ofByteArray());
         } catch (IOException e) {
             throw new RouterUnavailableException(
-                    "the traffic service at " + url + " does not answer (" + e + "); check that it runs", e);
+                    "the traffic service at " + shown + " does not answer (" + e + "); check that it runs", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new RouterUnavailableException("interrupted while waiting for " + url, e);
+            throw new RouterUnavailableException("interrupted while waiting for " + shown, e);
         }
     }
 

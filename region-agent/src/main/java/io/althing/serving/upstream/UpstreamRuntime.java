@@ -91,9 +91,9 @@ public final class UpstreamRuntime implements ModelRuntime {
     /** @throws IllegalArgumentException if that is no address a server can be asked at */
     public static void requireAddress(URI base) {
         URI one = URI.create(filled(base.toString(), "m", "1").replace("$port", "1"));
-        if (one.getHost() == null || !List.of("http", "https").contains(one.getScheme())) {
+        if (one.getHost() == null || one.getRawQuery() != null || !List.of("http", "https").contains(one.getScheme())) {
             throw new IllegalArgumentException(
-                    "upstream must be an address such as http://models.internal:8000");
+                    "upstream must be an address such as http://models.internal:8000, without a query");
         }
     }
 

@@ -51,6 +51,8 @@ class HttpRouterTest extends TrafficRouterContract {
         request.body().onSuccess(body -> {
             if ("hanging".equals(request.getParam("model"))) {
                 unanswered.complete(request);
+            } else if ("quoting".equals(request.getParam("model"))) {
+                request.response().setStatusCode(404).end("no route " + request.uri());
             } else if (broken) {
                 request.response().setStatusCode(500).end("{\"error\":\"out of order\"}");
             } else if (statusByMethod.containsKey(request.method().name())) {
@@ -103,6 +105,22 @@ class HttpRouterTest extends TrafficRouterContract {
         try (var other = new HttpRouter(address, Duration.ofSeconds(5), new MemoryFences())) {
             assertThat(other.actual(DIGITS).stable()).contains(V1);
             broken = true;
+            assertThatThrownBy(() -> other.actual(DIGITS)).hasMessageNotContaining("secret");
+        }
+    }
+
+    @Test
+    void a_key_in_the_query_is_sent_and_never_shown() {
+        router().apply(stable(3, V1));
+        URI address = URI.create("http://127.0.0.1:" + service.orElseThrow().actualPort() + "/split?code=secret");
+        try (var other = new HttpRouter(address, Duration.ofSeconds(5), new MemoryFences())) {
+            mostWeight = 300;
+            assertThat(other.apply(canary(4, FIRST, 500)).refusal().orElseThrow()).doesNotContain("secret");
+            statusByMethod.put("POST", 422);
+            assertThat(other.apply(stable(5, V2)).refusal().orElseThrow()).contains("/split answers 422");
+            assertThatThrownBy(() -> other.actual(new ModelName("quoting")))
+                    .hasMessageContaining("no route /split?…&model=quoting").hasMessageNotContaining("secret");
+            service.orElseThrow().close().await();
             assertThatThrownBy(() -> other.actual(DIGITS)).hasMessageNotContaining("secret");
         }
     }

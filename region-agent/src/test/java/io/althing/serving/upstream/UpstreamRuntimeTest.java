@@ -111,7 +111,7 @@ class UpstreamRuntimeTest extends ModelRuntimeContract {
 
     @Test
     void an_address_that_cannot_be_asked_is_refused_at_once() {
-        for (String wrong : new String[]{"127.0.0.1", "models:8000", "ftp://models", "http:///v2"}) {
+        for (String wrong : new String[]{"127.0.0.1", "models:8000", "ftp://models", "http:///v2", "http://m/?key=k"}) {
             assertThatThrownBy(() -> UpstreamRuntime.requireAddress(URI.create(wrong)))
                     .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("http://models.internal:8000");
         }
