@@ -31,6 +31,19 @@ class DocumentTest {
     }
 
     @Test
+    void no_operation_names_a_parameter_twice() {
+        JsonObject document = Contract.tree();
+        document.getJsonObject("paths").forEach(path -> ((JsonObject) path.getValue()).forEach(method -> {
+            if (method.getValue() instanceof JsonObject operation && operation.containsKey("parameters")) {
+                assertThat(operation.getJsonArray("parameters").stream()
+                        .map(parameter -> Contract.resolved(document, (JsonObject) parameter))
+                        .map(parameter -> parameter.getString("in") + " " + parameter.getString("name")))
+                        .as(method.getKey() + " " + path.getKey()).doesNotHaveDuplicates();
+            }
+        }));
+    }
+
+    @Test
     void the_page_for_people_names_every_path_and_loads_nothing_from_elsewhere() {
         String page = Page.of("docs.jte", new DocsPage(Contract.tree()));
         Contract.tree().getJsonObject("paths").fieldNames()
