@@ -2,6 +2,7 @@ package io.althing.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.files.Trees;
 import io.althing.node.KeyFiles;
 import io.althing.registry.Command;
 import io.althing.registry.Genesis;
@@ -11,6 +12,7 @@ import io.althing.registry.Town;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,6 +77,17 @@ class RestoredKeysTest {
     }
 
     @Test
+    void a_directory_with_the_former_of_two_keys_is_told_of_both_ways_out() throws Exception {
+        counts("lost", inDirectory);
+
+        Amended restored = restore();
+
+        assertThat(restored.keys()).containsExactly("lost", inDirectory);
+        assertThat(restored.notes()).singleElement().asString().contains("althing region key eu-west --undo",
+                "keys/eu-west.key in --secrets");
+    }
+
+    @Test
     void an_unchanged_key_needs_no_word() throws Exception {
         counts(inDirectory);
 
@@ -93,7 +106,43 @@ class RestoredKeysTest {
                     new Command.RecordMembership(new NodeId("former"), Town.EU, "127.0.0.1:1", change, "moved"));
         }
 
-        assertThat(restore().notes()).singleElement().asString().contains("machines/later", "other tokens");
+        assertThat(restore().notes()).singleElement().asString().contains("machines/later", "other tokens",
+                "machines/node-eu-west");
+    }
+
+    @Test
+    void a_directory_of_a_restored_cluster_with_unchanged_tokens_needs_no_word() throws Exception {
+        counts(inDirectory);
+        Path former = dir.resolve("old/machines/node-eu-west");
+        machine("later", Files.readString(former.resolve("agent.token")));
+        Files.move(former.resolve("operations.token"), former.resolveSibling("later/operations.token"));
+        Trees.delete(former);
+
+        assertThat(restore().notes()).isEmpty();
+    }
+
+    @Test
+    void tokens_count_that_were_copied_to_where_the_restore_says() throws Exception {
+        counts(inDirectory);
+        machine("later", "replaced");
+        Path former = dir.resolve("old/machines/node-eu-west");
+        Trees.delete(former);
+        Files.copy(former.resolveSibling("later/agent.token"), Files.createDirectory(former).resolve("agent.token"),
+                StandardCopyOption.COPY_ATTRIBUTES);
+
+        assertThat(restore().notes()).isEmpty();
+        assertThat(dir.resolve("new/machines/new-eu-west/agent.token")).hasContent("replaced");
+    }
+
+    @Test
+    void a_region_whose_first_node_joined_after_the_backup_keeps_its_agents_token() throws Exception {
+        counts(inDirectory);
+        machine("later", "first");
+        town.does(Town.ADMIN, new Command.RecordMembership(new NodeId("node-eu-west"), Town.EU, "127.0.0.1:1",
+                Command.MembershipChange.REMOVED, "moved"));
+
+        assertThat(restore().notes()).isEmpty();
+        assertThat(dir.resolve("new/machines/new-eu-west/agent.token")).hasContent("first");
     }
 
     private void machine(String name, String token) throws IOException {

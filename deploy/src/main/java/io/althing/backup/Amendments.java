@@ -104,7 +104,12 @@ final class Amendments {
         } else if (!known.contains(key)) {
             require(new Command.SetRegionKeys(region, List.of(key, known.getFirst())));
         }
-        if (rows.get(Table.REGIONS, region.value()).orElseThrow().publicKeys().size() > 1) {
+        List<String> valid = rows.get(Table.REGIONS, region.value()).orElseThrow().publicKeys();
+        if (!valid.getFirst().equals(key)) {
+            notes.add(region + " has two valid keys, and its new directory has the former one. If its agents have that"
+                    + " one too: althing region key " + region + " --undo. If they have the new one, copy it to keys/"
+                    + region + ".key in --secrets, and restore again");
+        } else if (valid.size() > 1) {
             notes.add("a former key of " + region + " is valid beside its new one. Once its agents have the new one:"
                     + " althing region key " + region + " --finish");
         }

@@ -20,7 +20,6 @@ import io.althing.node.TrustFiles;
 import io.althing.registry.Blob;
 import io.althing.registry.Genesis;
 import io.althing.registry.GlobalPolicyFile;
-import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicyFile;
 import io.althing.registry.RegionRecord;
@@ -67,9 +66,10 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
                         new NodeDirectory(path.resolve("certs").resolve(seed.node().value())));
             }
         }
-        Tokens kept = keptTokens();
+        Tokens common = Tokens.read(path.resolve("tokens.json"));
+        Optional<OldMachines> old = plan.secrets().map(home -> new OldMachines(home, state));
         machines().write();
-        KeptTokens.write(machines(), kept);
+        KeptTokens.write(machines(), old.isPresent() ? old.get().withTheirs(common) : common);
         for (Genesis.Member seed : plan.seeds()) {
             RestoredMark.write(machines().machine(seed));
             TrustFiles.in(machines().machine(seed)).write(TrustFiles.in(path).read(state.genesis().origin()));
@@ -79,10 +79,10 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
             notes.add("the old directory has no authority of its own: give each node tls/node.pem,"
                     + " node.key and authorities.pem from your PKI, for its new name");
         }
-        if (plan.secrets().isPresent()) {
+        if (old.isPresent()) {
             notes.add("the tokens of tokens.json are valid on the new nodes. If you took one out of the old nodes'"
                     + " token-digests.json, take it out again");
-            notes.addAll(laterTokens(plan.secrets().get(), kept));
+            notes.addAll(old.get().notRestored(common));
         }
         return notes;
     }
@@ -112,39 +112,6 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
                     + " to whoever verifies the audit log");
         }
         return notes;
-    }
-
-    /** The token of an added region's agent is in its machine's directory alone. */
-    private Tokens keptTokens() throws IOException {
-        Tokens kept = Tokens.read(path.resolve("tokens.json"));
-        return plan.secrets().isEmpty()
-                ? kept
-                : KeptTokens.withAgents(kept, plan.secrets().get(), state.rows().all(Table.MEMBERS, ""));
-    }
-
-    /** A machine that the backup does not know may have joined later, or never, so only a person knows whose tokens are current. */
-    private List<String> laterTokens(Path old, Tokens kept) throws IOException {
-        return new DirectoryStorage(old).list("machines").keySet().stream().map(old.resolve("machines")::resolve)
-                .flatMap(machine -> withOtherTokens(machine, old, kept).filter(node -> !state.everHad(node.node()))
-                        .map(node -> machine + " is newer than the backup and has other tokens, which are not"
-                                + " restored. If " + node.region() + " uses them, copy its *.token files to its"
-                                + " predecessor's directory beside it, and restore again")
-                        .stream())
-                .toList();
-    }
-
-    /** The machine's node, without its address. A restore does not need this directory, so it may be unreadable. */
-    private Optional<Genesis.Member> withOtherTokens(Path machine, Path old, Tokens kept) {
-        try {
-            NodeConfig config = NodeConfig.read(machine.resolve("node.json"));
-            var node = new Genesis.Member(new NodeId(config.node()), new Region(config.region()), "");
-            return genesis().regions().contains(node.region())
-                    && !KeptTokens.withAgents(kept, old, List.of(node)).all().equals(kept.all())
-                            ? Optional.of(node)
-                            : Optional.empty();
-        } catch (IOException | ConfigException | IllegalArgumentException unreadable) {
-            return Optional.empty();
-        }
     }
 
     /** The first genesis with the new seeds. */

@@ -27,6 +27,7 @@ public final class KeptTokens {
                     .ifPresent(secret -> tokens.put(Principals.agent(member.region()), secret.shown()));
             for (String name : List.of(Principals.OPERATIONS, Principals.PROXY)) {
                 accepted(machine, name).ifPresent(lines -> tokens.put(in(member.region(), name), lines));
+                kept.of(name).ifPresent(common -> tokens.remove(in(member.region(), name), common));
             }
         }
         return new Tokens(tokens);
