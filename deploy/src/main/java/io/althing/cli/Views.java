@@ -138,8 +138,7 @@ final class Views {
                 default -> text(wait, "detail");
             };
             table.row(text(p, "region"), text(p, "phase"), shares.text(p),
-                    text(p, "step"), p.path("passed").asInt(-1) < 0 ? "-" : text(p, "passed"), text(p, "recovery"),
-                    why);
+                    step(p, "step"), step(p, "passed"), text(p, "recovery"), why);
         });
         table.print(out, "it has no regions");
         json.path("parts").forEach(p -> {
@@ -150,6 +149,10 @@ final class Views {
                 out.println("signals of " + text(p, "region") + ": " + signals);
             }
         });
+    }
+
+    private static String step(JsonNode part, String field) {
+        return part.path(field).asInt(-1) < 0 ? "-" : text(part, field);
     }
 
     /** @param none what to say if there are no periods */

@@ -26,6 +26,18 @@ class RolloutViewTest {
     }
 
     @Test
+    void a_region_that_never_began_has_no_step() throws IOException {
+        JsonNode waiting = new ObjectMapper().readTree("""
+                {"rollout": {"id": "R", "model": "digits", "version": "v2", "state": "running"},
+                 "parts": [{"region": "eu-west", "phase": "pending", "step": -1, "passed": -1}]}""");
+        var out = new StringWriter();
+
+        Views.rollout(waiting, new RolloutShares(waiting.path("rollout"), List.of()), new PrintWriter(out));
+
+        assertThat(out.toString()).contains("eu-west").doesNotContain("-1");
+    }
+
+    @Test
     void an_open_vote_is_named_when_no_region_has_steps_left() throws IOException {
         JsonNode voting = new ObjectMapper().readTree("""
                 {"rollout": {"id": "R", "model": "digits", "version": "v2", "state": "monitoring"},
