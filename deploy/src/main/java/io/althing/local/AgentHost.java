@@ -4,6 +4,7 @@ import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.files.EditedText;
 import io.althing.node.MachinePort;
+import io.althing.raft.formation.HostPort;
 import io.althing.registry.Genesis;
 import java.io.IOException;
 import java.net.URI;
@@ -45,11 +46,15 @@ public record AgentHost(Optional<String> pattern) {
         return pattern.isPresent();
     }
 
+    /** The host of a port of the member's node or agent. */
+    String of(MachinePort port, Genesis.Member member) {
+        return pattern.filter(host -> port == MachinePort.GATEWAY || port == MachinePort.OPERATIONS)
+                .map(host -> host.replace(NODE, member.node().value()))
+                .orElseGet(() -> HostPort.parse(member.peer()).host());
+    }
+
     /** Where others reach a port of the member's node or agent. */
     URI at(MachinePort port, String scheme, Genesis.Member member) {
-        return pattern.filter(host -> port == MachinePort.GATEWAY || port == MachinePort.OPERATIONS)
-                .map(host -> URI.create(
-                        scheme + "://" + host.replace(NODE, member.node().value()) + ":" + port.of(member.peer())))
-                .orElseGet(() -> port.at(scheme, member.peer()));
+        return URI.create(scheme + "://" + of(port, member) + ":" + port.of(member.peer()));
     }
 }

@@ -47,6 +47,7 @@ public final class NewMachine {
     private final Genesis.Member member;
     private final Path template;
     private final Genesis.Member former;
+    private final AgentHost hosts;
     private final Path draft;
     private final List<Genesis.Member> join;
     private final ObjectNode node;
@@ -64,6 +65,7 @@ public final class NewMachine {
         this.member = member;
         this.template = WholePath.of(template);
         this.former = home.owner(template);
+        this.hosts = AgentHost.in(home.path());
         this.draft = home.machine(member.node()).resolveSibling("." + member.node() + ".part");
         this.join = List.copyOf(join);
         this.node = settings("node.json");
@@ -84,32 +86,43 @@ public final class NewMachine {
 
     private void noteApiCertificate() {
         if (node.at("/api/certificateFor").isEmpty()) {
-            noteCertificate(node, "api", "no node and no command would reach the API");
+            noteCertificate(node, "api", MachinePort.API, "no node and no command would reach the API");
         }
     }
 
-    private void noteCertificate(JsonNode config, String listener, String otherwise) {
-        if (config.path(listener).hasNonNull("certificate") && hasAnotherHost()) {
+    private void noteCertificate(JsonNode config, String listener, MachinePort port, String otherwise) {
+        if (config.path(listener).hasNonNull("certificate") && hasAnotherHost(port)) {
             notes.add(listener + ".certificate is " + config.path(listener).path("certificate").asText() + ", as on "
-                    + former.node() + ". Unless it names " + HostPort.parse(member.peer()).host() + ", replace it: "
-                    + otherwise);
+                    + former.node() + ". Unless it names " + hosts.of(port, member) + ", replace it: " + otherwise);
         }
     }
 
-    private boolean hasAnotherHost() {
-        return !HostPort.parse(member.peer()).host().equals(HostPort.parse(former.peer()).host());
+    private boolean hasAnotherHost(MachinePort port) {
+        return !hosts.of(port, member).equals(hosts.of(port, former));
+    }
+
+    /** A port of the operator's choice is not kept, since both machines may be on one host. */
+    private void noteListener(JsonNode agent, String listener, MachinePort port) {
+        noteCertificate(agent, listener, port, "callers that dial that host would refuse it");
+        int before = agent.path(listener).path("port").asInt(port.of(former.peer()));
+        if (before != port.of(former.peer()) && before != port.of(member.peer())) {
+            notes.add("warning: " + listener + ".port is " + port.of(member.peer()) + " now, and was " + before + " on "
+                    + former.node() + ". Set it back in agent.json, or tell its callers;"
+                    + " if endpoints.json has the old address, correct it there");
+        }
     }
 
     /** They answer until the old machine is erased, so no step of the replacement misses them. An address may hold a secret. */
     private void noteServersLeftBehind(JsonNode config, String name) {
-        String host = HostPort.parse(former.peer()).host();
-        Pattern there = Pattern.compile("\\w+://([^/]*@)?" + Pattern.quote(host) + "([:/?].*)?",
-                Pattern.CASE_INSENSITIVE);
-        for (String field : List.of("upstream", "router", "server", "url", "issuer")) {
-            if (hasAnotherHost() && config.findValuesAsText(field).stream().anyMatch(there.asMatchPredicate())) {
-                notes.add("warning: `" + field + "` in " + name + " names " + host + ", the machine of " + former.node()
-                        + ". If that machine goes, move the server and correct the address first");
-            }
+        for (String host : Stream.of(MachinePort.values()).filter(this::hasAnotherHost)
+                .map(port -> hosts.of(port, former)).distinct().toList()) {
+            Pattern there = Pattern.compile("\\w+://([^/]*@)?" + Pattern.quote(host) + "([:/?].*)?",
+                    Pattern.CASE_INSENSITIVE);
+            Stream.of("upstream", "router", "server", "url", "issuer")
+                    .filter(field -> config.findValuesAsText(field).stream().anyMatch(there.asMatchPredicate()))
+                    .forEach(field -> notes.add("warning: `" + field + "` in " + name + " names " + host
+                            + ", the machine of " + former.node()
+                            + ". If that machine goes, move the server and correct the address first"));
         }
     }
 
@@ -180,11 +193,10 @@ public final class NewMachine {
         if (Files.exists(template.resolve("agent.json"))) {
             Path key = regionKey(publicKeys);
             ObjectNode agent = settings("agent.json");
-            agent(agent, key, policy);
             noteServersLeftBehind(agent, "agent.json");
-            for (String listener : List.of("gateway", "operations")) {
-                noteCertificate(agent, listener, "callers that dial that host would refuse it");
-            }
+            noteListener(agent, "gateway", MachinePort.GATEWAY);
+            noteListener(agent, "operations", MachinePort.OPERATIONS);
+            agent(agent, key, policy);
         }
         noteServersLeftBehind(node, "node.json");
         return this;
@@ -222,7 +234,7 @@ public final class NewMachine {
         secret("token-digests.json", TokenFileFormat.write(Stream.concat(people, own).toList()).strip());
         node.put("tokens", "token-digests.json");
         String host = node.at("/api/host").asText();
-        boolean apart = AgentHost.in(home.path()).apart();
+        boolean apart = hosts.apart();
         String local = host.equals("0.0.0.0") || host.contains(":") ? "127.0.0.1" : host;
         ObjectNode agent = ConfigFiles.json(AgentConfig.class, MachineFiles.agent(member, apart)).put("api",
                 (node.at("/api/plaintext").asBoolean() ? "http://" : "https://")
@@ -322,7 +334,8 @@ public final class NewMachine {
 
     private ObjectNode listen(ObjectNode listener, MachinePort port) {
         if (listener.hasNonNull("host")) {
-            listener.put("host", host(listener.get("host").asText()));
+            String bound = listener.get("host").asText();
+            listener.put("host", bound.equals(hosts.of(port, former)) ? hosts.of(port, member) : host(bound));
         }
         return listener.put("port", port.of(member.peer()));
     }

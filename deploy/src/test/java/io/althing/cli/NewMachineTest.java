@@ -7,6 +7,7 @@ import io.althing.certs.CertificateAuthority;
 import io.althing.certs.NodeDirectory;
 import io.althing.client.Endpoints;
 import io.althing.files.Trees;
+import io.althing.local.AgentHost;
 import io.althing.local.ClusterHome;
 import io.althing.local.NewMachine;
 import io.althing.node.AgentConfig;
@@ -126,6 +127,30 @@ class NewMachineTest {
         Files.writeString(old.resolve("gateway.key"), "its key");
 
         assertThat(replace(FRESH.peer())).singleElement().asString().contains("gateway.pem", "127.0.0.3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.2:24900", "127.0.0.3:24910"})
+    void an_agent_that_runs_apart_moves_to_another_host_wherever_its_node_goes(String peer) throws Exception {
+        AgentHost.parse("{node}-agent", "test").write(home.path());
+        add("agent.json", "upstream: 'http://eu-1-agent:8000'");
+        Path config = old.resolve("agent.json");
+        Files.writeString(config, Files.readString(config).replace("0.0.0.0", "eu-1-agent").replace("\"proxy\"",
+                "certificate: gateway.pem, key: gateway.key, proxy"));
+        Files.writeString(old.resolve("gateway.pem"), "for eu-1-agent");
+        Files.writeString(old.resolve("gateway.key"), "its key");
+
+        assertThat(replace(peer)).satisfiesExactly(note -> assertThat(note).contains("`upstream`", "eu-1-agent"),
+                note -> assertThat(note).contains("gateway.pem", "eu-2-agent"));
+        assertThat(AgentConfig.read(fresh.resolve("agent.json")).gateway().host()).isEqualTo("eu-2-agent");
+    }
+
+    @Test
+    void an_agents_own_port_is_named_when_the_replacement_gets_the_usual_one() throws Exception {
+        Path config = old.resolve("agent.json");
+        Files.writeString(config, Files.readString(config).replace("24903", "9100"));
+
+        assertThat(replace(FRESH.peer())).singleElement().asString().contains("operations.port", "9100", "24913");
     }
 
     @Test
