@@ -63,8 +63,9 @@ final class ClusterReplaceCommand extends JoiningCommand {
         if (sameAddress) {
             remove(members, old, acceptLoss);
             members.avoid(old.region());
-            until("you to stop " + old.node() + " and its agent, whose address the new machine takes",
-                    () -> members.runs(fresh) || !members.runs(old));
+            await(() -> members.runs(fresh) || !members.runs(old)
+                    ? Optional.empty()
+                    : Optional.of(vacating(old, members.agents(old))));
         }
         if (hasAgent) {
             watchPolicy(members, fresh);
@@ -261,12 +262,23 @@ final class ClusterReplaceCommand extends JoiningCommand {
 
     /** What an agent did alone reaches the audit log only through a node that hears the leader. */
     private static Optional<String> unreported(Members members, Genesis.Member old, Genesis.Member fresh) {
-        return members.agents(old).stream().anyMatch(page -> page.at("/journal/waiting").asLong() > 0)
-                && !members.follows(old)
-                        ? Optional.of("you to give the agent at " + old.node() + " the API of " + fresh.node()
-                                + " as `api`, and restart it: " + old.node()
-                                + " is cut off, and the agent's journal has entries that the audit log lacks")
-                        : Optional.empty();
+        return hasUnreported(members.agents(old)) && !members.follows(old)
+                ? Optional.of("you to give the agent at " + old.node() + " the API of " + fresh.node()
+                        + " as `api`, and restart it: " + old.node()
+                        + " is cut off, and the agent's journal has entries that the audit log lacks")
+                : Optional.empty();
+    }
+
+    /** The node's removal has cut its agent off, which now rolls canaries back alone. */
+    private static String vacating(Genesis.Member old, List<JsonNode> agents) {
+        return "you to stop " + old.node() + " and its agent, whose address the new machine takes; " + traffic(agents)
+                + (hasUnreported(agents)
+                        ? "\n  Give the new agent the old one's `data`: its journal has entries that the audit log lacks"
+                        : "");
+    }
+
+    private static boolean hasUnreported(List<JsonNode> agents) {
+        return agents.stream().anyMatch(page -> page.at("/journal/waiting").asLong() > 0);
     }
 
     private static String traffic(List<JsonNode> agents) {

@@ -76,6 +76,19 @@ class ReplaceBesideStandbyTest {
     }
 
     @Test
+    void who_stops_a_removed_node_to_reuse_its_address_hears_of_its_agents_users_and_journal() throws Exception {
+        written(old);
+        String page = """
+                {"items": [{"journal": {"waiting": %s}, "serving": [{"requestsPerSecond": 7}]}]}""";
+        old.answer("GET /v1/agents", 200, page.formatted(0));
+        assertThat(replace("us-2@" + peer(old))).contains("you to stop us-1", "7.0 requests/s")
+                .doesNotContain("journal");
+
+        old.answer("GET /v1/agents", 200, page.formatted(1));
+        assertThat(replace("us-2@" + peer(old))).contains("you to stop us-1", "journal", "`data`");
+    }
+
+    @Test
     void who_waits_for_a_model_to_be_loaded_hears_the_agents_troubles() throws Exception {
         written(fresh);
         runs(fresh, "us-2");
