@@ -20,8 +20,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +42,8 @@ public final class HttpRouter implements TrafficRouter {
     private static final int NOT_FOUND = 404;
     /** Statuses that speak of the target, not of the caller or of the service's health. */
     private static final Set<Integer> REFUSALS = Set.of(400, NOT_FOUND, 409, 410, 422);
+    /** The parts of a key that HTML, JSON and URLs all write alike. Shorter words of a query are mostly its names and options. */
+    private static final Pattern KEY_PART = Pattern.compile("[\\w-]{12,}");
 
     private final URI url;
     /** Without the query, which may hold a key: refusals enter the audit log. */
@@ -141,9 +146,17 @@ public final class HttpRouter implements TrafficRouter {
     }
 
     private String complaint(HttpResponse<byte[]> response) {
-        String said = UpstreamErrors.in(response.body());
+        String said = UpstreamErrors.in(withoutKey(response.body()));
         return "the traffic service at " + shown + " answers " + response.statusCode() + ": "
                 + (url.getRawQuery() == null ? said : said.replace("?" + url.getRawQuery(), "?…"));
+    }
+
+    private byte[] withoutKey(byte[] body) {
+        String text = new String(body, StandardCharsets.UTF_8);
+        for (MatchResult part : KEY_PART.matcher(Objects.requireNonNullElse(url.getQuery(), "")).results().toList()) {
+            text = text.replace(part.group(), "…");
+        }
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 
     private static String words(ActualWeights weights) {

@@ -53,6 +53,10 @@ class HttpRouterTest extends TrafficRouterContract {
                 unanswered.complete(request);
             } else if ("quoting".equals(request.getParam("model"))) {
                 request.response().setStatusCode(404).end("no route " + request.uri());
+            } else if ("escaping".equals(request.getParam("model"))) {
+                request.response().setStatusCode(302).end("moved to " + request.uri().replace("&", "&amp;"));
+            } else if ("wordy".equals(request.getParam("model"))) {
+                request.response().setStatusCode(403).end(".".repeat(490) + request.getParam("key"));
             } else if (broken) {
                 request.response().setStatusCode(500).end("{\"error\":\"out of order\"}");
             } else if (statusByMethod.containsKey(request.method().name())) {
@@ -122,6 +126,19 @@ class HttpRouterTest extends TrafficRouterContract {
                     .hasMessageContaining("no route /split?…&model=quoting").hasMessageNotContaining("secret");
             service.orElseThrow().close().await();
             assertThatThrownBy(() -> other.actual(DIGITS)).hasMessageNotContaining("secret");
+        }
+    }
+
+    @Test
+    void a_key_is_not_shown_where_the_router_quotes_it_escaped_or_by_itself() {
+        router().apply(stable(3, V1));
+        URI address = URI.create("http://127.0.0.1:" + service.orElseThrow().actualPort()
+                + "/split?env=prod&key=topsecret0123456789%2Ftopsecret987%3D");
+        try (var other = new HttpRouter(address, Duration.ofSeconds(5), new MemoryFences())) {
+            assertThatThrownBy(() -> other.actual(new ModelName("escaping")))
+                    .hasMessageContaining("moved to /split?env=prod&amp;key=").hasMessageNotContaining("topsecret");
+            assertThatThrownBy(() -> other.actual(new ModelName("wordy"))).hasMessageContaining("answers 403")
+                    .hasMessageNotContaining("topsecret");
         }
     }
 
