@@ -2,6 +2,7 @@ package io.althing.cli;
 
 import io.althing.cli.audit.AuditCommand;
 import io.althing.cli.canary.CanaryCommands;
+import io.althing.cli.options.ProgramErrors;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
 import io.althing.node.Build;

@@ -251,6 +251,26 @@ class AuditOfRegionsTest extends AuditRegionsSetUp {
     }
 
     @Test
+    void a_refused_token_is_named_and_not_taken_for_a_damaged_log() throws IOException {
+        answer(region("us-east", entries(2, "digits")), "/audit/checkpoint", 401, new byte[]{'{', '}'});
+        for (List<String> command : List.of(List.of("verify"), List.of("export"), List.of("fetch", at("copy")))) {
+            assertThat(audit(command.toArray(String[]::new))).isEqualTo(ExitCode.UNREACHABLE);
+            assertThat(said.toString()).contains("answered 401: the token is missing or not valid");
+        }
+    }
+
+    @Test
+    void a_program_gets_the_error_of_each_region_as_json() throws IOException {
+        answer(region("us-east", entries(2, "digits")), "/v1/audit/archive", 409,
+                "{\"title\":\"Not now\",\"status\":409,\"detail\":\"no store\"}".getBytes(StandardCharsets.UTF_8));
+        for (String command : List.of("show", "check")) {
+            assertThat(audit("archive", command, "-o", "json")).isEqualTo(ExitCode.REFUSED);
+            assertThat(said.toString()).contains("{\"region\":\"us-east\",\"exitCode\":1,\"detail\":\"no store\"")
+                    .doesNotContain("althing: ");
+        }
+    }
+
+    @Test
     void a_node_that_lags_behind_a_balancer_is_neither_a_fork_nor_damage() throws IOException {
         Site balancer = region("us-east", entries(5, "digits"));
         List<Path> nodes = List.of(Path.of(published("lagging", entries(3, "digits"))), home.resolve("us-east"));

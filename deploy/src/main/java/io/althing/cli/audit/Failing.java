@@ -1,7 +1,9 @@
 package io.althing.cli.audit;
 
+import io.althing.audit.HttpTiles;
 import io.althing.audit.json.MalformedException;
 import io.althing.cli.options.ClusterOptions;
+import io.althing.cli.options.ProgramErrors;
 import io.althing.client.ApiClient;
 import io.althing.client.ExitCode;
 import io.althing.client.FileErrors;
@@ -56,7 +58,11 @@ final class Failing {
             try {
                 work.accept(place);
             } catch (UserError e) {
-                cluster.err().println("althing: " + place.region() + ": " + e.text());
+                if (cluster.json()) {
+                    ProgramErrors.print(cluster.err(), place.region(), e);
+                } else {
+                    cluster.err().println("althing: " + place.region() + ": " + e.text());
+                }
                 exit = worse(exit, e.exitCode());
             }
         }
@@ -89,6 +95,8 @@ final class Failing {
             case ConnectException refused ->
                 Unreached.byName(refused) ? "there is no such host" : "nothing listens there";
             case HttpTimeoutException late -> "no answer in time";
+            case HttpTiles.Unauthorized refused ->
+                refused.getMessage() + ": the token is missing or not valid there; it may have expired";
             default -> Unreached.byTrust(e)
                     .orElse(e.getMessage() == null || e.getMessage().isBlank() ? e.toString() : e.getMessage());
         };

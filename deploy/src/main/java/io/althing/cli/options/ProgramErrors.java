@@ -1,4 +1,4 @@
-package io.althing.cli;
+package io.althing.cli.options;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.client.ApiProblem;
@@ -11,21 +11,31 @@ import java.util.regex.Pattern;
 /**
  * Errors for programs: one line of JSON, which is YAML as well, with what the API said if it was asked.
  *
- * <pre>{@code {"exitCode": 1, "detail": …, "status"?: 409, "type"?: "stale-revision", "field"?: …, "rule"?: …}}</pre>
+ * <pre>{@code {"region"?: …, "exitCode": 1, "detail": …, "status"?: 409, "type"?: "stale-revision", "field"?: …, "rule"?: …}}</pre>
  */
-final class ProgramErrors {
+public final class ProgramErrors {
     private static final Pattern WANTED = Pattern.compile("(?:^|\n)(?:-o[\n=]?|--output[\n=])(?:json|yaml)(?:\n|$)",
             Pattern.CASE_INSENSITIVE);
 
     private ProgramErrors() {}
 
     /** Whether the command line asks for JSON or YAML, be it right or wrong otherwise. */
-    static boolean wanted(String... args) {
+    public static boolean wanted(String... args) {
         return WANTED.matcher(String.join("\n", args)).find();
     }
 
-    static void print(PrintWriter err, UserError error) {
-        ObjectNode line = JsonNodes.object().put("exitCode", error.exitCode());
+    /** Prints the error that ends a command. */
+    public static void print(PrintWriter err, UserError error) {
+        print(err, JsonNodes.object(), error);
+    }
+
+    /** Prints the error of one region, where a command goes on with the others. */
+    public static void print(PrintWriter err, String region, UserError error) {
+        print(err, JsonNodes.object().put("region", region), error);
+    }
+
+    private static void print(PrintWriter err, ObjectNode line, UserError error) {
+        line.put("exitCode", error.exitCode());
         if (error instanceof ApiProblemException refused) {
             ApiProblem problem = refused.problem();
             line.put("detail", problem.detail().isEmpty() ? problem.title() : problem.detail())
