@@ -7,7 +7,7 @@ app.kubernetes.io/component: {{ .role }}
 {{- define "althing.labels" -}}
 {{ include "althing.selector" . }}
 app.kubernetes.io/managed-by: {{ .root.Release.Service }}
-helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version }}
+helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version | replace "+" "_" }}
 {{- end }}
 
 {{/* Takes root, role, name, ports (name to number), service, and always (whether pods that are not ready get traffic). */}}
