@@ -48,9 +48,7 @@ public final class DigitsLife {
         ApiClient operator = cluster.client("operator");
         RegisterVersions.whatIsMissing(operator, models.all());
         for (TrainedVersion version : models.all()) {
-            cluster.until(version.version() + " to be ready", PATIENCE, () -> operator
-                    .need(ApiRequest.get("/v1/models/" + DemoContext.MODEL + "/versions/" + version.version())).json()
-                    .path("ready").asBoolean());
+            cluster.until(version.version() + " to be ready", PATIENCE, () -> readyOrPastFirstStart(operator, version));
         }
         Optional<String> rollout = Rollouts.first(operator, cluster.client("approver-1"));
         if (rollout.isPresent()) {
@@ -62,6 +60,13 @@ public final class DigitsLife {
         traffic.start();
         console.say("users are served; roll out v2 or v3 and watch");
         return traffic;
+    }
+
+    /** Whether the version is ready, or the model has had its first rollout. After that, retention may delete a version's files for good. */
+    public static boolean readyOrPastFirstStart(ApiClient client, TrainedVersion version) {
+        return client.need(ApiRequest.get("/v1/models/" + DemoContext.MODEL + "/versions/" + version.version())).json()
+                .path("ready").asBoolean()
+                || items(client, "/v1/rollouts?model=" + DemoContext.MODEL).findAny().isPresent();
     }
 
     /** Whether the regions have agreed on policies. */

@@ -3,6 +3,7 @@ package io.althing.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.client.ApiClient;
+import io.althing.demo.DigitsLife;
 import io.althing.demo.digits.Digits;
 import io.althing.demo.digits.DigitsModels;
 import io.althing.demo.digits.TrainedVersion;
@@ -78,6 +79,19 @@ class UpCommandTest {
 
             assertThat(Rollouts.first(client(region), client(region))).isEmpty();
             assertThat(region.asked).extracting(FakeRegion.Asked::line).allMatch(line -> line.startsWith("GET"));
+        }
+    }
+
+    @Test
+    void a_later_start_does_not_wait_for_a_version_whose_files_retention_deleted() throws IOException {
+        TrainedVersion v2 = DigitsModels.train(Digits.load(), 1).all().get(1);
+        try (var region = new FakeRegion("us-east")) {
+            region.answer("GET /v1/models/digits/versions/v2", 200, "{\"ready\": false}")
+                    .answer(ROLLOUTS, 200, "{\"items\": []}");
+            assertThat(DigitsLife.readyOrPastFirstStart(client(region), v2)).isFalse();
+
+            region.answer(ROLLOUTS, 200, "{\"items\": [{\"id\": \"R\", \"state\": \"succeeded\"}]}");
+            assertThat(DigitsLife.readyOrPastFirstStart(client(region), v2)).isTrue();
         }
     }
 
