@@ -24,6 +24,8 @@ final class Lease {
     private final String journal;
     private final Map<RolloutId, String> rolledBackBy = new HashMap<>();
     private Optional<Team> team = Optional.empty();
+    /** The role when the quorum last answered. */
+    private Optional<Team.Role> confirmed = Optional.empty();
     private long call = -1;
     private long since;
     private long heard;
@@ -45,7 +47,8 @@ final class Lease {
         seen.others().map(RegionAgents.Member::report).forEach(
                 other -> other.rolledBack().forEach(rollout -> rolledBackBy.putIfAbsent(rollout, other.name())));
         rolledBackBy.keySet().retainAll(view.rollouts().stream().map(part -> part.rollout().id()).toList());
-        if (name.isPresent() && team.filter(before -> before.role() == seen.role()).isEmpty()) {
+        if (name.isPresent() && contact.linearizable() && !confirmed.equals(Optional.of(seen.role()))) {
+            confirmed = Optional.of(seen.role());
             LOG.info("agent {} {}", name.get(), switch (seen.role()) {
                 case LEADER -> "leads in term " + seen.agents().term();
                 case STANDBY -> "stands by";
@@ -73,10 +76,11 @@ final class Lease {
         return named() ? Math.max(2, team.map(seen -> seen.agents().members().size()).orElse(0)) : 1;
     }
 
-    /** An agent that has not heard the quorum for as long as a lease lasts claims none. */
+    /** An agent that has not heard the quorum since its start, or for as long as a lease lasts, claims none. */
     Optional<AgentStatus.Member> shown(AgentTime now) {
         return name.map(given -> new AgentStatus.Member(given,
-                team.filter(seen -> now.since(heard).compareTo(RollCallPlan.LEASE) < 0).map(Team::role)
+                team.filter(seen -> confirmed.isPresent() && now.since(heard).compareTo(RollCallPlan.LEASE) < 0)
+                        .map(Team::role)
                         .orElse(Team.Role.NO_LEASE)));
     }
 

@@ -43,6 +43,7 @@ final class RegistrySession {
     /** Whether the agent wrote something that a view on its way may show already. */
     private boolean written;
     private Optional<String> trouble = Optional.of("the registry was not heard yet");
+    private boolean warned;
 
     RegistrySession(RegistryLink link, Inbox inbox, Duration refresh, AgentTime start) {
         this.link = link;
@@ -132,12 +133,14 @@ final class RegistrySession {
             LOG.info("the registry answers with a quorum");
         }
         trouble = Optional.empty();
+        warned = false;
         contact = new LocalState.Contact(asked.nanos(), true, contact.written());
     }
 
     /** The registry could not be heard, or could not take something in. */
     void lost(String why) {
-        if (trouble.isEmpty()) {
+        if (view.isPresent() && !warned) {
+            warned = true;
             LOG.warn("no quorum: the registry answers no linearizable reads ({}). Serving goes on; no canary "
                     + "gets more traffic", why);
         }

@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.althing.agent.plan.Team;
 import io.althing.registry.rules.RegionView;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -66,5 +68,35 @@ class StartingAgentTest {
         }
         assertThat(lines.list).map(ILoggingEvent::getFormattedMessage)
                 .filteredOn(line -> line.startsWith("no model is loaded until")).hasSize(1);
+    }
+
+    @Test
+    void a_leader_that_restarts_during_a_partition_warns_once_and_leads_only_after_it(@TempDir Path directory)
+            throws IOException {
+        var lines = new ListAppender<ILoggingEvent>();
+        var log = (Logger) LoggerFactory.getLogger("io.althing.agent");
+        lines.start();
+        try (World world = new World(directory)) {
+            World.Station leader = world.station(EU).named();
+            world.serving();
+            leader.link.now(FakeLink.Trouble.CUT);
+            leader.restart();
+            log.addAppender(lines);
+            world.passes(1_000);
+            var shown = leader.agent.status().flatMap(AgentStatus::member).map(AgentStatus.Member::role);
+            world.passes(20_000);
+
+            assertThat(lines.list).map(ILoggingEvent::getFormattedMessage)
+                    .filteredOn(line -> line.startsWith("no quorum") || line.contains("leads in term")).singleElement()
+                    .asString().startsWith("no quorum");
+            assertThat(shown).contains(Team.Role.NO_LEASE);
+
+            leader.link.now(FakeLink.Trouble.NONE);
+            world.passes(20_000);
+            assertThat(lines.list).map(ILoggingEvent::getFormattedMessage)
+                    .filteredOn(line -> line.contains("leads in term")).hasSize(1);
+        } finally {
+            log.detachAppender(lines);
+        }
     }
 }
