@@ -66,6 +66,11 @@ final class ClusterReplaceCommand extends JoiningCommand {
             await(() -> members.runs(fresh) || !members.runs(old)
                     ? Optional.empty()
                     : Optional.of(vacating(old, members.agents(old))));
+            if (hasAgent && !members.runs(fresh)) {
+                cluster.progress("if the agent of " + old.node() + " still runs, send its users elsewhere and stop it,"
+                        + " or it may pass for the new one. Give the new agent its `data`, if that still exists:"
+                        + " it may hold rollbacks that the audit log lacks");
+            }
         }
         if (hasAgent) {
             watchPolicy(members, fresh);

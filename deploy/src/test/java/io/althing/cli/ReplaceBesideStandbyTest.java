@@ -89,6 +89,14 @@ class ReplaceBesideStandbyTest {
     }
 
     @Test
+    void who_reuses_the_address_of_a_lost_node_hears_of_its_agent() throws Exception {
+        written(old);
+        old.close();
+
+        assertThat(replace("us-2@" + peer(old))).containsSubsequence("agent of us-1", "`data`", "start the node");
+    }
+
+    @Test
     void who_waits_for_a_model_to_be_loaded_hears_the_agents_troubles() throws Exception {
         written(fresh);
         runs(fresh, "us-2");
