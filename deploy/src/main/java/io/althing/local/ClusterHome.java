@@ -4,6 +4,7 @@ import io.althing.checkpoint.TrustVersions;
 import io.althing.client.Endpoints;
 import io.althing.client.UserError;
 import io.althing.client.WholePath;
+import io.althing.node.AgentConfig;
 import io.althing.node.ConfigException;
 import io.althing.node.GenesisFiles;
 import io.althing.node.MachinePort;
@@ -89,13 +90,20 @@ public record ClusterHome(Path endpoints) {
         }
     }
 
-    /** Where users reach the member's agent. */
-    public URI gateway(Genesis.Member member) throws IOException {
-        return AgentHost.in(path()).at(MachinePort.GATEWAY, "http", member);
+    /** Where users reach the member's agent, with the port and the scheme of its {@code agent.json} here. */
+    public URI gateway(Genesis.Member member) throws IOException, ConfigException {
+        AgentHost hosts = AgentHost.in(path());
+        Path config = machine(member.node()).resolve("agent.json");
+        if (!Files.exists(config)) {
+            return hosts.at(MachinePort.GATEWAY, "http", member);
+        }
+        AgentConfig.Gateway own = AgentConfig.read(config).gateway();
+        return URI.create((own.certificate().isPresent() ? "https://" : "http://")
+                + hosts.of(MachinePort.GATEWAY, member) + ":" + own.port());
     }
 
     /** Lists the member's region in {@code endpoints.json}, unless it is there. */
-    public void list(Genesis.Member member) throws IOException {
+    public void list(Genesis.Member member) throws IOException, ConfigException {
         Endpoints now = Endpoints.read(endpoints);
         if (!now.names().contains(member.region())) {
             write(Stream.concat(now.regions().stream(), Stream.of(new Endpoints.RegionEndpoint(member.region().value(),

@@ -101,11 +101,15 @@ public final class NewMachine {
         return !hosts.of(port, member).equals(hosts.of(port, former));
     }
 
-    /** A port of the operator's choice is not kept, since both machines may be on one host. */
+    /** Elsewhere a port of the operator's choice is not kept, since both machines may run at once on one host. */
+    private boolean keeps(MachinePort port) {
+        return member.peer().equals(former.peer()) && !hasAnotherHost(port);
+    }
+
     private void noteListener(JsonNode agent, String listener, MachinePort port) {
         noteCertificate(agent, listener, port, "callers that dial that host would refuse it");
         int before = agent.path(listener).path("port").asInt(port.of(former.peer()));
-        if (before != port.of(former.peer()) && before != port.of(member.peer())) {
+        if (!keeps(port) && before != port.of(former.peer()) && before != port.of(member.peer())) {
             notes.add("warning: " + listener + ".port is " + port.of(member.peer()) + " now, and was " + before + " on "
                     + former.node() + ". Set it back in agent.json, or tell its callers;"
                     + " if endpoints.json has the old address, correct it there");
@@ -235,10 +239,9 @@ public final class NewMachine {
         node.put("tokens", "token-digests.json");
         String host = node.at("/api/host").asText();
         boolean apart = hosts.apart();
-        String local = host.equals("0.0.0.0") || host.contains(":") ? "127.0.0.1" : host;
         ObjectNode agent = ConfigFiles.json(AgentConfig.class, MachineFiles.agent(member, apart)).put("api",
                 (node.at("/api/plaintext").asBoolean() ? "http://" : "https://")
-                        + (apart ? HostPort.parse(member.peer()).host() : local) + ":"
+                        + (apart ? HostPort.parse(member.peer()).host() : dialled(host)) + ":"
                         + MachinePort.API.of(member.peer()));
         if (!apart) {
             agent.withObjectProperty("gateway").put("host", host);
@@ -246,6 +249,14 @@ public final class NewMachine {
         agent(agent, home.key(member.region().value()), Optional.of(policy));
         noteOtherSettings(agent);
         return this;
+    }
+
+    /** The host, as in a URL, at which its own machine reaches a port that is bound to this one. */
+    private static String dialled(String bound) {
+        if (bound.matches("[0.:\\[\\]]+")) {
+            return "127.0.0.1";
+        }
+        return bound.contains(":") && !bound.startsWith("[") ? "[" + bound + "]" : bound;
     }
 
     /** They are not taken over, since they may name servers and certificates of the other region. */
@@ -337,7 +348,7 @@ public final class NewMachine {
             String bound = listener.get("host").asText();
             listener.put("host", bound.equals(hosts.of(port, former)) ? hosts.of(port, member) : host(bound));
         }
-        return listener.put("port", port.of(member.peer()));
+        return port != MachinePort.API && keeps(port) ? listener : listener.put("port", port.of(member.peer()));
     }
 
     private String host(String configured) {

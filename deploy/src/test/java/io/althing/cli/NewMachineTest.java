@@ -32,6 +32,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NewMachineTest {
@@ -151,6 +152,38 @@ class NewMachineTest {
         Files.writeString(config, Files.readString(config).replace("24903", "9100"));
 
         assertThat(replace(FRESH.peer())).singleElement().asString().contains("operations.port", "9100", "24913");
+    }
+
+    @Test
+    void an_agents_own_ports_stay_at_the_same_address() throws Exception {
+        Path config = old.resolve("agent.json");
+        Files.writeString(config, Files.readString(config).replace("24902", "8080").replace("24903", "9100"));
+
+        assertThat(replace("127.0.0.2:24900")).isEmpty();
+        AgentConfig agent = AgentConfig.read(fresh.resolve("agent.json"));
+        assertThat(agent.gateway().port()).isEqualTo(8080);
+        assertThat(agent.operations().orElseThrow().port()).isEqualTo(9100);
+    }
+
+    @Test
+    void users_are_sent_to_the_gateway_that_the_operator_set_up() throws Exception {
+        replace(FRESH.peer());
+        assertThat(home.gateway(FRESH)).hasToString("http://127.0.0.3:24912");
+
+        Path config = fresh.resolve("agent.json");
+        Files.writeString(config, Files.readString(config).replace("24912", "8443, certificate: a.pem, key: a.key"));
+        assertThat(home.gateway(FRESH)).hasToString("https://127.0.0.3:8443");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"fd00::2, [fd00::2]", "'[fd00::2]', [fd00::2]", "::, 127.0.0.1", "'[::]', 127.0.0.1"})
+    void a_new_regions_agent_dials_where_its_node_listens(String bound, String dialled) throws Exception {
+        Path config = old.resolve("node.json");
+        Files.writeString(config, Files.readString(config).replace("\"0.0.0.0\"", "\"" + bound + "\""));
+
+        machine().asFirstOfRegion(new byte[0]).write();
+
+        assertThat(AgentConfig.read(fresh.resolve("agent.json")).api()).hasHost(dialled);
     }
 
     @Test
