@@ -116,6 +116,15 @@ public final class NewMachine {
         }
     }
 
+    /** Another name of the old machine cannot be told from one of the new. */
+    private void noteApi(URI api) {
+        String host = hosts.of(MachinePort.API, member);
+        if (hasAnotherHost(MachinePort.API)
+                && !List.of(host, "127.0.0.1", "localhost", "[::1]").contains(api.getHost())) {
+            notes.add("warning: `api` in agent.json names " + api.getHost() + ". Correct it, unless that is " + host);
+        }
+    }
+
     /** They answer until the old machine is erased, so no step of the replacement misses them. An address may hold a secret. */
     private void noteServersLeftBehind(JsonNode config, String name) {
         for (String host : Stream.of(MachinePort.values()).filter(this::hasAnotherHost)
@@ -201,6 +210,7 @@ public final class NewMachine {
             noteListener(agent, "gateway", MachinePort.GATEWAY);
             noteListener(agent, "operations", MachinePort.OPERATIONS);
             agent(agent, key, policy);
+            noteApi(URI.create(agent.path("api").asText()));
         }
         noteServersLeftBehind(node, "node.json");
         return this;

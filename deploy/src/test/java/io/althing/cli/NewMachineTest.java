@@ -120,6 +120,14 @@ class NewMachineTest {
     }
 
     @Test
+    void an_agent_that_knows_its_node_by_another_name_is_not_left_with_the_old_one_in_silence() throws Exception {
+        Path config = old.resolve("agent.json");
+        Files.writeString(config, Files.readString(config).replaceFirst("//[\\d.]+:24901", "//eu-1.invalid:24901"));
+
+        assertThat(replace(FRESH.peer())).singleElement().asString().contains("`api`", "eu-1.invalid", "127.0.0.3");
+    }
+
+    @Test
     void the_certificate_of_a_gateway_is_named_when_it_moves_to_another_host() throws Exception {
         Path config = old.resolve("agent.json");
         Files.writeString(config,
