@@ -190,6 +190,25 @@ class AuditOfRegionsTest extends AuditRegionsSetUp {
     }
 
     @Test
+    void an_export_that_could_not_read_everything_can_be_repeated_into_the_same_directory() throws IOException {
+        AuditLog log = entries(2, "digits");
+        log.append(Json.object(Map.of("blobs", Json.array(List.of(Json.string(Sha256.of(BLOB).value()))))));
+        answer(region("us-east", log), "/v1/blobs/", 500, new byte[]{'{', '}'});
+        answer(region("eu-west", log), "/v1/blobs/", 200, BLOB);
+        Files.createSymbolicLink(home.resolve("link"), Files.createDirectory(home.resolve("volume")));
+
+        for (String out : List.of(at("new"), at("link"))) {
+            assertThat(audit("export", "--format", "bundle", "--via", "us-east", "--out", out))
+                    .isEqualTo(ExitCode.UNREACHABLE);
+            assertThat(audit("export", "--format", "bundle", "--via", "eu-west", "--out", out)).as(said.toString())
+                    .isZero();
+            assertThat(audit("export", "--format", "bundle", "--via", "us-east", "--out", out))
+                    .isEqualTo(ExitCode.USAGE);
+            assertThat(Path.of(out, "blobs", Sha256.of(BLOB).value())).hasBinaryContent(BLOB);
+        }
+    }
+
+    @Test
     void a_region_is_asked_although_the_working_directory_has_a_directory_of_its_name() throws IOException {
         assertThat(Path.of("src")).isDirectory();
         answer(region("src", entries(3, "digits")), "/v1/audit/archive", 200, new byte[]{'{', '}'});

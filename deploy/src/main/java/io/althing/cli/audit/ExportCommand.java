@@ -15,6 +15,7 @@ import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.RateLimit;
 import io.althing.client.UserError;
+import io.althing.files.Trees;
 import io.althing.registry.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -23,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -137,7 +139,7 @@ final class ExportCommand implements Callable<Integer> {
         Log log = logs.log(cluster);
         Set<String> lacking = new HashSet<>();
         var bundle = new AuditBundle(log.tiles(), log.demanded(), wanted.alongTheLog(), noting(blobs(log), lacking));
-        VerificationReport report = Failing.at(log.name(), () -> bundle.write(directory));
+        VerificationReport report = Failing.at(log.name(), () -> writeRepeatably(log, bundle, directory));
         if (!(report instanceof VerificationReport.Verified verified)) {
             throw new UserError(ExitCode.REFUSED, log.name()
                     + " is NOT what its checkpoint says; `althing audit verify` lists what is wrong. " + directory
@@ -156,6 +158,30 @@ final class ExportCommand implements Callable<Integer> {
         logs.warnOfUncovered(cluster, log, verified.checkpoint().head().size(), wanted.until());
         done(directory, receipts, verified.checkpoint());
         return ExitCode.OK;
+    }
+
+    /** Exit code 3 asks for a retry, which what was written so far would refuse. */
+    private static VerificationReport writeRepeatably(Log log, AuditBundle bundle, Path directory) throws IOException {
+        List<Path> before = filesIn(directory);
+        try {
+            return Failing.at(log.name(), () -> bundle.write(directory));
+        } catch (UserError e) {
+            if (e.exitCode() == ExitCode.UNREACHABLE && before.isEmpty()) {
+                for (Path written : filesIn(directory)) {
+                    Trees.delete(written);
+                }
+            }
+            throw e;
+        }
+    }
+
+    private static List<Path> filesIn(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
+        }
     }
 
     private static BlobSource noting(BlobSource source, Set<String> lacking) {
