@@ -305,7 +305,7 @@ final class ActionExecutor {
         dependencies.inbox().when(told, answer -> {
             lanes.remove(tell.lane());
             dependencies.policy().heard(tell.command(), answer);
-            heard(tell, answer);
+            heard(tell, answer, view);
         });
     }
 
@@ -315,10 +315,10 @@ final class ActionExecutor {
                 parts.json());
     }
 
-    private void heard(AgentAction.Tell tell, RegistryAnswer<Long> answer) {
+    private void heard(AgentAction.Tell tell, RegistryAnswer<Long> answer, RegionView view) {
         String what = tell.command().getClass().getSimpleName();
         switch (answer) {
-            case RegistryAnswer.Rejected<Long> rejected when rejected.passing() || ahead(tell, rejected) -> {
+            case RegistryAnswer.Rejected<Long> rejected when rejected.passing() || ahead(tell, rejected, view) -> {
                 AgentTime now = parts.clock().now();
                 anew.put(tell.requestId(), Ids.anew(tell.requestId(), now.wall()));
                 dependencies.retries().refused(tell.subject(), answer.words(), now);
@@ -350,8 +350,8 @@ final class ActionExecutor {
     }
 
     /** Whether the registry takes in harm found in an ended rollout only once all its nodes run this build. */
-    private static boolean ahead(AgentAction.Tell tell, RegistryAnswer.Rejected<Long> rejected) {
-        return tell.letter() > 0 && rejected.rule().equals("not-running");
+    private static boolean ahead(AgentAction.Tell tell, RegistryAnswer.Rejected<Long> rejected, RegionView view) {
+        return tell.letter() > 0 && rejected.rule().equals("not-running") && view.reports().isEmpty();
     }
 
     /** Notes once that the registry knows of an act, whichever of answer and view says so first. */

@@ -29,8 +29,7 @@ final class OutboxPlan {
         var actions = new ArrayList<AgentAction>();
         var told = new HashSet<String>();
         for (Outbox.Letter letter : now.local().outbox().waiting()) {
-            Optional<RegionView.Part> part = now.view().rollouts().stream()
-                    .filter(p -> p.rollout().id().equals(letter.act().rollout())).findFirst();
+            Optional<RegionView.Part> part = part(now, letter.act());
             Optional<ServingTarget> failed = served(now, letter.act());
             Optional<String> known = failed.isPresent() ? Optional.empty() : known(part, letter.act());
             Optional<ServingTarget> promoted = promotedUncompared(now, part, letter.act());
@@ -38,11 +37,25 @@ final class OutboxPlan {
                 actions.addAll(decline(now, letter, promoted.get()));
             } else if (known.isPresent()) {
                 actions.add(new AgentAction.Acknowledge(letter.sequence(), known.get()));
+            } else if (refused(now, letter.act()) && ReportPlan.reported(now) >= letter.sequence()) {
+                actions.add(new AgentAction.Acknowledge(letter.sequence(), "the report stands for the verdict"));
             } else if (letter.act().failedAnalysis().filter(a -> told.add(a.journal().journal())).isPresent()) {
                 actions.addAll(open(now, letter, part, failed));
             }
         }
         return actions;
+    }
+
+    private static Optional<RegionView.Part> part(AgentPlan.Situation now, JournalAct.WentBack act) {
+        return now.view().rollouts().stream().filter(p -> p.rollout().id().equals(act.rollout())).findFirst();
+    }
+
+    /** Whether the registry has refused the verdict on a rollout that is over, as it does if another agent's came first. */
+    static boolean refused(AgentPlan.Situation now, JournalAct.WentBack act) {
+        Optional<RegionView.Part> part = part(now, act);
+        Optional<ServingTarget> failed = served(now, act);
+        return failed.isPresent() && part.filter(p -> p.rollout().state().analysed()).isEmpty()
+                && now.local().asked().settled().contains(request(act.failedAnalysis().orElseThrow(), part, failed));
     }
 
     /** The region's target, if it would give all users the version that failed here. */
@@ -87,7 +100,6 @@ final class OutboxPlan {
                 : Optional.of("the rollout is " + part.get().rollout().state());
     }
 
-    /** The registry is asked again when what it decides by has changed. */
     private static List<AgentAction> open(AgentPlan.Situation now, Outbox.Letter letter, Optional<RegionView.Part> part,
             Optional<ServingTarget> failed) {
         Command.OpenRollbackVote verdict = letter.act().failedAnalysis().orElseThrow();
@@ -97,11 +109,15 @@ final class OutboxPlan {
                 || part.filter(p -> p.rollout().state() == Rollout.State.AWAITING_APPROVAL).isPresent()) {
             return List.of();
         }
+        return now.tell(request(verdict, part, failed), "outbox/" + verdict.rollout(), verdict, letter.sequence());
+    }
+
+    /** The registry is asked again when what it decides by has changed. */
+    private static String request(Command.OpenRollbackVote verdict, Optional<RegionView.Part> part,
+            Optional<ServingTarget> failed) {
         long revision = part.map(RegionView.Part::revision)
                 .orElseGet(() -> failed.map(ServingTarget::index).orElse(0L));
-        return now.tell(
-                Ids.request("failed-analysis", verdict.rollout(), verdict.region(), verdict.evidence().check(),
-                        revision),
-                "outbox/" + verdict.rollout(), verdict, letter.sequence());
+        return Ids.request("failed-analysis", verdict.rollout(), verdict.region(), verdict.evidence().check(),
+                revision);
     }
 }

@@ -27,18 +27,25 @@ final class ReportPlan {
             var actions = new ArrayList<AgentAction>();
             reports.heartbeat().ifPresent(name -> actions.addAll(now.tell(Ids.request("heartbeat", name), "heartbeat",
                     new Command.SendHeartbeat(now.view().region()))));
-            next(now.local().outbox(), reports).filter(letter -> !othersFollow(now, letter.act()))
+            next(now).filter(letter -> !othersFollow(now, letter.act()))
                     .ifPresent(letter -> actions.addAll(report(now, letter)));
             return actions;
         });
     }
 
     /** A rollback is reported once nothing more urgent is to be said about it, such as a vote. */
-    private static Optional<Outbox.Letter> next(Outbox outbox, RegionView.Reports reports) {
-        long reported = reports.journals().stream().filter(mark -> mark.journal().equals(outbox.journal()))
-                .mapToLong(JournalMark::sequence).max().orElse(0);
+    private static Optional<Outbox.Letter> next(AgentPlan.Situation now) {
+        Outbox outbox = now.local().outbox();
+        long reported = reported(now);
         return outbox.all().stream().filter(letter -> letter.sequence() > reported).findFirst()
-                .filter(letter -> !outbox.waiting().contains(letter));
+                .filter(letter -> !outbox.waiting().contains(letter) || OutboxPlan.refused(now, letter.act()));
+    }
+
+    /** The sequence up to which the log has this journal's rollbacks. */
+    static long reported(AgentPlan.Situation now) {
+        return now.view().reports().stream().flatMap(reports -> reports.journals().stream())
+                .filter(mark -> mark.journal().equals(now.local().outbox().journal()))
+                .mapToLong(JournalMark::sequence).max().orElse(0);
     }
 
     /** Whether the other regions may be taking the version back at this moment: the report would delay their votes and confirmations. */
