@@ -71,9 +71,7 @@ public final class DigitsLife {
 
     /** Whether the regions have agreed on policies. */
     public static boolean agreed(ApiClient client) {
-        return items(client, "/v1/policy-sets").anyMatch(
-                policySet -> policySet.path("number").asLong() > 0
-                        && policySet.path("state").asText().equals("active"));
+        return client.need(ApiRequest.get("/v1/policy-sets/active")).json().path("policySet").asLong() > 0;
     }
 
     private static boolean confirmed(ApiClient client) {

@@ -96,6 +96,19 @@ class UpCommandTest {
     }
 
     @Test
+    void the_regions_have_agreed_although_the_active_policy_set_is_not_on_the_first_page() throws IOException {
+        try (var region = new FakeRegion("us-east")) {
+            region.answer("GET /v1/policy-sets", 200,
+                    "{\"items\": [{\"number\": 100, \"state\": \"superseded\"}], \"nextPageToken\": \"T\"}")
+                    .answer("GET /v1/policy-sets/active", 200, "{\"policySet\": 0}");
+            assertThat(DigitsLife.agreed(client(region))).isFalse();
+
+            region.answer("GET /v1/policy-sets/active", 200, "{\"policySet\": 101}");
+            assertThat(DigitsLife.agreed(client(region))).isTrue();
+        }
+    }
+
+    @Test
     void a_demo_that_was_stopped_before_its_approval_goes_on() throws IOException {
         try (var region = new FakeRegion("us-east")) {
             region.answer(ROLLOUTS, 200, "{\"items\": [{\"id\": \"R\", \"state\": \"awaiting-approval\"}]}")
