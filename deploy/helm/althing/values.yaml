@@ -39,10 +39,11 @@ agent:
   service: {type: ClusterIP, annotations: {}, loadBalancerIP: ""}
   storage: {size: 20Gi, className: ""}
   # Each version that the agent runs is a process in its container, and may use `modelMemory` of agent.json (4096 MiB by default).
-  # Keep the limit above their sum and the agent's own 1Gi, or one leaking model ends the whole pod. The default fits two versions.
+  # Keep the limit above their sum and the agent's own 1Gi, or one leaking model ends the whole pod.
+  # The default fits one model, which has three versions in a rollout: the stable one, the canary and the rollback target.
   resources:
     requests: {cpu: 500m, memory: 1Gi}
-    limits: {memory: 10Gi}
+    limits: {memory: 14Gi}
   env: []
   podAnnotations: {}
   nodeSelector: {}
