@@ -49,7 +49,7 @@ public record AgentStatus(Region region, Instant at, Link link, long index, Jour
     /**
      * The journal.
      *
-     * @param waiting acts the registry has not taken in
+     * @param waiting acts the registry has not taken in; without a view, only those that it is not known to have heard of
      * @param oldestWaitingMillis age of the first of them, 0 without any
      * @param unwritten entries that are not on disk
      */

@@ -2,6 +2,7 @@ package io.althing.agent;
 
 import io.althing.agent.journal.Journal;
 import io.althing.agent.journal.JournalEntry;
+import io.althing.agent.journal.Outbox;
 import io.althing.agent.plan.AgentAction;
 import io.althing.agent.plan.AgentPlan;
 import io.althing.agent.plan.AgentTime;
@@ -318,11 +319,13 @@ public final class RegionAgent implements AutoCloseable {
 
     private AgentStatus.JournalState journalState(LocalState local, AgentTime now) {
         List<JournalEntry> entries = parts.journal().entries();
-        long oldest = local.outbox().waiting().stream().findFirst()
+        List<Outbox.Letter> waiting = session.view().flatMap(RegionView::reports)
+                .map(reports -> local.outbox().outstanding(reports.journals())).orElse(local.outbox().waiting());
+        long oldest = waiting.stream().findFirst()
                 .map(letter -> Duration.between(entries.get((int) letter.sequence() - 1).at(), now.wall()).toMillis())
                 .orElse(0L);
-        return new AgentStatus.JournalState(parts.journal().id(), entries.size(), local.outbox().waiting().size(),
-                oldest, parts.journal().unwritten());
+        return new AgentStatus.JournalState(parts.journal().id(), entries.size(), waiting.size(), oldest,
+                parts.journal().unwritten());
     }
 
     /** How the agent stands, as of the last pass that had something to look at; empty before the first. Any thread. */

@@ -1,5 +1,6 @@
 package io.althing.agent.journal;
 
+import io.althing.registry.JournalMark;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -39,5 +40,17 @@ public record Outbox(List<Letter> all, List<Letter> waiting, String journal) {
         }
         return new Outbox(all, all.stream().filter(letter -> !told.contains(letter.sequence())).toList(),
                 entries.isEmpty() ? "" : entries.getFirst().journal());
+    }
+
+    /** The sequence up to which the audit log has this journal's rollbacks, by the registry's marks of the region's journals. */
+    public long reported(List<JournalMark> marks) {
+        return marks.stream().filter(mark -> mark.journal().equals(journal)).mapToLong(JournalMark::sequence).max()
+                .orElse(0);
+    }
+
+    /** The letters that wait, and those that the audit log lacks: a report comes after the wait, and again after a restore. */
+    public List<Letter> outstanding(List<JournalMark> marks) {
+        long reported = reported(marks);
+        return all.stream().filter(letter -> letter.sequence() > reported || waiting.contains(letter)).toList();
     }
 }

@@ -6,7 +6,6 @@ import java.time.Duration;
 import io.althing.agent.journal.JournalAct;
 import io.althing.agent.journal.Outbox;
 import io.althing.registry.Command;
-import io.althing.registry.JournalMark;
 import io.althing.registry.JournalRef;
 import io.althing.registry.LocalRollback;
 import io.althing.registry.rules.RegionView;
@@ -43,9 +42,7 @@ final class ReportPlan {
 
     /** The sequence up to which the log has this journal's rollbacks. */
     static long reported(AgentPlan.Situation now) {
-        return now.view().reports().stream().flatMap(reports -> reports.journals().stream())
-                .filter(mark -> mark.journal().equals(now.local().outbox().journal()))
-                .mapToLong(JournalMark::sequence).max().orElse(0);
+        return now.view().reports().map(reports -> now.local().outbox().reported(reports.journals())).orElse(0L);
     }
 
     /** Whether the other regions may be taking the version back at this moment: the report would delay their votes and confirmations. */
