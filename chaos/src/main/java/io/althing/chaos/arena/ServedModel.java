@@ -115,14 +115,21 @@ public final class ServedModel {
         Waiting.until("the regions agree on their policies", LoopbackCluster.STARTING,
                 () -> items(admin, "/v1/policy-sets")
                         .anyMatch(e -> e.path("number").asLong() > 0 && e.path("state").asText().equals("active")));
-        serveFirst(admin, agents);
+        registerFirst(admin);
+        startFirst(admin, agents);
+        awaitFirst(agents);
     }
 
-    /** Registers a good version and returns when every gateway serves it. The model exists and is not served. */
-    public void serveFirst(ApiClient admin, Gateways gateways) throws InterruptedException {
+    /** Registers the first version, a good one, and returns when it is ready. The model exists. */
+    public void registerFirst(ApiClient admin) throws InterruptedException {
         String first = version("good", 0);
         register(admin, first);
         Waiting.until(first + " is ready", LoopbackCluster.STARTING, () -> ready(admin, first));
+    }
+
+    /** Requests and approves the first version's rollout. The model is not served. */
+    public void startFirst(ApiClient admin, Gateways gateways) throws InterruptedException {
+        String first = version("good", 0);
         var rollout = Waiting.answer(admin, ApiRequest.post("/v1/rollouts", JsonNodes.object().put("model", name)
                 .put("version", first).put("reason", "the first version of a drill")).withKey("rollout-" + first))
                 .orThrow().json();
@@ -133,6 +140,11 @@ public final class ServedModel {
                             .withKey("approve-" + first).ifMatch(rollout.path("revision").asLong()))
                     .orThrow();
         }
+    }
+
+    /** Returns when every gateway serves the first version. */
+    public void awaitFirst(Gateways gateways) throws InterruptedException {
+        String first = version("good", 0);
         Waiting.until("every gateway serves " + first, LoopbackCluster.STARTING,
                 () -> gateways.regions().stream().allMatch(region -> gateways.serving(region, name)
                         .filter(serving -> serving.path("stable").asText().equals(first)).isPresent()));

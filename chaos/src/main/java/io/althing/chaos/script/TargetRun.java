@@ -1,5 +1,6 @@
 package io.althing.chaos.script;
 
+import io.althing.chaos.arena.Gateways;
 import io.althing.chaos.arena.ServedModel;
 import io.althing.chaos.check.CheckResult;
 import io.althing.chaos.cluster.Waiting;
@@ -36,7 +37,7 @@ final class TargetRun {
     private final List<String> left = new ArrayList<>();
     private boolean cleaned;
 
-    private TargetRun(TargetConfig config, ApiClient client, Runner runner) {
+    TargetRun(TargetConfig config, ApiClient client, Runner runner) {
         this.config = config;
         this.client = client;
         this.runner = runner;
@@ -116,18 +117,24 @@ final class TargetRun {
         return new History(Stream.<Line>concat(history.lines().stream(), unseen.stream()).toList());
     }
 
-    /** Never beside the clean-up, which would miss a rollout that starts after it. */
-    private synchronized void prepare(ServedModel served, Optional<DrillRun.Serving> serving)
+    void prepare(ServedModel served, Optional<DrillRun.Serving> serving)
             throws InterruptedException {
         ApiClient admin = arena.admin();
         model.clear();
         model.create(served);
         if (serving.isPresent()) {
-            served.serveFirst(admin, serving.get().gateways());
+            served.registerFirst(admin);
+            startFirst(served, serving.get().gateways());
+            served.awaitFirst(serving.get().gateways());
         }
     }
 
-    private synchronized void cleanUp(DrillScript script) {
+    /** Never beside the clean-up, which would miss a rollout that starts after it. A closed arena gives no client. */
+    private synchronized void startFirst(ServedModel served, Gateways gateways) throws InterruptedException {
+        served.startFirst(arena.admin(), gateways);
+    }
+
+    synchronized void cleanUp(DrillScript script) {
         if (cleaned) {
             return;
         }
