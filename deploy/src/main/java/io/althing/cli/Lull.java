@@ -47,8 +47,8 @@ final class Lull {
         String name = Views.text(region, "region");
         if (agents.isEmpty()) {
             return Optional.of("an agent of " + name
-                    + " to report its traffic. If its machines are gone, it needs no draining: althing region absent "
-                    + name + " --reason TEXT");
+                    + " to report its traffic. If its machines are gone, it needs no draining: althing region "
+                    + (region.path("absent").asBoolean() ? "remove " : "absent ") + name + " --reason TEXT");
         }
         double rate = Members.requestsPerSecond(agents);
         if (rate > atMost) {

@@ -42,4 +42,12 @@ class LullTest {
         assertThat(report(70, 0)).isEmpty();
         assertThat(lull.lasts()).isFalse();
     }
+
+    @Test
+    void a_region_that_is_absent_already_is_to_be_removed() throws IOException {
+        var region = JsonNodes.object().put("region", "eu");
+        assertThat(lull.look(region, List.of())).get().asString().contains("althing region absent eu");
+        assertThat(lull.look(region.put("absent", true), List.of())).get().asString()
+                .contains("althing region remove eu");
+    }
 }
