@@ -120,14 +120,28 @@ public record ClusterHome(Path endpoints) {
     /** Points addresses of one machine at another. Other addresses, such as a load balancer's, stay. */
     public void move(Genesis.Member from, Genesis.Member to, Set<MachinePort> ports) throws IOException {
         AgentHost agents = AgentHost.in(path());
-        UnaryOperator<URI> moved = uri -> ports.stream()
-                .filter(port -> agents.at(port, uri.getScheme(), from).equals(uri)).findFirst()
-                .map(port -> agents.at(port, uri.getScheme(), to)).orElse(uri);
+        UnaryOperator<URI> moved = uri -> {
+            String scheme = uri.getScheme();
+            if (ports.contains(MachinePort.GATEWAY) && ownGateway(agents, scheme, from).equals(uri)) {
+                return ownGateway(agents, scheme, to);
+            }
+            return ports.stream().filter(port -> agents.at(port, scheme, from).equals(uri)).findFirst()
+                    .map(port -> agents.at(port, scheme, to)).orElse(uri);
+        };
         write(Endpoints.read(endpoints).regions().stream().map(listed -> listed.region().equals(from.region().value())
                 ? new Endpoints.RegionEndpoint(listed.region(), moved.apply(listed.api()),
                         moved.apply(listed.gateway()), listed.operations().map(moved), listed.nodePid(),
                         listed.agentPid())
                 : listed));
+    }
+
+    /** With the usual port if the member has no {@code agent.json} here that can be read. */
+    private URI ownGateway(AgentHost agents, String scheme, Genesis.Member member) {
+        try {
+            return URI.create(scheme + "://" + gateway(member).getAuthority());
+        } catch (IOException | ConfigException unread) {
+            return agents.at(MachinePort.GATEWAY, scheme, member);
+        }
     }
 
     private void write(Stream<Endpoints.RegionEndpoint> regions) throws IOException {

@@ -223,6 +223,22 @@ class NewMachineTest {
                 .containsExactly("127.0.0.3:24912", "127.0.0.1:24902");
     }
 
+    @ParameterizedTest
+    @CsvSource({"24902, 24902, 8443", "8080, 8080, 8443", "24902, 8080, 24912"})
+    void the_endpoints_get_the_new_gateways_own_port_unless_they_name_a_proxy(String listed, String before, int after)
+            throws Exception {
+        Files.writeString(home.endpoints(), Files.readString(home.endpoints()).replace("24902", listed));
+        Path config = old.resolve("agent.json");
+        Files.writeString(config, Files.readString(config).replace("24902", before));
+        replace(FRESH.peer());
+        config = fresh.resolve("agent.json");
+        Files.writeString(config, Files.readString(config).replace("24912", "8443"));
+
+        home.move(home.owner(old), FRESH, EnumSet.allOf(MachinePort.class));
+
+        assertThat(Endpoints.read(home.endpoints()).region("eu").gateway()).hasHost("127.0.0.3").hasPort(after);
+    }
+
     @Test
     void a_setting_without_a_value_stays_so() throws Exception {
         Path config = old.resolve("node.json");
