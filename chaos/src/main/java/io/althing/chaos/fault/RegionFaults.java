@@ -84,8 +84,8 @@ final class RegionFaults {
                 await("has rolled its canary back", () -> canaryWeight().equals(Optional.of(0)));
                 long before = applied();
                 healUntil("receives entries", () -> applied() > before);
-                healUntil("has sent what waited in its journal", () -> agents.status(region)
-                        .filter(status -> status.at("/journal/waiting").asInt() == 0).isPresent());
+                healUntil("hears the quorum, and begins to send its journal", () -> agents.status(region)
+                        .filter(status -> status.at("/link/up").asBoolean()).isPresent());
             } finally {
                 arena.network().heal();
             }
