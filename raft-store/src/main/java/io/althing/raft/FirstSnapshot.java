@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
 import io.althing.raft.formation.Member;
+import io.althing.raft.formation.MetaFiles;
 import io.althing.raft.formation.StartRefused;
 import io.althing.store.Applier;
 import io.althing.store.KeyValue;
@@ -83,7 +84,8 @@ public final class FirstSnapshot {
 
     private static void verify(Path dir) throws IOException {
         var table = new LocalSnapshotMetaTable(new RaftOptions());
-        if (!table.loadFromFile(dir.resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE).toString()) || !table.hasMeta()) {
+        Path list = dir.resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE);
+        if (MetaFiles.overstates(list) || !table.loadFromFile(list.toString()) || !table.hasMeta()) {
             throw new IOException("its list of files cannot be read");
         }
         SnapshotManifest.removeStrangers(dir);

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A Raft log with a changed bit is never taken for a shorter one. */
 class DamagedLogTest {
@@ -84,6 +86,17 @@ class DamagedLogTest {
 
         cluster.startAll();
         write("after");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_changed_length_in_the_file_of_votes_does_not_exhaust_the_heap(boolean first) throws IOException {
+        Path file = log.resolveSibling("meta/raft_meta");
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[first ? 0 : Integer.BYTES + ByteBuffer.wrap(bytes).getInt()] = 0x7f;
+        Files.write(file, bytes);
+
+        refuses(file);
     }
 
     private void refuses(Path file) {

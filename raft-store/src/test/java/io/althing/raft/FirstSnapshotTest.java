@@ -32,6 +32,8 @@ class FirstSnapshotTest {
                 if (whole.length > 0) {
                     Files.write(file, Arrays.copyOf(whole, whole.length / 2));
                     assertRefused(raft, file);
+                    Files.writeString(file, "x".repeat(whole.length));
+                    assertRefused(raft, file);
                 }
                 Files.delete(file);
                 assertRefused(raft, file);

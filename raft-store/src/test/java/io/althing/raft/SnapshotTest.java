@@ -110,6 +110,23 @@ class SnapshotTest {
         }
     }
 
+    @Test
+    void a_changed_length_in_the_list_of_a_snapshots_files_does_not_exhaust_the_heap() throws IOException {
+        try (RaftTestCluster cluster = RaftTestCluster.of(1, dir).startAll()) {
+            cluster.awaitLeader();
+            cluster.put("n1", "r1", "a", "1");
+            RaftTestCluster.get(cluster.node("n1").snapshotNow());
+            cluster.stop("n1");
+            Path list = find("values").resolveSibling("../__raft_snapshot_meta").normalize();
+            byte[] bytes = Files.readAllBytes(list);
+            bytes[0] = 0x7f;
+            Files.write(list, bytes);
+
+            assertThatThrownBy(() -> cluster.start("n1")).hasMessageContaining(list.toString())
+                    .hasMessageContaining("new node id");
+        }
+    }
+
     private Path find(String name) throws IOException {
         try (Stream<Path> all = Files.walk(dir)) {
             return all.filter(p -> p.endsWith(Path.of("state", name))).findFirst().orElseThrow();

@@ -105,6 +105,11 @@ public final class Formation {
                             + " is missing; restore it, or " + remedy());
         }
         requireSoundLog(raftDir.resolve("log"));
+        Optional<Path> damaged = MetaFiles.damagedIn(raftDir);
+        if (damaged.isPresent()) {
+            throw new StartRefused(StartRefused.Kind.DAMAGED, damaged.get()
+                    + " is damaged: it is shorter than it says. Check the disk; then " + remedy());
+        }
     }
 
     private void requireSoundLog(Path log) throws IOException, StartRefused {
