@@ -15,7 +15,10 @@ import io.althing.local.GlobalPolicyProposal;
 import io.althing.local.LocalCluster;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.StreamSupport;
 
 /** Agrees on policies; puts the digits models into a running cluster, brings v1 live and sends users. Doing it again changes nothing. */
@@ -23,6 +26,8 @@ public final class DigitsLife {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final long SEED = 20_240_501;
     private static final Traffic.Plan TRAFFIC = new Traffic.Plan(50, 20_000, Duration.ofMillis(300), 7);
+    /** The waits of a rollout that last until a person acts or a window opens. */
+    private static final Set<String> HELD = Set.of("approval", "window", "region-paused", "not-running");
 
     private DigitsLife() {}
 
@@ -35,12 +40,12 @@ public final class DigitsLife {
         cluster.until("the regions to agree on their policies", PATIENCE, () -> agreed(operator));
     }
 
-    /** Returns once users are being served. */
+    /** Returns once users send requests. */
     public static Traffic begin(LocalCluster cluster, Console console) throws InterruptedException {
         return begin(cluster, console, TRAFFIC);
     }
 
-    /** Starts the planned requests, and returns once users are being served. */
+    /** Starts the planned requests, once v1 is live or its rollout is held. */
     public static Traffic begin(LocalCluster cluster, Console console, Traffic.Plan plan) throws InterruptedException {
         Digits digits = Digits.load();
         console.say("training three versions of the model " + DemoContext.MODEL);
@@ -52,13 +57,11 @@ public final class DigitsLife {
         }
         Optional<String> rollout = Rollouts.first(operator, cluster.client("approver-1"));
         if (rollout.isPresent()) {
-            cluster.until("v1 to be live", PATIENCE,
-                    () -> operator.need(ApiRequest.get("/v1/rollouts/" + rollout.get())).json()
-                            .path("rollout").path("state").asText().equals("succeeded") && confirmed(operator));
+            cluster.until("v1 to be live", PATIENCE, () -> liveOrHeld(operator, rollout.get(), console::say));
         }
         Traffic traffic = new Traffic(DemoContext.MODEL, Traffic.places(cluster), digits.heldOut(), plan);
         traffic.start();
-        console.say("users are served; roll out v2 or v3 and watch");
+        console.say("users send requests; roll out v2 or v3 and watch");
         return traffic;
     }
 
@@ -67,6 +70,19 @@ public final class DigitsLife {
         return client.need(ApiRequest.get("/v1/models/" + DemoContext.MODEL + "/versions/" + version.version())).json()
                 .path("ready").asBoolean()
                 || items(client, "/v1/rollouts?model=" + DemoContext.MODEL).findAny().isPresent();
+    }
+
+    /** Whether the first rollout has succeeded everywhere, or is held by what a start cannot wait for; that is told. */
+    public static boolean liveOrHeld(ApiClient client, String rollout, Consumer<String> tell) {
+        JsonNode shown = client.need(ApiRequest.get("/v1/rollouts/" + rollout)).json();
+        if (shown.path("rollout").path("state").asText().equals("succeeded")) {
+            return confirmed(client);
+        }
+        List<String> held = StreamSupport.stream(shown.path("waits").spliterator(), false)
+                .filter(wait -> HELD.contains(wait.path("rule").asText())).map(wait -> wait.path("detail").asText())
+                .distinct().toList();
+        held.forEach(why -> tell.accept("v1 is not live everywhere: " + why));
+        return !held.isEmpty();
     }
 
     /** Whether the regions have agreed on policies. */

@@ -119,6 +119,33 @@ class UpCommandTest {
         }
     }
 
+    @Test
+    void a_demo_that_waits_for_a_second_approver_is_not_approved_again() throws IOException {
+        try (var region = new FakeRegion("us-east")) {
+            region.answer(ROLLOUTS, 200, """
+                    {"items": [{"id": "R", "state": "awaiting-approval", "approvals": [{"by": "approver-1"}]}]}""");
+
+            assertThat(Rollouts.first(client(region), client(region))).hasValue("R");
+            assertThat(region.asked).extracting(FakeRegion.Asked::line).containsOnly(ROLLOUTS);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"awaiting-approval, approval, true", "running, window, true", "aborted, not-running, true",
+            "running, unconfirmed, false"})
+    void a_start_tells_what_holds_the_first_rollout_and_goes_on(String state, String rule, boolean held)
+            throws IOException {
+        try (var region = new FakeRegion("us-east")) {
+            region.answer("GET /v1/rollouts/R", 200, """
+                    {"rollout": {"state": "%s"}, "waits": {"us-east": {"rule": "%s", "detail": "why"}}}"""
+                    .formatted(state, rule));
+            List<String> told = new ArrayList<>();
+
+            assertThat(DigitsLife.liveOrHeld(client(region), "R", told::add)).isEqualTo(held);
+            assertThat(told).isEqualTo(held ? List.of("v1 is not live everywhere: why") : List.of());
+        }
+    }
+
     private static ApiClient client(FakeRegion region) {
         return new ApiClient(List.of(new ApiClient.Place(region.name, region.endpoint().api())), Optional.empty());
     }

@@ -47,7 +47,7 @@ public final class Rollouts {
 
     private static String approved(ApiClient approver, JsonNode rollout) {
         String id = rollout.path("id").asText();
-        if (rollout.path("state").asText().equals("awaiting-approval")) {
+        if (rollout.path("state").asText().equals("awaiting-approval") && rollout.path("approvals").isEmpty()) {
             approver.need(ApiRequest.post("/v1/rollouts/" + id + "/approve",
                     JsonNodes.object().put("meaning", "approve").put("comment", "looks good"))
                     .withKey("demo-approve-" + id)
