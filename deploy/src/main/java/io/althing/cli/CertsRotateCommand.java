@@ -3,6 +3,7 @@ package io.althing.cli;
 import io.althing.certs.CertificateAuthority;
 import io.althing.certs.NodeDirectory;
 import io.althing.client.ExitCode;
+import io.althing.client.ShellWord;
 import io.althing.client.UserError;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -78,7 +79,8 @@ final class CertsRotateCommand implements Callable<Integer> {
             }
         }
         if (issuer.followsAnother()) {
-            say("when every node has its new certificate: althing certs rotate --authority finish");
+            say("when every node has its new certificate: althing certs rotate --authority finish --ca "
+                    + ShellWord.of(authority) + " NODE_DIR...");
         }
     }
 
