@@ -212,8 +212,10 @@ class MembersTest {
     @Test
     void a_replacement_that_is_given_up_leaves_no_address_behind(@TempDir Path town) throws Exception {
         try (var us = new FakeRegion("us"); var fresh = new FakeRegion("us")) {
-            ClusterHome home = founded(town, us);
             String old = member("us-1", us).peer();
+            Cli.said("cluster init " + town + " --cluster-id town --seed us-1.us@" + old);
+            var home = new ClusterHome(town.resolve("endpoints.json"));
+            us.answer("GET /v1/cluster", 200, "{\"node\": \"us-1\"}");
             String peer = member("us-2", fresh).peer();
             String region = record(us).replace("}]", "}, {\"node\": \"us-2\", \"peer\": \"" + peer + "\"}]");
             fresh.answer("GET /v1/regions", 200, "{\"items\": [" + region + "]}")
