@@ -11,10 +11,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code up} in a shell whose variables are meant for something else. */
+@Tag("long")
 class UpEnvironmentTest {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
