@@ -1,6 +1,5 @@
 package io.althing.local;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.certs.CertificateAuthority;
@@ -30,12 +29,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -51,7 +47,7 @@ public final class NewMachine {
     private final Path draft;
     private final List<Genesis.Member> join;
     private final ObjectNode node;
-    private final Set<String> notes = new LinkedHashSet<>();
+    private final MachineChange change;
 
     /**
      * Begins with a node that has no agent and does not cosign.
@@ -66,6 +62,7 @@ public final class NewMachine {
         this.template = WholePath.of(template);
         this.former = home.owner(template);
         this.hosts = AgentHost.in(home.path());
+        this.change = new MachineChange(former, member, hosts);
         this.draft = home.machine(member.node()).resolveSibling("." + member.node() + ".part");
         this.join = List.copyOf(join);
         this.node = settings("node.json");
@@ -81,62 +78,7 @@ public final class NewMachine {
         TrustFiles.in(draft).write(home.trust());
         address();
         certify();
-        noteApiCertificate();
-    }
-
-    private void noteApiCertificate() {
-        if (node.at("/api/certificateFor").isEmpty()) {
-            noteCertificate(node, "api", MachinePort.API, "no node and no command would reach the API");
-        }
-    }
-
-    private void noteCertificate(JsonNode config, String listener, MachinePort port, String otherwise) {
-        if (config.path(listener).hasNonNull("certificate") && hasAnotherHost(port)) {
-            notes.add(listener + ".certificate is " + config.path(listener).path("certificate").asText() + ", as on "
-                    + former.node() + ". Unless it names " + hosts.of(port, member) + ", replace it: " + otherwise);
-        }
-    }
-
-    private boolean hasAnotherHost(MachinePort port) {
-        return !hosts.of(port, member).equals(hosts.of(port, former));
-    }
-
-    /** Elsewhere a port of the operator's choice is not kept, since both machines may run at once on one host. */
-    private boolean keeps(MachinePort port) {
-        return member.peer().equals(former.peer()) && !hasAnotherHost(port);
-    }
-
-    private void noteListener(JsonNode agent, String listener, MachinePort port) {
-        noteCertificate(agent, listener, port, "callers that dial that host would refuse it");
-        int before = agent.path(listener).path("port").asInt(port.of(former.peer()));
-        if (!keeps(port) && before != port.of(former.peer()) && before != port.of(member.peer())) {
-            notes.add("warning: " + listener + ".port is " + port.of(member.peer()) + " now, and was " + before + " on "
-                    + former.node() + ". Set it back in agent.json, or tell its callers;"
-                    + " if endpoints.json has the old address, correct it there");
-        }
-    }
-
-    /** Another name of the old machine cannot be told from one of the new. */
-    private void noteApi(URI api) {
-        String host = hosts.of(MachinePort.API, member);
-        if (hasAnotherHost(MachinePort.API)
-                && !List.of(host, "127.0.0.1", "localhost", "[::1]").contains(api.getHost())) {
-            notes.add("warning: `api` in agent.json names " + api.getHost() + ". Correct it, unless that is " + host);
-        }
-    }
-
-    /** They answer until the old machine is erased, so no step of the replacement misses them. An address may hold a secret. */
-    private void noteServersLeftBehind(JsonNode config, String name) {
-        for (String host : Stream.of(MachinePort.values()).filter(this::hasAnotherHost)
-                .map(port -> hosts.of(port, former)).distinct().toList()) {
-            Pattern there = Pattern.compile("\\w+://([^/]*@)?" + Pattern.quote(host) + "([:/?].*)?",
-                    Pattern.CASE_INSENSITIVE);
-            Stream.of("upstream", "router", "server", "url", "issuer")
-                    .filter(field -> config.findValuesAsText(field).stream().anyMatch(there.asMatchPredicate()))
-                    .forEach(field -> notes.add("warning: `" + field + "` in " + name + " names " + host
-                            + ", the machine of " + former.node()
-                            + ". If that machine goes, move the server and correct the address first"));
-        }
+        change.noteApiCertificate(node);
     }
 
     private void address() throws ConfigException {
@@ -173,7 +115,7 @@ public final class NewMachine {
             current(authority).issue(member.node(), member.region(), CertificateAuthority.NODE_LIFE,
                     new NodeDirectory(draft.resolve("tls")));
         } else {
-            notes.add(authority
+            change.note(authority
                     + " cannot issue certificates: add tls/node.pem, node.key and authorities.pem, with the URI name althing://"
                     + home.genesis().clusterId() + "/" + member.region() + "/" + member.node());
         }
@@ -206,13 +148,13 @@ public final class NewMachine {
         if (Files.exists(template.resolve("agent.json"))) {
             Path key = regionKey(publicKeys);
             ObjectNode agent = settings("agent.json");
-            noteServersLeftBehind(agent, "agent.json");
-            noteListener(agent, "gateway", MachinePort.GATEWAY);
-            noteListener(agent, "operations", MachinePort.OPERATIONS);
+            change.noteServersLeftBehind(agent, "agent.json");
+            change.noteListener(agent, "gateway", MachinePort.GATEWAY);
+            change.noteListener(agent, "operations", MachinePort.OPERATIONS);
             agent(agent, key, policy);
-            noteApi(URI.create(agent.path("api").asText()));
+            change.noteApi(URI.create(agent.path("api").asText()));
         }
-        noteServersLeftBehind(node, "node.json");
+        change.noteServersLeftBehind(node, "node.json");
         return this;
     }
 
@@ -257,7 +199,9 @@ public final class NewMachine {
             agent.withObjectProperty("gateway").put("host", host);
         }
         agent(agent, home.key(member.region().value()), Optional.of(policy));
-        noteOtherSettings(agent);
+        if (Files.exists(template.resolve("agent.json"))) {
+            change.noteOtherSettings(template.resolve("agent.json"), settings("agent.json"), agent);
+        }
         return this;
     }
 
@@ -267,23 +211,6 @@ public final class NewMachine {
             return "127.0.0.1";
         }
         return bound.contains(":") && !bound.startsWith("[") ? "[" + bound + "]" : bound;
-    }
-
-    /** They are not taken over, since they may name servers and certificates of the other region. */
-    private void noteOtherSettings(ObjectNode agent) throws IOException, ConfigException {
-        Path other = template.resolve("agent.json");
-        List<String> lacking = Files.exists(other) ? onlyIn(settings("agent.json"), agent).toList() : List.of();
-        if (!lacking.isEmpty()) {
-            notes.add("agent.json has the default settings. " + other + " also sets " + String.join(", ", lacking)
-                    + "; add what " + member.region() + " needs before its agent starts");
-        }
-    }
-
-    private static Stream<String> onlyIn(JsonNode settings, JsonNode others) {
-        return settings.propertyStream().filter(field -> !field.getValue().isNull())
-                .flatMap(field -> others.has(field.getKey())
-                        ? onlyIn(field.getValue(), others.get(field.getKey())).map((field.getKey() + ".")::concat)
-                        : Stream.of(field.getKey()));
     }
 
     /** The template may be a machine without an agent. */
@@ -327,7 +254,7 @@ public final class NewMachine {
     public List<String> write() throws IOException {
         save(node, "node.json");
         Files.move(draft, home.machine(member.node()), StandardCopyOption.ATOMIC_MOVE);
-        return List.copyOf(notes);
+        return change.notes();
     }
 
     private void save(ObjectNode config, String name) throws IOException {
@@ -335,7 +262,7 @@ public final class NewMachine {
                 "headers", "policy", "directory")) {
             for (String file : config.findValuesAsText(field)) {
                 if (!carry(file)) {
-                    notes.add(name + " names " + file + ", which must be on the new machine too");
+                    change.note(name + " names " + file + ", which must be on the new machine too");
                 }
             }
         }
@@ -358,7 +285,7 @@ public final class NewMachine {
             String bound = listener.get("host").asText();
             listener.put("host", bound.equals(hosts.of(port, former)) ? hosts.of(port, member) : host(bound));
         }
-        return port != MachinePort.API && keeps(port) ? listener : listener.put("port", port.of(member.peer()));
+        return port != MachinePort.API && change.keeps(port) ? listener : listener.put("port", port.of(member.peer()));
     }
 
     private String host(String configured) {
