@@ -59,8 +59,9 @@ final class UpCommand implements Callable<Integer> {
         try (LocalCluster cluster = LocalCluster.prepare("local", files, policies(), console::say)) {
             cluster.stopAtExit();
             tellFaultyPolicies(files, console::say);
+            List<Region> ready;
             try {
-                start(cluster, console);
+                ready = start(cluster, console);
             } catch (UserError e) {
                 if (cluster.stopping()) {
                     // the signal has ended the processes, and decides the exit code
@@ -68,24 +69,25 @@ final class UpCommand implements Callable<Integer> {
                 }
                 throw e;
             }
-            welcome(cluster, files, out);
+            welcome(cluster, ready.getFirst(), out);
             cluster.tellEnds(console::say);
             Thread.sleep(Long.MAX_VALUE);
         }
         return 0;
     }
 
-    private void start(LocalCluster cluster, Console console) throws IOException, InterruptedException {
+    private List<Region> start(LocalCluster cluster, Console console) throws IOException, InterruptedException {
         cluster.startNodes();
         // agents have nothing to do before; on a small machine they would slow the nodes down
         cluster.awaitNodes(PATIENCE);
         cluster.startAgents();
-        cluster.awaitReady(PATIENCE);
+        List<Region> ready = cluster.awaitReady(PATIENCE);
         DigitsLife.agree(cluster, policies());
         cluster.awaitGateways(PATIENCE);
         if (demo) {
             DigitsLife.begin(cluster, console);
         }
+        return ready;
     }
 
     /** An agent says so only in its log, while a first start waits for the region's policy. */
@@ -132,8 +134,8 @@ final class UpCommand implements Callable<Integer> {
         return Path.of(System.getProperty("althing.home", ".")).resolve("deploy").resolve("policies");
     }
 
-    private void welcome(LocalCluster cluster, ClusterFiles files, PrintWriter out) {
-        Region first = files.ports().regions().getFirst();
+    private void welcome(LocalCluster cluster, Region first, PrintWriter out) {
+        ClusterFiles files = cluster.files();
         out.printf("Open in a browser, signed in as operator:%n%n  http://127.0.0.1:%d/console/signin#%s%n%n",
                 files.ports().pages(first), Tokens.read(files.tokens()).of("operator").orElse(""));
         cluster.endpoints().regions().forEach(

@@ -218,14 +218,16 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** Returns when every region's node is ready and knows a leader, or was removed from the cluster. */
-    public void awaitReady(Duration patience) throws InterruptedException {
+    /** Waits until every region's node is ready and knows a leader, or was removed from the cluster; returns the regions of the ready ones. */
+    public List<Region> awaitReady(Duration patience) throws InterruptedException {
         ApiClient viewer = client("");
+        List<Region> ready = new ArrayList<>();
         for (Region region : regions()) {
             ApiClient client = viewer.only(region.value());
             until("the node of " + region + " to be ready", patience,
-                    () -> answers(client, "/readyz") || tellsIfRemoved(viewer, region));
+                    () -> answers(client, "/readyz") ? ready.add(region) : tellsIfRemoved(viewer, region));
         }
+        return ready;
     }
 
     private boolean tellsIfRemoved(ApiClient viewer, Region region) {

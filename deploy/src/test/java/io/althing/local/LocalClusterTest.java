@@ -92,7 +92,7 @@ class LocalClusterTest {
                     .anyMatch(region -> removes(admin.only(region), "eu-west-1")));
             cluster.startNode(EU);
 
-            cluster.awaitReady(PATIENCE);
+            assertThat(cluster.awaitReady(PATIENCE)).hasSize(2).doesNotContain(EU);
 
             assertThat(told).anyMatch(line -> line.contains("node of eu-west was removed"));
         }
