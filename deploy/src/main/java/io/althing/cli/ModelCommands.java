@@ -3,6 +3,7 @@ package io.althing.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.cli.options.ClusterOptions;
+import io.althing.cli.options.TimeOption;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.JsonNodes;
@@ -50,9 +51,10 @@ final class ModelCommands {
 
     @Command(description = "Show which version users of each region got, from when to when, why, and who requested and approved it; newest first.")
     int history(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
-            @Option(names = "--at", paramLabel = "INSTANT", description = "what regions served then, like 2026-01-31T12:00:00Z (default: all periods)") Optional<String> at) {
+            @Option(names = "--at", paramLabel = "INSTANT", description = "what regions served then, like 2026-01-31T12:00:00Z; a day means its start in UTC (default: all periods)") Optional<String> at) {
         String path = "/v1/models/" + model + "/history"
-                + at.map(instant -> "?at=" + URLEncoder.encode(instant, StandardCharsets.UTF_8)).orElse("");
+                + at.map(text -> TimeOption.read("--at", text).toString())
+                        .map(instant -> "?at=" + URLEncoder.encode(instant, StandardCharsets.UTF_8)).orElse("");
         String none = at.isPresent()
                 ? "no region served " + model + " then; `althing model history " + model + "` shows when any did"
                 : "no region has served " + model + " yet; `althing rollout start " + model + " VERSION` rolls one out";

@@ -252,6 +252,7 @@ class AlthingTest extends AlthingSetUp {
         us.answer("GET /v1/models/digits/history?at=2026-01-31T12%3A00%3A00Z", 200, "{\"items\":[]}");
         assertThat(run("model", "history", "digits", "--at", "2026-01-31T12:00:00Z")).isEqualTo(ExitCode.OK);
         assertThat(out.toString()).contains("no region served digits then; `althing model history digits`");
+        assertThat(run("model", "history", "digits", "--at", "yesterday")).isEqualTo(ExitCode.USAGE);
     }
 
     @Test

@@ -93,6 +93,7 @@ class WhoActsTest {
     void a_script_whose_token_is_empty_does_not_act_as_the_administrator() throws Exception {
         new Tokens(Map.of("admin", "admin-secret")).write(dir.resolve("tokens.json"));
         assertThat(run("policy", "propose", "policies/global.yaml", "--token", "")).isEqualTo(ExitCode.USAGE);
+        assertThat(run("policy", "propose", "policies/global.yaml", "--as", "")).isEqualTo(ExitCode.USAGE);
         assertThat(us.asked).isEmpty();
     }
 

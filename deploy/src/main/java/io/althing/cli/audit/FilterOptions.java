@@ -2,14 +2,12 @@ package io.althing.cli.audit;
 
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
+import io.althing.cli.options.TimeOption;
 import io.althing.client.UserError;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.registry.Command;
 import java.io.PrintWriter;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeParseException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -51,8 +49,8 @@ final class FilterOptions {
 
     /** The filter the options make. */
     EntryFilter filter() {
-        Optional<Instant> from = since.map(text -> time("--since", text));
-        Optional<Instant> to = until.map(text -> time("--until", text));
+        Optional<Instant> from = since.map(text -> TimeOption.read("--since", text));
+        Optional<Instant> to = until.map(text -> TimeOption.read("--until", text));
         if (from.isPresent() && to.isPresent() && from.get().isAfter(to.get())) {
             throw UserError.usage("--since must be before --until; swap them");
         }
@@ -97,16 +95,5 @@ final class FilterOptions {
         fields.put(EntryField.ROLLOUT, rollout);
         fields.put(EntryField.REQUEST_ID, requestId);
         return fields;
-    }
-
-    private static Instant time(String option, String text) {
-        try {
-            return text.length() == "2026-01-31".length()
-                    ? LocalDate.parse(text).atStartOfDay().toInstant(ZoneOffset.UTC)
-                    : Instant.parse(text);
-        } catch (DateTimeParseException e) {
-            throw UserError
-                    .usage(option + " " + text + " is no time: write 2026-01-31 or 2026-01-31T12:00:00Z, in UTC");
-        }
     }
 }

@@ -160,6 +160,9 @@ public final class ClusterOptions {
         ApiClient nobody = ApiClient.of(endpoints(), Optional.empty());
         String who = principal.orElse(usual);
         Optional<SharedSecret> secret = secret();
+        if (secret.isEmpty() && who.isEmpty() && !usual.isEmpty()) {
+            throw UserError.usage("--as is empty; name a principal, or leave the option out to act as '" + usual + "'");
+        }
         if (secret.isEmpty() && !who.isEmpty()) {
             if (token.isPresent() && principal.isEmpty()) {
                 throw UserError
