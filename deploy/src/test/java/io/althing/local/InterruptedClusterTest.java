@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,7 @@ class InterruptedClusterTest {
     }
 
     @Test
+    @Tag("long")
     void up_lets_its_nodes_stop_by_themselves_and_blames_none_of_them() throws Exception {
         Path nodeLog = files.region(US).resolve("node.log");
         try (var processes = new Processes()) {

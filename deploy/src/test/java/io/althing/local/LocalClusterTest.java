@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,6 +81,7 @@ class LocalClusterTest {
     }
 
     @Test
+    @Tag("long")
     void a_start_does_not_wait_for_a_node_that_was_removed() throws Exception {
         List<String> told = new ArrayList<>();
         try (LocalCluster cluster = LocalCluster.prepare("test", files, policies(), told::add)) {

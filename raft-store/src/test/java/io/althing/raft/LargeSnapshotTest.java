@@ -34,6 +34,7 @@ class LargeSnapshotTest {
     }
 
     @Test
+    @Tag("long")
     void a_snapshot_of_32_mib_arrives_while_writes_go_on() throws IOException {
         installs(32L << 20, 8L << 20);
     }

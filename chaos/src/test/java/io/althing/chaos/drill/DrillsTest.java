@@ -62,12 +62,14 @@ class DrillsTest {
 
     @Test
     @Order(3)
+    @Tag("long")
     void a_node_far_behind_installs_a_snapshot_and_serves() throws Exception {
         holds(LaggardDrill.on(running.orElseThrow(), WRITES));
     }
 
     @Test
     @Order(4)
+    @Tag("long")
     void every_certificate_and_the_authority_are_replaced_under_load_without_a_failed_write() throws Exception {
         holds(RotateDrill.on(running.orElseThrow(), WRITES));
     }
