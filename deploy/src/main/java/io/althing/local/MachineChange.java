@@ -88,18 +88,19 @@ final class MachineChange {
     }
 
     /** They are not taken over, since they may name servers and certificates of the other region. */
-    void noteOtherSettings(Path other, JsonNode theirs, JsonNode agent) {
-        List<String> lacking = onlyIn(theirs, agent).toList();
+    void noteOtherSettings(Path other, JsonNode theirs, JsonNode theirDefaults) {
+        List<String> lacking = differing(theirs, theirDefaults).toList();
         if (!lacking.isEmpty()) {
-            notes.add("agent.json has the default settings. " + other + " also sets " + String.join(", ", lacking)
-                    + "; add what " + member.region() + " needs before its agent starts");
+            notes.add("agent.json has the default settings. " + other + " also sets or changes "
+                    + String.join(", ", lacking) + "; set what " + member.region() + " needs before its agent starts");
         }
     }
 
-    private static Stream<String> onlyIn(JsonNode settings, JsonNode others) {
-        return settings.propertyStream().filter(field -> !field.getValue().isNull())
-                .flatMap(field -> others.has(field.getKey())
-                        ? onlyIn(field.getValue(), others.get(field.getKey())).map((field.getKey() + ".")::concat)
+    private static Stream<String> differing(JsonNode settings, JsonNode defaults) {
+        return settings.propertyStream()
+                .filter(field -> !field.getValue().isNull() && !field.getValue().equals(defaults.get(field.getKey())))
+                .flatMap(field -> defaults.path(field.getKey()).isObject()
+                        ? differing(field.getValue(), defaults.get(field.getKey())).map((field.getKey() + ".")::concat)
                         : Stream.of(field.getKey()));
     }
 }

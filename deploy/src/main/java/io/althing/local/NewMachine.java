@@ -189,20 +189,26 @@ public final class NewMachine {
         Stream<TokenEntry> own = principals.digests(drawn).stream().filter(entry -> entry.region().isPresent());
         secret("token-digests.json", TokenFileFormat.write(Stream.concat(people, own).toList()).strip());
         node.put("tokens", "token-digests.json");
-        String host = node.at("/api/host").asText();
+        agent(usualAgent(member, node), home.key(member.region().value()), Optional.of(policy));
+        if (Files.exists(template.resolve("agent.json"))) {
+            change.noteOtherSettings(template.resolve("agent.json"), settings("agent.json"),
+                    usualAgent(former, settings("node.json")));
+        }
+        return this;
+    }
+
+    /** @param itsNode the settings of the owner's node */
+    private ObjectNode usualAgent(Genesis.Member owner, ObjectNode itsNode) throws IOException {
+        String host = itsNode.at("/api/host").asText();
         boolean apart = hosts.apart();
-        ObjectNode agent = ConfigFiles.json(AgentConfig.class, MachineFiles.agent(member, apart)).put("api",
-                (node.at("/api/plaintext").asBoolean() ? "http://" : "https://")
-                        + (apart ? HostPort.parse(member.peer()).host() : dialled(host)) + ":"
-                        + MachinePort.API.of(member.peer()));
+        ObjectNode agent = ConfigFiles.json(AgentConfig.class, MachineFiles.agent(owner, apart)).put("api",
+                (itsNode.at("/api/plaintext").asBoolean() ? "http://" : "https://")
+                        + (apart ? HostPort.parse(owner.peer()).host() : dialled(host)) + ":"
+                        + MachinePort.API.of(owner.peer()));
         if (!apart) {
             agent.withObjectProperty("gateway").put("host", host);
         }
-        agent(agent, home.key(member.region().value()), Optional.of(policy));
-        if (Files.exists(template.resolve("agent.json"))) {
-            change.noteOtherSettings(template.resolve("agent.json"), settings("agent.json"), agent);
-        }
-        return this;
+        return agent;
     }
 
     /** The host, as in a URL, at which its own machine reaches a port that is bound to this one. */

@@ -292,10 +292,12 @@ class NewMachineTest {
         Trees.delete(fresh);
         Path config = old.resolve("agent.json");
         Files.writeString(config, Files.readString(config).replaceFirst("\\{", "{upstream: 'http://models', router: ~,")
-                .replace("\"proxy\"", "timeoutSeconds: 30, \"proxy\""));
+                .replace("\"proxy\"", "timeoutSeconds: 30, \"proxy\"").replace("data/agent", "/srv/agent")
+                .replace("0.0.0.0", "127.0.0.1"));
 
         assertThat(machine().asFirstOfRegion(new byte[0]).write()).singleElement().asString()
-                .contains("upstream", "gateway.timeoutSeconds", config.toString()).doesNotContain("router");
+                .contains("upstream", "gateway.timeoutSeconds", " data,", "gateway.host", config.toString())
+                .doesNotContain("router", "gateway.port");
     }
 
     @Test
