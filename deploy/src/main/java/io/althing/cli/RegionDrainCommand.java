@@ -47,8 +47,10 @@ final class RegionDrainCommand extends GuidedCommand {
             members.change(ApiRequest.post("/v1/models/" + model + "/stop", body));
             cluster.progress(model + " is stopped in " + region);
         }
-        until(region + " to confirm that it serves nothing", () -> held(members, path).path("serving").valueStream()
-                .noneMatch(target -> target.path("actual").has("stable")));
+        until(region + " to confirm that it serves nothing. If its machines are gone: althing region remove " + region
+                + " --reason TEXT",
+                () -> held(members, path).path("serving").valueStream()
+                        .noneMatch(target -> target.path("actual").has("stable")));
         return cluster.print(members.get(path),
                 (json, out) -> out.println(region + " is drained. To retire it: althing region remove " + region
                         + " --reason TEXT; to use it again: althing region release " + region

@@ -81,6 +81,18 @@ class RegionDrainTest {
     }
 
     @Test
+    void a_region_that_never_confirms_its_stop_has_a_way_out(@TempDir Path dir) throws IOException {
+        String region = """
+                {"region": "eu", "paused": true, "serving": [{"model": "a", "actual": {"stable": "v1"}}]}""";
+        try (var eu = new FakeRegion("eu")) {
+            eu.answer("GET /v1/regions/eu", 200, region);
+
+            assertThat(ask(dir, eu, "region drain eu --reason moving --timeout 0"))
+                    .contains("to confirm that it serves nothing", "althing region remove eu");
+        }
+    }
+
+    @Test
     void the_release_of_a_drained_region_names_the_models_that_only_the_others_serve(@TempDir Path dir)
             throws IOException {
         String drained = """
