@@ -278,6 +278,24 @@ class RestoreFencesTest {
         assertThat(restoreWithFenceAt(Town.V1).notes().toString()).doesNotContain("differ");
     }
 
+    @Test
+    void a_named_canary_is_quarantined_though_the_fences_roll_its_stable_version_back() throws Exception {
+        town.live(Town.V2);
+        begun(Town.V3);
+
+        assertThat(restoreWithFenceAt(Town.V1, Town.V3).notes().toString())
+                .contains("v2 is rolled back and quarantined", "v3 is rolled back and quarantined");
+    }
+
+    @Test
+    void a_named_canary_is_quarantined_though_its_stable_version_is_named_first() throws Exception {
+        town.live(Town.V2);
+        begun(Town.V3);
+
+        assertThat(restore(List.of(), Town.V2, Town.V3).notes().toString())
+                .contains("v2 is rolled back and quarantined", "v3 is rolled back and quarantined");
+    }
+
     private void liveUpToV4() {
         var v4 = new VersionId("v4");
         town.does(Town.OPERATOR, Town.version(v4));

@@ -77,11 +77,14 @@ final class Amendments {
         List<Left> left = left();
         List<Left> back = left.stream().filter(one -> one.to().isPresent()).toList();
         List<Restore.Version> abandoned = back.stream().map(Left::version).distinct().toList();
+        // a rollback of the stable version ends its canary, which could then no longer be quarantined
+        Predicate<Restore.Version> canary = canaries(unfinished)::contains;
+        quarantineNamed(canary);
         abandoned.forEach(version -> quarantine(version, "an agent went back from it after the backup"));
         back.stream().flatMap(one -> dispute(one).stream()).distinct().forEach(notes::add);
         // no region can go to a quarantined version, and one that no region would return to cannot be quarantined
         Predicate<Restore.Version> goal = version -> back.stream().anyMatch(one -> one.wentTo(version));
-        quarantineNamed(goal.negate());
+        quarantineNamed(goal.or(canary).negate());
         // of a region's agents, the one that went furthest back has the last word
         back.stream().sorted(Comparator.comparingLong(this::goalLastServed).reversed()).forEach(this::follow);
         quarantineNamed(goal);
@@ -185,6 +188,12 @@ final class Amendments {
                     + ". To keep that from all regions, restore again with --rolled-back " + model + ":"
                     + target.get());
         }
+    }
+
+    /** The rollouts' versions that are stable in none of their regions. */
+    private List<Restore.Version> canaries(List<Rollout> rollouts) {
+        return rollouts.stream().filter(rollout -> regions(rollout, part -> serves(part.region(), rollout)).isEmpty())
+                .map(rollout -> new Restore.Version(rollout.model(), rollout.version())).toList();
     }
 
     private void quarantineNamed(Predicate<Restore.Version> which) {
