@@ -108,11 +108,13 @@ class UpCommandTest {
         }
     }
 
-    @Test
-    void a_demo_that_was_stopped_before_its_approval_goes_on() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"200", "403"})
+    void a_demo_that_was_stopped_before_its_approval_goes_on_even_if_only_admins_may_approve(int status)
+            throws IOException {
         try (var region = new FakeRegion("us-east")) {
             region.answer(ROLLOUTS, 200, "{\"items\": [{\"id\": \"R\", \"state\": \"awaiting-approval\"}]}")
-                    .answer("POST /v1/rollouts/R/approve", 200, "{}");
+                    .answer("POST /v1/rollouts/R/approve", status, "{\"status\": " + status + "}");
 
             assertThat(Rollouts.first(client(region), client(region))).hasValue("R");
             assertThat(region.asked).extracting(FakeRegion.Asked::line).contains("POST /v1/rollouts/R/approve");

@@ -2,10 +2,12 @@ package io.althing.demo.step;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiClient;
+import io.althing.client.ApiProblemException;
 import io.althing.client.ApiRequest;
 import io.althing.client.JsonNodes;
 import io.althing.client.Listing;
 import io.althing.registry.Region;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -45,13 +47,20 @@ public final class Rollouts {
                 .map(only -> approved(approver, only));
     }
 
+    /** The rollout keeps waiting where a policy accepts only admins. */
     private static String approved(ApiClient approver, JsonNode rollout) {
         String id = rollout.path("id").asText();
         if (rollout.path("state").asText().equals("awaiting-approval") && rollout.path("approvals").isEmpty()) {
-            approver.need(ApiRequest.post("/v1/rollouts/" + id + "/approve",
-                    JsonNodes.object().put("meaning", "approve").put("comment", "looks good"))
-                    .withKey("demo-approve-" + id)
-                    .ifMatch(rollout.path("revision").asLong()));
+            try {
+                approver.need(ApiRequest.post("/v1/rollouts/" + id + "/approve",
+                        JsonNodes.object().put("meaning", "approve").put("comment", "looks good"))
+                        .withKey("demo-approve-" + id)
+                        .ifMatch(rollout.path("revision").asLong()));
+            } catch (ApiProblemException refused) {
+                if (refused.problem().status() != HttpURLConnection.HTTP_FORBIDDEN) {
+                    throw refused;
+                }
+            }
         }
         return id;
     }
