@@ -66,7 +66,7 @@ public record Backups(Storage storage, Consumer<String> progress) {
         }
     }
 
-    /** The named backup, or else the newest. */
+    /** The named backup, or else the newest. A file that it lacked does not count as missing once a later backup has stored it. */
     public Manifest chosen(Optional<String> name) throws IOException {
         List<String> names = names();
         if (names.isEmpty()) {
@@ -78,7 +78,8 @@ public record Backups(Storage storage, Consumer<String> progress) {
                     "there is no backup '" + name.orElseThrow() + "' in " + storage + "; the newest is '"
                             + names.getLast() + "', and `althing backup list` shows all");
         }
-        return manifest(name.orElse(names.getLast()));
+        Manifest backup = manifest(name.orElse(names.getLast()));
+        return backup.complete() ? backup : backup.having(storage.list(ARTIFACTS).keySet());
     }
 
     public Manifest manifest(String name) throws IOException {

@@ -4,6 +4,7 @@ import io.althing.registry.Sha256;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -38,6 +39,12 @@ public record Manifest(String name, String cluster, Instant at, String region, l
     /** Whether it has every file that the regions were to keep. */
     public boolean complete() {
         return missing.stream().noneMatch(NamedFile::kept);
+    }
+
+    /** @param stored digests of artifacts */
+    Manifest having(Set<String> stored) {
+        return new Manifest(name, cluster, at, region, index, entries, root, cosigned, state, files, bytes,
+                missing.stream().filter(file -> !stored.contains(file.digest().value())).toList());
     }
 
     public static String size(long bytes) {
