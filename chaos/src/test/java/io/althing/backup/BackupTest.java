@@ -287,9 +287,14 @@ class BackupTest {
     }
 
     @Test
-    void the_name_of_a_machine_that_joined_after_the_backup_is_refused() throws Exception {
+    void the_name_of_a_machine_that_joined_after_the_backup_or_left_before_it_is_refused() throws Exception {
         Files.createDirectory(dir.resolve("old/machines/new-eu-west"));
         assertThatThrownBy(() -> restore(withSecrets(Town.V2))).hasMessageContaining("new name");
+        for (var change : List.of(Command.MembershipChange.VOTER_MADE, Command.MembershipChange.REMOVED)) {
+            town.does(Town.ADMIN, new Command.RecordMembership(new NodeId("ex-eu-west"), Town.EU, "a:1", change, "x"));
+        }
+        old.follow(town);
+        assertThatThrownBy(() -> restore(plan("ex", Optional.empty(), Town.V2))).hasMessageContaining("new name");
     }
 
     @Test
@@ -359,6 +364,7 @@ class BackupTest {
         old.answers.remove("/v1/artifacts/" + Sha256.of("v2"));
         Manifest backup = take().backup();
         Files.writeString(dir.resolve("place/artifacts/" + Sha256.of("v2")), "v2");
+        assertThat(backups.chosen(Optional.empty()).complete()).isTrue();
         Files.writeString(Files.createDirectories(dir.resolve("node/artifacts")).resolve(Sha256.of("v2").value()), "v");
         try (Scratch work = Scratch.in(dir); VerifiedState state = backups.state(backup, work)) {
             assertThat(backups.seed(dir.resolve("node"), Town.AP, backup, state)).isEmpty();

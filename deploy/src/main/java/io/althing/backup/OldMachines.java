@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The tokens under {@code machines/} of the old cluster's directory. That of an added region's agent is nowhere else. */
 record OldMachines(Path home, VerifiedState state) {
@@ -44,9 +45,10 @@ record OldMachines(Path home, VerifiedState state) {
     }
 
     private List<Genesis.Member> laterWithOthers(Tokens tokens) throws IOException {
-        return new DirectoryStorage(home).list(MACHINES).keySet().stream()
-                .flatMap(name -> withOthers(name, tokens).stream()).filter(machine -> !state.everHad(machine.node()))
-                .toList();
+        List<Genesis.Member> machines = new DirectoryStorage(home).list(MACHINES).keySet().stream()
+                .flatMap(name -> withOthers(name, tokens).stream()).toList();
+        Set<NodeId> known = machines.isEmpty() ? Set.of() : state.allNodes();
+        return machines.stream().filter(machine -> !known.contains(machine.node())).toList();
     }
 
     /** The machine's node, without its address. A restore does not need this directory, so it may be unreadable. */

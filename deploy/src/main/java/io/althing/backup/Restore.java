@@ -98,8 +98,7 @@ public record Restore(Backups backups, InstantSource clock) {
     }
 
     private static void check(Plan plan, VerifiedState state) {
-        Set<NodeId> used = Stream.concat(state.genesis().seeds().stream(), state.rows().all(Table.MEMBERS, "").stream())
-                .map(Genesis.Member::node).collect(Collectors.toSet());
+        Set<NodeId> used = state.allNodes();
         for (Genesis.Member seed : plan.seeds()) {
             if (used.contains(seed.node()) || plan.secrets()
                     .filter(old -> Files.exists(old.resolve("machines").resolve(seed.node().value()))).isPresent()) {

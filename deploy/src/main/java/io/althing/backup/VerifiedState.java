@@ -42,6 +42,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -127,10 +129,13 @@ public final class VerifiedState implements AutoCloseable {
                         || (event instanceof Event.RegionAdded added && added.publicKey().equals(key)));
     }
 
-    /** May read the whole audit log. */
-    boolean everHad(NodeId node) {
-        return genesis().seeds().stream().anyMatch(seed -> seed.node().equals(node)) || events()
-                .anyMatch(event -> event instanceof Event.MembershipChanged changed && changed.node().equals(node));
+    /** The nodes that are members or ever were. Reads the whole audit log. */
+    Set<NodeId> allNodes() {
+        Stream<NodeId> changed = events().flatMap(
+                event -> event instanceof Event.MembershipChanged change ? Stream.of(change.node()) : Stream.empty());
+        Stream<Genesis.Member> members = Stream.concat(genesis().seeds().stream(),
+                rows().all(Table.MEMBERS, "").stream());
+        return Stream.concat(members.map(Genesis.Member::node), changed).collect(Collectors.toSet());
     }
 
     private Stream<Event> events() {
