@@ -138,7 +138,8 @@ public record ClusterHome(Path endpoints) {
     /** With the usual port if the member has no {@code agent.json} here that can be read. */
     private URI ownGateway(AgentHost agents, String scheme, Genesis.Member member) {
         try {
-            return URI.create(scheme + "://" + gateway(member).getAuthority());
+            URI own = gateway(member);
+            return own.getScheme().equals("https") ? own : URI.create(scheme + "://" + own.getAuthority());
         } catch (IOException | ConfigException unread) {
             return agents.at(MachinePort.GATEWAY, scheme, member);
         }

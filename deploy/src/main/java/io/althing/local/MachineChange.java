@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 
 /** How a new machine differs from the one whose settings it takes, and what a person must therefore check. */
 final class MachineChange {
+    private static final Pattern ANY_OR_LOOPBACK = Pattern.compile("[0.:\\[\\]]+|127\\..*|localhost|\\[?::1]?");
+
     private final Genesis.Member former;
     private final Genesis.Member member;
     private final AgentHost hosts;
@@ -61,6 +63,16 @@ final class MachineChange {
             notes.add("warning: " + listener + ".port is " + port.of(member.peer()) + " now, and was " + before + " on "
                     + former.node() + ". Set it back in agent.json, or tell its callers;"
                     + " if endpoints.json has the old address, correct it there");
+        }
+    }
+
+    /** @param bound the host that a port of both machines is bound to */
+    void noteBound(String bound, MachinePort port) {
+        if (hasAnotherHost(port) && !ANY_OR_LOOPBACK.matcher(bound).matches()
+                && !bound.equals(hosts.of(port, member))) {
+            notes.add("warning: the settings bind ports to " + bound + ", as on " + former.node()
+                    + ". Correct that wherever it stands in them, unless " + hosts.of(port, member)
+                    + " has that address too");
         }
     }
 

@@ -83,9 +83,8 @@ public final class NewMachine {
 
     private void address() throws ConfigException {
         ObjectNode raft = node.withObjectProperty("raft");
-        raft.put("listen",
-                host(HostPort.parse(raft.path("listen").asText()).host()) + ":" + MachinePort.RAFT.of(member.peer()))
-                .put("advertise", member.peer()).remove("replaces");
+        raft.put("listen", bound(HostPort.parse(raft.path("listen").asText()).host(), MachinePort.RAFT) + ":"
+                + MachinePort.RAFT.of(member.peer())).put("advertise", member.peer()).remove("replaces");
         putJoin(raft, join);
         ObjectNode api = listen(node.withObjectProperty("api"), MachinePort.API);
         List<String> found = home.genesis().seeds().stream().filter(seed -> !raft.path("dial").has(seed.node().value()))
@@ -288,10 +287,17 @@ public final class NewMachine {
 
     private ObjectNode listen(ObjectNode listener, MachinePort port) {
         if (listener.hasNonNull("host")) {
-            String bound = listener.get("host").asText();
-            listener.put("host", bound.equals(hosts.of(port, former)) ? hosts.of(port, member) : host(bound));
+            listener.put("host", bound(listener.get("host").asText(), port));
         }
         return port != MachinePort.API && change.keeps(port) ? listener : listener.put("port", port.of(member.peer()));
+    }
+
+    private String bound(String before, MachinePort port) {
+        String now = before.equals(hosts.of(port, former)) ? hosts.of(port, member) : host(before);
+        if (now.equals(before)) {
+            change.noteBound(now, port);
+        }
+        return now;
     }
 
     private String host(String configured) {

@@ -240,6 +240,25 @@ class NewMachineTest {
     }
 
     @Test
+    void the_endpoints_get_https_for_a_certificate_that_only_the_new_gateway_has() throws Exception {
+        replace(FRESH.peer());
+        Path config = fresh.resolve("agent.json");
+        Files.writeString(config, Files.readString(config).replace("24912", "8443, certificate: a.pem, key: a.key"));
+
+        home.move(home.owner(old), FRESH, EnumSet.allOf(MachinePort.class));
+
+        assertThat(Endpoints.read(home.endpoints()).region("eu").gateway()).hasToString("https://127.0.0.3:8443");
+    }
+
+    @Test
+    void ports_that_are_bound_to_a_private_address_of_the_old_machine_are_named() throws Exception {
+        Path config = old.resolve("node.json");
+        Files.writeString(config, Files.readString(config).replace("0.0.0.0", "10.0.1.1"));
+
+        assertThat(machine().write()).singleElement().asString().contains("10.0.1.1", "127.0.0.3");
+    }
+
+    @Test
     void a_setting_without_a_value_stays_so() throws Exception {
         Path config = old.resolve("node.json");
         Files.writeString(config, Files.readString(config).replace("\"keys/cosigner.key\"", "~, cold: ~"));
