@@ -64,6 +64,8 @@ public final class ArtifactReplicator implements AutoCloseable {
     /** Whether a policy may name recorded requests that none named before. */
     private final AtomicBoolean proposed = new AtomicBoolean();
     private final Semaphore turns = new Semaphore(8);
+    /** For the first try of a version that the log has just told of, so that it does not wait behind old ones. */
+    private final Semaphore firstTurns = new Semaphore(8);
     private long told;
 
     /**
@@ -189,10 +191,14 @@ public final class ArtifactReplicator implements AutoCloseable {
      */
     private boolean inTurn(Key key) throws IOException, InterruptedException {
         turns.acquire();
+        return withTurnOf(turns, key);
+    }
+
+    private boolean withTurnOf(Semaphore taken, Key key) throws IOException, InterruptedException {
         var held = new AtomicBoolean(true);
         Runnable giveAway = () -> {
             if (held.getAndSet(false)) {
-                turns.release();
+                taken.release();
             }
         };
         try {
@@ -245,8 +251,10 @@ public final class ArtifactReplicator implements AutoCloseable {
                         : Optional.empty();
     }
 
+    /** A node that catches up by the log is told of all versions within moments. */
     private void see(Key key) {
-        see(key, () -> confirmation.attempt(key, plan.timeout(), () -> {}));
+        var first = new AtomicBoolean(true);
+        see(key, () -> (first.getAndSet(false) && firstTurns.tryAcquire()) ? withTurnOf(firstTurns, key) : inTurn(key));
     }
 
     private void see(Key key, Attempt attempt) {

@@ -37,10 +37,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ArtifactCopiesTest extends ArtifactSetUp {
@@ -241,6 +243,33 @@ class ArtifactCopiesTest extends ArtifactSetUp {
         assertThat(region.as(Town.ADMIN).delete(path).body()).contains("last-holder", "digits v", "--accept-loss");
         assertThat(region.as(Town.ADMIN).delete(path + "?acceptLoss=true").status()).isEqualTo(200);
         assertThat(version("v").verifiedIn()).isEmpty();
+    }
+
+    @Test
+    void a_node_that_catches_up_with_the_log_fetches_only_some_versions_at_a_time() throws Exception {
+        Sha256 last = Sha256.of("recorded requests, which wait for no version");
+        var asked = new ConcurrentLinkedQueue<String>();
+        HttpServer slow = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        slow.createContext("/", exchange -> {
+            asked.add(exchange.getRequestURI().getPath());
+            exchange.sendResponseHeaders(200, BYTES.length);
+            exchange.getResponseBody().flush();
+        });
+        slow.start();
+        try {
+            var source = new Peers(List.of(URI.create("http://127.0.0.1:" + slow.getAddress().getPort())),
+                    Optional.empty(), Optional.empty());
+            replicators.add(new ArtifactReplicator(region.store(), region.artifacts(), reporter(Town.EU),
+                    ArtifactReplicator.Plan.from(source)));
+            IntStream.range(0, 100).forEach(number -> register("v" + number));
+            region.propose(Town.agent(Town.US), Papers.policy(Papers.regionPolicy(Town.US).with(
+                    new RegionPolicy.Validation(last,
+                            List.of(new RegionPolicy.Requirement("accuracy", true, new BigDecimal("0.9")))))));
+            RaftTestCluster.await("the last request", () -> asked.contains("/v1/artifacts/" + last));
+            assertThat(asked.stream().filter(PATH::equals).count()).isLessThanOrEqualTo(16);
+        } finally {
+            slow.stop(0);
+        }
     }
 
     @Test
