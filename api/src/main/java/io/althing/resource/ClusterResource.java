@@ -14,6 +14,7 @@ import io.althing.registry.Command.MembershipChange;
 import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
+import io.althing.registry.RegionRecord;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.store.Read;
@@ -187,15 +188,17 @@ final class ClusterResource implements Resource {
     }
 
     /**
-     * Files are confirmed by region, not by node. A learner beside a voter that leaves may have only begun to fetch them.
+     * Files are confirmed by region, not by node. A learner beside a voter that leaves may have only begun to fetch them,
+     * and an absent region stays listed when its machines are gone.
      *
      * @param votes of each node in the group, whether it votes; the registry hears of a removal only afterwards
      */
     private static List<String> heldOnlyBy(RegistryState state, Genesis.Member leaving, Map<NodeId, Boolean> votes) {
         List<Region> staying = state.all(Table.MEMBERS, "").stream()
                 .filter(member -> !member.equals(leaving) && votes.containsKey(member.node()))
-                .filter(member -> !member.region().equals(leaving.region()) || votes.getOrDefault(member.node(), false)
-                        || !votes.getOrDefault(leaving.node(), false))
+                .filter(member -> member.region().equals(leaving.region())
+                        ? votes.getOrDefault(member.node(), false) || !votes.getOrDefault(leaving.node(), false)
+                        : state.get(Table.REGIONS, member.region().value()).filter(RegionRecord::absent).isEmpty())
                 .map(Genesis.Member::region).toList();
         return state.all(Table.VERSIONS, "").stream()
                 .filter(version -> version.verifiedIn().contains(leaving.region())
