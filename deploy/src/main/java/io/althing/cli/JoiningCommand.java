@@ -306,9 +306,12 @@ abstract class JoiningCommand extends GuidedCommand {
         }
         List<JsonNode> versions = answer.orElseThrow().json().path("items").valueStream().toList();
         List<String> lost = versions.stream().filter(version -> version.path("verifiedIn").isEmpty())
-                .map(version -> Views.text(version, "model") + " " + Views.text(version, "version")).toList();
-        if (versions.size() > lost.size()) {
-            return Optional.of(member.node() + " to fetch files; versions left: " + versions.size());
+                .map(JoiningCommand::name).toList();
+        Optional<String> held = versions.stream().filter(version -> !version.path("verifiedIn").isEmpty()).findFirst()
+                .map(version -> name(version) + " from " + Views.join(version.path("verifiedIn")));
+        if (held.isPresent()) {
+            return Optional.of(member.node() + " to fetch files; versions left: " + versions.size() + ", such as "
+                    + held.get() + "\n  (if the nodes there are lost, replace or remove them first)");
         }
         List<String> recorded = new ArrayList<>(RecordedRequests.lacking(answer.orElseThrow()));
         if (!recorded.isEmpty()) {
@@ -324,6 +327,10 @@ abstract class JoiningCommand extends GuidedCommand {
                         + String.join(", ", lost.subList(0, Math.min(NAMED, lost.size())))
                         + (lost.size() > NAMED ? " and more" : "")
                         + ": upload them with `althing artifact put FILE`, or give them up with --accept-loss");
+    }
+
+    private static String name(JsonNode version) {
+        return Views.text(version, "model") + " " + Views.text(version, "version");
     }
 
     /** A snapshot does not bring along the audit entries that its maker has moved to a cold store, and no node fetches them by itself. */

@@ -86,6 +86,17 @@ class DisturbedJoinTest {
     }
 
     @Test
+    void a_wait_for_files_names_the_regions_that_hold_them_and_the_way_out() {
+        joiner.answer("GET /v1/cluster/lacking", 200, """
+                {"items": [{"model": "a", "version": "v0", "verifiedIn": []},
+                           {"model": "a", "version": "v1", "verifiedIn": ["ap"]}]}""");
+
+        run("cluster add us-2.us@" + peer + " --accept-loss --timeout 0 --token secret --target " + endpoints);
+
+        assertThat(said.toString()).contains("versions left: 2, such as a v1 from ap", "replace or remove");
+    }
+
+    @Test
     void a_node_whose_directory_names_a_former_member_is_given_the_present_ones() throws Exception {
         replaceFirstNode("");
         joiner.answer("GET /v1/cluster", 502, "<html>");
