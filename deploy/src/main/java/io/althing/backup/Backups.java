@@ -78,8 +78,12 @@ public record Backups(Storage storage, Consumer<String> progress) {
                     "there is no backup '" + name.orElseThrow() + "' in " + storage + "; the newest is '"
                             + names.getLast() + "', and `althing backup list` shows all");
         }
-        Manifest backup = manifest(name.orElse(names.getLast()));
-        return backup.complete() ? backup : backup.having(storage.list(ARTIFACTS).keySet());
+        return manifest(name.orElse(names.getLast())).having(artifacts());
+    }
+
+    /** The sizes of the stored artifacts in bytes, by their digests. */
+    public Map<String, Long> artifacts() throws IOException {
+        return storage.list(ARTIFACTS);
     }
 
     public Manifest manifest(String name) throws IOException {
@@ -114,7 +118,7 @@ public record Backups(Storage storage, Consumer<String> progress) {
 
     /** Reads every artifact; a line for each that is missing or damaged. */
     public List<String> faults(Manifest backup, VerifiedState state) throws IOException {
-        Set<String> stored = storage.list(ARTIFACTS).keySet();
+        Set<String> stored = artifacts().keySet();
         List<String> faults = new ArrayList<>();
         for (NamedFile file : files(backup, state, stored)) {
             progress.accept("verifying " + file.use());
@@ -138,7 +142,7 @@ public record Backups(Storage storage, Consumer<String> progress) {
      * @return a line for each of those
      */
     List<String> fill(Path data, Manifest backup, VerifiedState state, Predicate<Sha256> wanted) throws IOException {
-        Set<String> stored = storage.list(ARTIFACTS).keySet();
+        Set<String> stored = artifacts().keySet();
         List<String> faults = new ArrayList<>();
         var node = new DirectoryStorage(data);
         try (Scratch staging = Scratch.in(data.resolve(ARTIFACTS).resolve(ArtifactStore.INCOMING))) {

@@ -4,7 +4,7 @@ import io.althing.registry.Sha256;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -41,10 +41,16 @@ public record Manifest(String name, String cluster, Instant at, String region, l
         return missing.stream().noneMatch(NamedFile::kept);
     }
 
-    /** @param stored digests of artifacts */
-    Manifest having(Set<String> stored) {
-        return new Manifest(name, cluster, at, region, index, entries, root, cosigned, state, files, bytes,
-                missing.stream().filter(file -> !stored.contains(file.digest().value())).toList());
+    /**
+     * With the missing files that a later backup has stored.
+     *
+     * @param stored the sizes of artifacts in bytes, by their digests
+     */
+    public Manifest having(Map<String, Long> stored) {
+        List<NamedFile> found = missing.stream().filter(file -> file.isIn(stored)).toList();
+        return new Manifest(name, cluster, at, region, index, entries, root, cosigned, state, files + found.size(),
+                bytes + found.stream().mapToLong(file -> stored.getOrDefault(file.digest().value(), 0L)).sum(),
+                missing.stream().filter(file -> !file.isIn(stored)).toList());
     }
 
     public static String size(long bytes) {

@@ -70,6 +70,12 @@ public record NamedFile(Sha256 digest, String use, Optional<Long> size, boolean 
                 kept));
     }
 
+    /** @param stored the sizes of artifacts in bytes, by their digests */
+    boolean isIn(Map<String, Long> stored) {
+        Long actual = stored.get(digest.value());
+        return actual != null && size.orElse(actual).equals(actual);
+    }
+
     String name() {
         return Backups.ARTIFACTS + "/" + digest;
     }

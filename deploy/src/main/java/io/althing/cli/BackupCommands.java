@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -55,9 +56,10 @@ final class BackupCommands implements Callable<Integer> {
             ArrayNode items = json.putArray("items");
             var table = new TextTable("BACKUP", "CLUSTER", "ENTRIES", "FILES", "SIZE", "COMPLETE");
             List<String> names = backups.names();
+            Map<String, Long> stored = backups.artifacts();
             for (String name : names) {
                 try {
-                    Manifest backup = backups.manifest(name);
+                    Manifest backup = backups.manifest(name).having(stored);
                     items.add(BackupPlace.json(Manifest.class, backup));
                     table.row(name, backup.cluster(), backup.entries(), backup.files(), Manifest.size(backup.bytes()),
                             backup.complete() ? "yes" : "no");

@@ -3,6 +3,7 @@ package io.althing.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.backup.Manifest;
+import io.althing.backup.NamedFile;
 import io.althing.client.ExitCode;
 import io.althing.codec.RecordJson;
 import io.althing.registry.Sha256;
@@ -13,8 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BackupListTest {
     @Test
@@ -33,5 +37,24 @@ class BackupListTest {
         assertThat(out.toString()).contains(whole);
         assertThat(err.toString()).contains("20270101T000000.000Z.json is damaged");
         assertThat(exit).isEqualTo(ExitCode.REFUSED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"v2, 3 +0.0 MiB +yes", "v, 2 +0.0 MiB +no"})
+    void a_missing_file_counts_once_it_is_stored_in_full(String stored, String row, @TempDir Path dir)
+            throws IOException {
+        String name = "20270102T000000.000Z";
+        var missing = new NamedFile(Sha256.of("v2"), "digits v2", Optional.of(2L), true);
+        Files.write(Files.createDirectory(dir.resolve("backups")).resolve(name + ".json"),
+                new RecordJson().write(Manifest.class,
+                        new Manifest(name, "town", Instant.EPOCH, "us", 1, 1, "", 1, Sha256.of(""), 2, 4,
+                                List.of(missing))));
+        Files.writeString(Files.createDirectory(dir.resolve("artifacts")).resolve(missing.digest().value()), stored);
+        var out = new StringWriter();
+
+        Althing.commandLine(List.of(), "backup").setOut(new PrintWriter(out, true)).execute("backup", "list",
+                dir.toString());
+
+        assertThat(out.toString()).containsPattern(row);
     }
 }
