@@ -7,7 +7,8 @@ COPY althing LICENSE /opt/althing/
 COPY licenses /opt/althing/licenses
 COPY deploy/policies /opt/althing/deploy/policies
 COPY lib /opt/althing/lib
-RUN rm -rf /opt/althing/lib/start-cache && { /opt/althing/althing prepare || [ $? -eq 1 ]; }
+# COPY keeps the modes that the umask left when the release was unpacked.
+RUN chmod -R a+rX /opt/althing && rm -rf /opt/althing/lib/start-cache && { /opt/althing/althing prepare || [ $? -eq 1 ]; }
 
 FROM ${BASE} AS installed
 USER 0:0
