@@ -101,7 +101,7 @@ final class CertificateWatch {
     }
 
     private void look() {
-        if (clock.instant().isAfter(warned.plus(WARNINGS_APART))) {
+        if (Duration.between(warned, clock.instant()).abs().compareTo(WARNINGS_APART) > 0) {
             warn();
         }
         files.look();

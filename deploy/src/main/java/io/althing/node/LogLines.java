@@ -48,7 +48,7 @@ public final class LogLines {
         private static final Map<ILoggingEvent, Integer> LEFT_OUT = java.util.Collections
                 .synchronizedMap(new java.util.WeakHashMap<>());
 
-        private static final Seen NEVER = new Seen(Long.MIN_VALUE, 0, 0);
+        private static final Seen NEVER = new Seen(0, 0, 0);
 
         private final Map<String, Seen> seen = new LinkedHashMap<>(16, 0.75f, true) {
             private static final long serialVersionUID = 1L;
@@ -59,7 +59,7 @@ public final class LogLines {
             }
         };
 
-        private record Seen(long until, long pause, int leftOut) {}
+        private record Seen(long written, long pause, int leftOut) {}
 
         @Override
         public synchronized FilterReply decide(ILoggingEvent event) {
@@ -69,13 +69,14 @@ public final class LogLines {
             String cause = event.getLoggerName() + MEASURED.matcher(event.getFormattedMessage()).replaceAll("$1");
             Seen before = seen.getOrDefault(cause, NEVER);
             long now = event.getTimeStamp();
-            if (now < before.until()) {
-                seen.put(cause, new Seen(before.until(), before.pause(), before.leftOut() + 1));
+            // the clock may have been set back
+            if (Math.abs(now - before.written()) < before.pause()) {
+                seen.put(cause, new Seen(before.written(), before.pause(), before.leftOut() + 1));
                 return FilterReply.DENY;
             }
             boolean still = before.leftOut() > 0;
             long pause = still ? Math.min(LONGEST_PAUSE, 2 * before.pause()) : FIRST_PAUSE;
-            seen.put(cause, new Seen(now + pause, pause, 0));
+            seen.put(cause, new Seen(now, pause, 0));
             if (still) {
                 LEFT_OUT.put(event, before.leftOut());
             }

@@ -39,6 +39,13 @@ class LogLinesTest {
     }
 
     @Test
+    void a_warning_is_written_again_after_a_clock_that_was_ahead_is_set() {
+        assertThat(repeats.decide(event(86_400, "eu-west did not answer"))).isEqualTo(FilterReply.NEUTRAL);
+        assertThat(repeats.decide(event(0, "eu-west did not answer"))).isEqualTo(FilterReply.NEUTRAL);
+        assertThat(repeats.decide(event(1, "eu-west did not answer"))).isEqualTo(FilterReply.DENY);
+    }
+
+    @Test
     void other_causes_and_other_regions_are_written_at_once() {
         assertThat(repeats.decide(event(0, "{} did not answer", "eu-west"))).isEqualTo(FilterReply.NEUTRAL);
         assertThat(repeats.decide(event(0, "{} did not answer", "us-east"))).isEqualTo(FilterReply.NEUTRAL);
