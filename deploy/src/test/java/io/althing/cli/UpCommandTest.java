@@ -1,6 +1,7 @@
 package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.client.ApiClient;
 import io.althing.demo.DigitsLife;
@@ -118,6 +119,19 @@ class UpCommandTest {
 
             assertThat(Rollouts.first(client(region), client(region))).hasValue("R");
             assertThat(region.asked).extracting(FakeRegion.Asked::line).contains("POST /v1/rollouts/R/approve");
+        }
+    }
+
+    @Test
+    void a_step_of_the_demo_fails_with_the_reason_if_only_admins_may_approve() throws IOException {
+        try (var region = new FakeRegion("us-east")) {
+            region.answer(ROLLOUTS, 200, "{\"items\": []}")
+                    .answer("POST /v1/rollouts", 201, "{\"id\": \"R\", \"state\": \"awaiting-approval\"}")
+                    .answer("POST /v1/rollouts/R/approve", 403, "{\"status\": 403, \"detail\": \"only admins\"}");
+
+            assertThat(Rollouts.first(client(region), client(region))).hasValue("R");
+            assertThatThrownBy(() -> Rollouts.start(client(region), client(region), "v2", "better"))
+                    .hasMessageContaining("only admins");
         }
     }
 

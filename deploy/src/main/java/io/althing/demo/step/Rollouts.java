@@ -30,37 +30,45 @@ public final class Rollouts {
 
     /** Requests a rollout as the operator and has the approver approve it, if it needs that. */
     public static String start(ApiClient operator, ApiClient approver, String version, String reason) {
-        JsonNode rollout = operator.need(ApiRequest.post("/v1/rollouts",
+        return approved(approver, request(operator, version, reason));
+    }
+
+    private static JsonNode request(ApiClient operator, String version, String reason) {
+        return operator.need(ApiRequest.post("/v1/rollouts",
                 JsonNodes.object().put("model", DemoContext.MODEL).put("version", version).put("reason", reason))
                 .withKey("demo-rollout-" + version)).json();
-        return approved(approver, rollout);
     }
 
     /** Starts v1, or goes on with that; empty if the model is past its first rollout, for then people have chosen what it serves. */
     public static Optional<String> first(ApiClient operator, ApiClient approver) {
         JsonNode earlier = Listing.all(operator, "/v1/rollouts?model=" + DemoContext.MODEL).path("items");
         if (earlier.isEmpty()) {
-            return Optional.of(start(operator, approver, "v1", "the first version"));
+            return Optional.of(approvedIfPermitted(approver, request(operator, "v1", "the first version")));
         }
         return Optional.of(earlier.get(0))
                 .filter(only -> earlier.size() == 1 && UNDER_WAY.contains(only.path("state").asText()))
-                .map(only -> approved(approver, only));
+                .map(only -> approvedIfPermitted(approver, only));
     }
 
     /** The rollout keeps waiting where a policy accepts only admins. */
+    private static String approvedIfPermitted(ApiClient approver, JsonNode rollout) {
+        try {
+            return approved(approver, rollout);
+        } catch (ApiProblemException refused) {
+            if (refused.problem().status() != HttpURLConnection.HTTP_FORBIDDEN) {
+                throw refused;
+            }
+            return rollout.path("id").asText();
+        }
+    }
+
     private static String approved(ApiClient approver, JsonNode rollout) {
         String id = rollout.path("id").asText();
         if (rollout.path("state").asText().equals("awaiting-approval") && rollout.path("approvals").isEmpty()) {
-            try {
-                approver.need(ApiRequest.post("/v1/rollouts/" + id + "/approve",
-                        JsonNodes.object().put("meaning", "approve").put("comment", "looks good"))
-                        .withKey("demo-approve-" + id)
-                        .ifMatch(rollout.path("revision").asLong()));
-            } catch (ApiProblemException refused) {
-                if (refused.problem().status() != HttpURLConnection.HTTP_FORBIDDEN) {
-                    throw refused;
-                }
-            }
+            approver.need(ApiRequest.post("/v1/rollouts/" + id + "/approve",
+                    JsonNodes.object().put("meaning", "approve").put("comment", "looks good"))
+                    .withKey("demo-approve-" + id)
+                    .ifMatch(rollout.path("revision").asLong()));
         }
         return id;
     }
