@@ -110,7 +110,9 @@ final class CertsRotateCommand implements Callable<Integer> {
         boolean underWay = issuer.followsAnother() || all.stream().anyMatch(node -> node.authorities().size() > 1);
         tell(issuer.alone(), all);
         say(underWay
-                ? "the former authority is no longer trusted by " + all.size() + " nodes"
+                ? "the former authority is no longer trusted by " + all.size() + " nodes."
+                        + " Copy authorities.pem again to every node and agent, and to where every copy of endpoints.json"
+                        + " names it: until then they accept the former keys"
                 : "no change of the authority is under way: it is finished, or `--authority begin` was not run");
     }
 

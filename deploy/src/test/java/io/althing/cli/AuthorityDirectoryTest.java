@@ -261,7 +261,7 @@ class AuthorityDirectoryTest {
         steps(2, 3, "/n1");
         said.getBuffer().setLength(0);
         steps(2, 3, "/n2");
-        assertThat(said.toString()).contains("no longer trusted");
+        assertThat(said.toString()).contains("no longer trusted", "every copy of endpoints.json");
     }
 
     @Test
