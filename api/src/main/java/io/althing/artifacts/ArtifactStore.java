@@ -22,6 +22,8 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Artifacts of this node, one file each, named by the SHA-256 of its bytes: {@code DIR/<sha256>}. A file under its name is whole,
@@ -31,6 +33,8 @@ import java.util.function.LongSupplier;
  */
 public final class ArtifactStore {
     public static final String INCOMING = "incoming";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ArtifactStore.class);
 
     private final Path directory;
     private final Limits limits;
@@ -84,13 +88,23 @@ public final class ArtifactStore {
     /** Whether this node holds the artifact undamaged: reads the whole file. */
     public boolean holdsWhole(Sha256 digest) throws IOException {
         Optional<Path> found = findToName(digest);
-        return found.isPresent() && digest(found.get()).equals(digest);
+        return found.isPresent() && isWhole(digest);
     }
 
-    static Sha256 digest(Path file) throws IOException {
-        try (var in = new DigestInputStream(Files.newInputStream(file), Sha256.begin())) {
-            in.transferTo(OutputStream.nullOutputStream());
-            return Sha256.of(in.getMessageDigest());
+    /**
+     * False also if the file opens and then gives a read error, as a bad sector does.
+     *
+     * @throws IOException if it does not open, which says nothing about its bytes
+     */
+    boolean isWhole(Sha256 digest) throws IOException {
+        try (var in = new DigestInputStream(Files.newInputStream(file(digest)), Sha256.begin())) {
+            try {
+                in.transferTo(OutputStream.nullOutputStream());
+            } catch (IOException e) {
+                LOG.warn("{} cannot be read: {}", file(digest), e.getMessage());
+                return false;
+            }
+            return Sha256.of(in.getMessageDigest()).equals(digest);
         }
     }
 

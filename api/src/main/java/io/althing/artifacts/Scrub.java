@@ -62,7 +62,7 @@ final class Scrub {
         if (before != null && before.covers(now)) {
             return;
         }
-        if (ArtifactStore.digest(file).equals(digest)) {
+        if (store.isWhole(digest)) {
             checked.put(digest, now);
         } else if (store.setAside(digest, now.modified())) {
             LOG.error("{} is damaged and is fetched again from another node; check the disk", file);

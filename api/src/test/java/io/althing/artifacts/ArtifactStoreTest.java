@@ -12,12 +12,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class ArtifactStoreTest {
@@ -126,5 +129,16 @@ class ArtifactStoreTest {
         Files.setLastModifiedTime(directory.resolve(DIGEST.value()), FileTime.from(Instant.EPOCH));
         assertThat(store.findToName(DIGEST)).isPresent();
         assertThat(store.sweep(Set.of(), Instant.now().minusSeconds(3600))).isZero();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void a_file_that_gives_a_read_error_is_set_aside_until_an_intact_one_comes() throws IOException {
+        Files.createSymbolicLink(directory.resolve(DIGEST.value()), Path.of("/proc/self/mem")); // fails for root, too
+        new Scrub(store, InstantSource.system(), () -> {}).run();
+        assertThat(store.held()).isEmpty();
+        assertThat(directory.resolve(DIGEST + ".damaged")).isSymbolicLink();
+        put(DIGEST, BYTES);
+        assertThat(filesOnDisk()).isEqualTo(1);
     }
 }
