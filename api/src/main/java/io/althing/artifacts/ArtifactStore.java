@@ -35,6 +35,7 @@ public final class ArtifactStore {
     public static final String INCOMING = "incoming";
 
     private static final Logger LOG = LoggerFactory.getLogger(ArtifactStore.class);
+    private static final String DAMAGED = ".damaged";
 
     private final Path directory;
     private final Limits limits;
@@ -122,20 +123,29 @@ public final class ArtifactStore {
     }
 
     private Path damaged(Sha256 digest) {
-        return directory.resolve(digest + ".damaged");
+        return directory.resolve(digest + DAMAGED);
     }
 
     /** Every artifact that this node holds; people's tools leave other files there. */
     public Set<Sha256> held() throws IOException {
         Files.createDirectories(incoming());
-        var held = new HashSet<Sha256>();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory,
-                file -> Sha256.isDigest(file.getFileName().toString()) && Files.isRegularFile(file))) {
-            files.forEach(file -> held.add(new Sha256(file.getFileName().toString())));
+        return withEnding("");
+    }
+
+    private Set<Sha256> withEnding(String ending) throws IOException {
+        var found = new HashSet<Sha256>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*" + ending)) {
+            for (Path file : files) {
+                String name = file.getFileName().toString();
+                String digest = name.substring(0, name.length() - ending.length());
+                if (Sha256.isDigest(digest) && Files.isRegularFile(file)) {
+                    found.add(new Sha256(digest));
+                }
+            }
         } catch (DirectoryIteratorException e) {
             throw e.getCause();
         }
-        return held;
+        return found;
     }
 
     /** Finds an artifact that the caller is about to name, and keeps it from being swept away for a while. */
@@ -148,7 +158,7 @@ public final class ArtifactStore {
     }
 
     /**
-     * Deletes what nobody names and nobody stored or asked about since then.
+     * Deletes what nobody names and nobody stored or asked about since then, damaged or not.
      *
      * @return how many bytes that freed
      * @throws IOException if a file cannot be deleted; the others are
@@ -156,11 +166,13 @@ public final class ArtifactStore {
     public long sweep(Set<Sha256> named, Instant since) throws IOException {
         long freed = 0;
         List<IOException> failed = new ArrayList<>();
-        for (Sha256 digest : held()) {
-            try {
-                freed += named.contains(digest) ? 0 : deleteIfOld(directory.resolve(digest.value()), since);
-            } catch (IOException e) {
-                failed.add(e);
+        for (String ending : List.of("", DAMAGED)) {
+            for (Sha256 digest : withEnding(ending)) {
+                try {
+                    freed += named.contains(digest) ? 0 : deleteIfOld(directory.resolve(digest + ending), since);
+                } catch (IOException e) {
+                    failed.add(e);
+                }
             }
         }
         if (!failed.isEmpty()) {

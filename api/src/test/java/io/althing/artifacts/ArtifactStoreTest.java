@@ -141,4 +141,14 @@ class ArtifactStoreTest {
         put(DIGEST, BYTES);
         assertThat(filesOnDisk()).isEqualTo(1);
     }
+
+    @Test
+    void a_damaged_file_is_swept_away_once_nobody_names_it() throws IOException {
+        Files.writeString(directory.resolve(DIGEST.value()), "rot");
+        new Scrub(store, InstantSource.system(), () -> {}).run();
+        Instant later = Instant.now().plusSeconds(3600);
+        assertThat(store.sweep(Set.of(DIGEST), later)).isZero();
+        assertThat(store.sweep(Set.of(), later)).isEqualTo(3);
+        assertThat(filesOnDisk()).isZero();
+    }
 }
