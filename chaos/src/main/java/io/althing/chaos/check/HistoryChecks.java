@@ -33,8 +33,10 @@ public final class HistoryChecks {
     private static final List<Checker> CHECKERS = List.of(new ExactlyOnce(), Linearizability.bounded(),
             new IndexOrder(), new PrefixReads("read-at-index", Operation.Kind.READ),
             new PrefixReads("local-reads", Operation.Kind.LOCAL_READ), new Leadership(), new Minority(),
-            new EventStreams(), new EqualReplicas(), new NotedChecks(AUDIT), new NotedChecks(FAULTS),
-            new NotedChecks(REPEATED), new RecoveryCheck(), new TakenBack(), new LateWidening(), new AloneRegions(),
+            new EventStreams(), new EqualReplicas(), new NotedChecks(AUDIT, history -> false),
+            new NotedChecks(FAULTS, history -> !history.faults().isEmpty()),
+            new NotedChecks(REPEATED, history -> !history.operations().isEmpty()),
+            new RecoveryCheck(), new TakenBack(), new LateWidening(), new AloneRegions(),
             new CanariesAlone(), new LocalActs(), new ReportedRollbacks(), new AbsentRegions(), new RollbackVotes(),
             new PolicySets(), new UsersServed());
 

@@ -136,6 +136,19 @@ class HistoryChecksTest {
     }
 
     @Test
+    void a_check_that_notes_only_what_is_broken_holds_if_it_had_something_to_judge() {
+        Runs runs = new Runs();
+        assertThat(of("repeated-requests", runs)).isEqualTo(Standing.SKIPPED);
+        assertThat(of("fault-promises", runs)).isEqualTo(Standing.SKIPPED);
+        runs = runs.write("x", 5, 0, 1).and(new Line.FaultSpan("cut", "a", List.of("a"), Line.Span.of(1, 2)));
+        for (String check : List.of("repeated-requests", "fault-promises")) {
+            assertThat(of(check, runs)).as(check).isEqualTo(Standing.HELD);
+            assertThat(of(check, runs.and(new Line.Noted(check, true, "bad")))).isEqualTo(Standing.BROKEN);
+        }
+        assertThat(of("audit-log", runs)).isEqualTo(Standing.SKIPPED);
+    }
+
+    @Test
     void a_written_history_is_judged_alike_when_it_is_read_again(@TempDir Path dir) throws Exception {
         History history = new Runs().write("x", 5, 0, 1).lost("y", 2).read("y", 6, 3, 4).logged("r0", 5, "x")
                 .logged("r1", 6, "y").and(sample("a", 1, true, 3))
