@@ -21,6 +21,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -151,6 +152,13 @@ final class ArtifactResource implements Resource {
             return;
         }
         response.sendFile(file.path().toString(), range.map(ByteRange::first).orElse(0L), length)
-                .onFailure(failure -> routes.fail(context, failure));
+                .onFailure(failure -> {
+                    boolean unreadable = failure instanceof IOException && response.headWritten() && !response.closed();
+                    routes.fail(context, failure);
+                    // under TLS, Vert.x neither ends nor resets such an answer
+                    if (unreadable) {
+                        request.connection().close();
+                    }
+                });
     }
 }

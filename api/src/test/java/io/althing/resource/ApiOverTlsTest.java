@@ -2,6 +2,7 @@ package io.althing.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.althing.http.Settings;
 import io.althing.raft.transport.NodeCertificates;
@@ -16,12 +17,14 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.security.cert.Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
@@ -85,6 +88,28 @@ class ApiOverTlsTest {
                     BodyHandlers.ofLines()).body()) {
                 assertThat(lines.filter(": alive"::equals).limit(20)).hasSize(20);
             }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(HttpClient.Version.class)
+    void a_download_breaks_off_when_the_file_gives_a_read_error(HttpClient.Version version, @TempDir Path data)
+            throws Exception {
+        Path unreadable = Path.of("/sys/class/net/lo/speed"); // has a size, and fails for root, too
+        assumeTrue(Files.exists(unreadable));
+        var own = new TlsFiles(data.resolve("node.pem"), data.resolve("node.key"), data.resolve("authorities.pem"));
+        authority().issue(NODE, Duration.ofHours(1), own);
+        HttpClient client = Http.client(Duration.ofSeconds(5), Optional.of(NodeTrust.context(own.authorities())));
+        try (TestRegion region = TestRegion.start(data, store -> store,
+                Settings.on("127.0.0.1", 0).with(new Settings.Certificate(own.certificate(), own.key())))) {
+            Files.createSymbolicLink(data.resolve("artifacts").resolve(ArtifactSetUp.DIGEST.value()), unreadable);
+            URI file = URI.create("https://127.0.0.1:" + region.base().getPort() + ArtifactSetUp.PATH);
+            assertThat(
+                    client.sendAsync(HttpRequest.newBuilder(file).version(version).build(), BodyHandlers.discarding()))
+                    .failsWithin(Duration.ofSeconds(20)).withThrowableOfType(ExecutionException.class)
+                    .withCauseInstanceOf(IOException.class);
+        } finally {
+            client.shutdownNow();
         }
     }
 
