@@ -81,7 +81,7 @@ final class ClusterTrustCommand implements Callable<Integer> {
 
                                 wrote %1$s/trust/%2$d.tlog-policy. Now, in this order:
                                   1. copy it to whoever verifies or watches the log, beside the versions they have;
-                                     after --replace-log, give the new `log` line to outside witnesses
+                                     after --replace-log, give the new `log` line to outside witnesses, and have them drop the former key
                                   2. give the new key, if there is one, to the nodes that sign with it;
                                      after --remove, take audit.cosigner out of that region's node.json and restart the node
                                   3. copy it beside the others on every node; a node needs all earlier versions, too

@@ -67,7 +67,7 @@ class WrittenFilesTest {
     @Test
     void the_steps_after_a_new_log_key_name_outside_witnesses() {
         assertThat(run("cluster", "trust", town.toString(), "--replace-log")).isEqualTo(ExitCode.OK);
-        assertThat(said.toString()).contains("give the new `log` line to outside witnesses");
+        assertThat(said.toString()).contains("give the new `log` line to outside witnesses", "drop the former key");
     }
 
     @Test
