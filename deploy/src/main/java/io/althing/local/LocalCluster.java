@@ -97,6 +97,8 @@ public final class LocalCluster implements AutoCloseable {
         try {
             StartupChecks.requireLibraries();
             StartupChecks.requireWritable(files.home());
+            StartupChecks.requireLibraries(files.home(),
+                    "; name a directory on another file system with `up --data` or `demo --output`");
             DataLock lock = DataLock.take(files.home(), "for this cluster");
             try {
                 files.prepare(clusterId, policies);

@@ -71,7 +71,11 @@ public final class StartupChecks {
     }
 
     static void requireLibraries(Path temporary) throws ConfigException {
-        String remedy = "; name another directory with ALTHING_JVM_OPTS=-Djava.io.tmpdir=DIR";
+        requireLibraries(temporary, "; name another directory with ALTHING_JVM_OPTS=-Djava.io.tmpdir=DIR");
+    }
+
+    /** @param remedy ends the message */
+    public static void requireLibraries(Path temporary, String remedy) throws ConfigException {
         try {
             Path probe = Files.createTempFile(temporary, "althing", ".probe");
             try {

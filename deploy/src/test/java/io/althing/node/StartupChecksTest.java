@@ -7,8 +7,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.althing.client.GitIgnore;
 import io.althing.client.JsonNodes;
+import io.althing.files.Trees;
+import io.althing.local.ClusterFiles;
+import io.althing.local.LocalCluster;
+import io.althing.local.Ports;
 import io.althing.raft.FirstSnapshot;
 import io.althing.raft.formation.Member;
+import io.althing.registry.Region;
 import io.althing.rocks.RocksKeyValue;
 import io.althing.store.KeyValue;
 import java.io.IOException;
@@ -110,6 +115,15 @@ class StartupChecksTest {
         assertThatThrownBy(() -> StartupChecks.requireLibraries(mounted.get())).isInstanceOf(ConfigException.class)
                 .hasMessageContaining("noexec").hasMessageContaining("-Djava.io.tmpdir=DIR");
         assertThatCode(() -> StartupChecks.requireLibraries(dir)).doesNotThrowAnyException();
+
+        Path home = Files.createTempDirectory(mounted.get(), "althing");
+        var files = new ClusterFiles(home, Ports.free(List.of(new Region("us-east"))));
+        try {
+            assertThatThrownBy(() -> LocalCluster.prepare("test", files, Path.of("policies"), line -> {}).close())
+                    .hasMessageContaining("noexec").hasMessageContaining("--data");
+        } finally {
+            Trees.delete(home);
+        }
     }
 
     @Test
