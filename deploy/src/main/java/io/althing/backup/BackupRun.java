@@ -105,6 +105,9 @@ public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock)
             if (Set.of(401, 403).contains(problem.path("status").asInt()) && problem.has("detail")) {
                 throw new UserError(ExitCode.REFUSED, problem.path("detail").asText());
             }
+            if (problem.path("status").asInt() == 404 && problem.has("detail")) {
+                advice = "; a node whose build has no backups must be upgraded first";
+            }
             tried.append("\n  ").append(problem.has("detail")
                     ? place.region() + ": " + problem.path("detail").asText()
                     : failure.get());

@@ -306,6 +306,15 @@ class BehindProxiesTest {
     }
 
     @Test
+    void a_node_without_backups_is_not_taken_for_a_lost_majority() {
+        us.answer("GET /v1/cluster/state", 404, "{\"status\": 404, \"detail\": \"no such route\"}");
+
+        run("backup", dir.resolve("backups").toString(), "--via=us-east");
+
+        assertThat(said.toString()).contains("must be upgraded first").doesNotContain("althing recover");
+    }
+
+    @Test
     void its_refusal_keeps_no_backup_from_the_next_region() {
         us.answer("GET /v1/cluster/state", 403, "{\"status\": 403, \"error\": \"Forbidden\"}");
         eu.answer("GET /v1/cluster/state", 403, "{\"status\": 403, \"detail\": \"only an admin may\"}");
