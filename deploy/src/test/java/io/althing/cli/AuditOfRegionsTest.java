@@ -101,6 +101,15 @@ class AuditOfRegionsTest extends AuditRegionsSetUp {
     }
 
     @Test
+    void a_search_says_when_its_limit_has_cut_it_short() throws IOException {
+        answer(region("us-east", entries(3, "digits")), "/v1/audit/entries", 200,
+                "{\"items\":[{\"auditIndex\":1}],\"nextPageToken\":\"more\"}".getBytes(StandardCharsets.UTF_8));
+
+        assertThat(audit("entries", "--limit", "3", "-o", "json")).isZero();
+        assertThat(said.toString()).containsOnlyOnce("raise --limit");
+    }
+
+    @Test
     void a_misspelt_action_or_event_is_not_taken_in_silence_for_one_that_never_happened() throws IOException {
         answer(region("us-east", entries(3, "digits")), "/v1/audit/entries", 200,
                 "{\"items\":[]}".getBytes(StandardCharsets.UTF_8));
@@ -108,7 +117,8 @@ class AuditOfRegionsTest extends AuditRegionsSetUp {
         assertThat(said.toString()).containsOnlyOnce("warning: --action rollback").contains("rollback-model");
         for (String command : List.of("export", "entries")) {
             assertThat(audit(command, "--event", "rolled-back")).isZero();
-            assertThat(said.toString()).containsOnlyOnce("warning: --event rolled-back").contains("model-rolled-back");
+            assertThat(said.toString()).containsOnlyOnce("warning: --event rolled-back").contains("model-rolled-back")
+                    .doesNotContain("--limit");
         }
         assertThat(audit("export", "--action", "rollback-model", "--event", "model-rolled-back")).isZero();
         assertThat(said.toString()).doesNotContain("warning");

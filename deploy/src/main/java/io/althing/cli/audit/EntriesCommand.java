@@ -56,6 +56,9 @@ final class EntriesCommand implements Callable<Integer> {
             print(found);
         }
         cluster.out().flush();
+        if (next.isPresent()) {
+            cluster.progress("stopped at the limit of " + limit + "; there may be more entries: raise --limit");
+        }
         return ExitCode.OK;
     }
 
