@@ -193,6 +193,15 @@ class TargetFitTest {
     }
 
     @Test
+    void ctrl_c_does_not_break_a_command_off() throws IOException {
+        var arena = new TargetArena(
+                TargetConfig.read(config("commands: {pause: 'kill -INT $$', resume: 'kill -INT $$'}")),
+                new ApiClient(List.of(), Optional.empty()), 0);
+        arena.pause("a", true);
+        assertThat(arena.undo()).isEmpty();
+    }
+
+    @Test
     void a_command_may_leave_a_process_running() throws IOException {
         Path pid = directory.resolve("pid");
         var arena = new TargetArena(
