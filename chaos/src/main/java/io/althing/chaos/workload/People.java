@@ -139,7 +139,14 @@ public final class People implements AutoCloseable {
 
     private boolean ended(String rollout) {
         ApiResponse answer = arena.admin().send(ApiRequest.get("/v1/rollouts/" + rollout).within(Arena.QUICK));
-        return answer.ok() && ENDED.contains(answer.json().at("/rollout/state").asText());
+        return answer.ok() && ended(answer.json());
+    }
+
+    /** One that is rolled back stays so if no region has users to watch, as after a partition. */
+    static boolean ended(JsonNode whole) {
+        String state = whole.at("/rollout/state").asText();
+        return ENDED.contains(state) || (state.equals("rolled-back")
+                && !whole.path("parts").findValuesAsText("recovery").contains("watching"));
     }
 
     private boolean within(Duration patience, BooleanSupplier holds) throws InterruptedException {
