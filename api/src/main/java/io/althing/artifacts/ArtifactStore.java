@@ -89,7 +89,7 @@ public final class ArtifactStore {
     /** Whether this node holds the artifact undamaged: reads the whole file. */
     public boolean holdsWhole(Sha256 digest) throws IOException {
         Optional<Path> found = findToName(digest);
-        return found.isPresent() && isWhole(digest);
+        return found.isPresent() && isWhole(found.get(), digest);
     }
 
     /**
@@ -97,12 +97,12 @@ public final class ArtifactStore {
      *
      * @throws IOException if it does not open, which says nothing about its bytes
      */
-    boolean isWhole(Sha256 digest) throws IOException {
-        try (var in = new DigestInputStream(Files.newInputStream(file(digest)), Sha256.begin())) {
+    static boolean isWhole(Path file, Sha256 digest) throws IOException {
+        try (var in = new DigestInputStream(Files.newInputStream(file), Sha256.begin())) {
             try {
                 in.transferTo(OutputStream.nullOutputStream());
             } catch (IOException e) {
-                LOG.warn("{} cannot be read: {}", file(digest), e.getMessage());
+                LOG.warn("{} cannot be read: {}", file, e.getMessage());
                 return false;
             }
             return Sha256.of(in.getMessageDigest()).equals(digest);
@@ -122,8 +122,12 @@ public final class ArtifactStore {
         return same;
     }
 
-    private Path damaged(Sha256 digest) {
+    Path damaged(Sha256 digest) {
         return directory.resolve(digest + DAMAGED);
+    }
+
+    Set<Sha256> damaged() throws IOException {
+        return withEnding(DAMAGED);
     }
 
     /** Every artifact that this node holds; people's tools leave other files there. */

@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +22,7 @@ final class Scrub {
     private final ArtifactStore store;
     private final InstantSource clock;
     private final Runnable lacking;
-    private final Map<Sha256, Checked> checked = new HashMap<>();
+    private final Map<Path, Checked> checked = new HashMap<>();
 
     private record Checked(long size, FileTime modified, Instant at) {
         boolean covers(Checked now) {
@@ -38,32 +37,38 @@ final class Scrub {
         this.clock = clock;
     }
 
-    /** Sets damaged files aside, so that the node lacks them. */
+    /** Sets damaged files aside, so that the node lacks them, and puts back those whose read error has passed. */
     void run() throws IOException {
-        Set<Sha256> held = store.held();
-        checked.keySet().retainAll(held);
-        for (Sha256 digest : held) {
+        Map<Path, Sha256> files = new HashMap<>();
+        store.held().forEach(digest -> files.put(store.file(digest), digest));
+        store.damaged().forEach(digest -> files.put(store.damaged(digest), digest));
+        checked.keySet().retainAll(files.keySet());
+        files.forEach((file, digest) -> {
             try {
-                check(digest);
+                check(file, digest);
             } catch (NoSuchFileException e) {
-                checked.remove(digest);
+                checked.remove(file);
             } catch (IOException e) {
                 LOG.warn(
                         "artifact {} cannot be checked: {}; check the disk, or delete the file to have it fetched again",
                         digest, e.toString());
             }
-        }
+        });
     }
 
-    private void check(Sha256 digest) throws IOException {
-        Path file = store.file(digest);
+    private void check(Path file, Sha256 digest) throws IOException {
         var now = new Checked(Files.size(file), Files.getLastModifiedTime(file), clock.instant());
-        Checked before = checked.get(digest);
+        Checked before = checked.get(file);
         if (before != null && before.covers(now)) {
             return;
         }
-        if (store.isWhole(digest)) {
-            checked.put(digest, now);
+        boolean whole = ArtifactStore.isWhole(file, digest);
+        boolean aside = file.equals(store.damaged(digest));
+        if (whole && aside) {
+            store.publish(file, digest);
+            LOG.info("{} is intact and is used again", file);
+        } else if (whole || aside) {
+            checked.put(file, now);
         } else if (store.setAside(digest, now.modified())) {
             LOG.error("{} is damaged and is fetched again from another node; check the disk", file);
             lacking.run();

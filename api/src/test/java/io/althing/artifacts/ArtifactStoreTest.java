@@ -143,6 +143,22 @@ class ArtifactStoreTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
+    void a_file_comes_back_once_its_read_error_has_passed(@TempDir Path disk) throws IOException {
+        Path sector = Files.createSymbolicLink(disk.resolve("sector"), Path.of("/proc/self/mem"));
+        Files.createSymbolicLink(directory.resolve(DIGEST.value()), sector);
+        var scrub = new Scrub(store, InstantSource.system(), () -> {});
+        scrub.run();
+        scrub.run();
+        assertThat(store.held()).isEmpty();
+        Files.delete(sector);
+        Files.write(sector, BYTES);
+        scrub.run();
+        assertThat(store.held()).containsExactly(DIGEST);
+        assertThat(filesOnDisk()).isEqualTo(1);
+    }
+
+    @Test
     void a_damaged_file_is_swept_away_once_nobody_names_it() throws IOException {
         Files.writeString(directory.resolve(DIGEST.value()), "rot");
         new Scrub(store, InstantSource.system(), () -> {}).run();
