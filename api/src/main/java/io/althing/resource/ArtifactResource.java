@@ -22,6 +22,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -129,6 +130,11 @@ final class ArtifactResource implements Resource {
     private record Found(Path path, long size) {}
 
     private void send(Routes routes, RoutingContext context, Found file) {
+        // Vert.x throws a NullPointerException if it is to send a file on a closed connection
+        if (context.response().closed()) {
+            routes.fail(context, new ClosedChannelException());
+            return;
+        }
         String tag = '"' + digest(context).value() + '"';
         Optional<Integer> known = ConditionalGet.status(context.request(), tag);
         if (known.isPresent()) {

@@ -135,6 +135,8 @@ class PatienceTest {
             String download = "GET /v1/artifacts/" + DIGEST + " HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer "
                     + Town.OPERATOR.id() + "\r\n\r\n";
             for (int i = 0; i < 257; i++) {
+                ILoggingEvent early = logged(() -> send(region, download).close());
+                assertThat(early.getLevel()).as(early.getFormattedMessage()).isEqualTo(Level.DEBUG);
                 ILoggingEvent first = logged(() -> {
                     try (Socket reader = send(region, download)) {
                         assertThat(answer(reader)).startsWith("HTTP/1.1 200");
