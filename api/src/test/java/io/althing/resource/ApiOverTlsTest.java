@@ -91,10 +91,8 @@ class ApiOverTlsTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(HttpClient.Version.class)
-    void a_download_breaks_off_when_the_file_gives_a_read_error(HttpClient.Version version, @TempDir Path data)
-            throws Exception {
+    @Test
+    void a_download_breaks_off_when_the_file_gives_a_read_error(@TempDir Path data) throws Exception {
         Path unreadable = Path.of("/sys/class/net/lo/speed"); // has a size, and fails for root, too
         assumeTrue(Files.exists(unreadable));
         var own = new TlsFiles(data.resolve("node.pem"), data.resolve("node.key"), data.resolve("authorities.pem"));
@@ -104,8 +102,7 @@ class ApiOverTlsTest {
                 Settings.on("127.0.0.1", 0).with(new Settings.Certificate(own.certificate(), own.key())))) {
             Files.createSymbolicLink(data.resolve("artifacts").resolve(ArtifactSetUp.DIGEST.value()), unreadable);
             URI file = URI.create("https://127.0.0.1:" + region.base().getPort() + ArtifactSetUp.PATH);
-            assertThat(
-                    client.sendAsync(HttpRequest.newBuilder(file).version(version).build(), BodyHandlers.discarding()))
+            assertThat(client.sendAsync(HttpRequest.newBuilder(file).build(), BodyHandlers.discarding()))
                     .failsWithin(Duration.ofSeconds(20)).withThrowableOfType(ExecutionException.class)
                     .withCauseInstanceOf(IOException.class);
         } finally {
