@@ -68,9 +68,11 @@
     <althing.jvm.flags>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:-UsePerfData</althing.jvm.flags>
     <!-- where the native libraries lie unpacked, if ./althing did that: else each process unpacks its own, and one that is killed leaves them -->
     <althing.test.native/>
-    <!-- tests are over before the JDK's second compiler would pay; the simulations of module chaos are not. With the first
+    <!-- tests are over before the JDK's second compiler would pay; those of raft-store and chaos are not. With the first
          compiler alone the JDK keeps so little room for code that it collects garbage again and again to find more -->
     <althing.test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</althing.test.jvm>
+    <!-- the second compiler pays only for the hottest methods, and with little inlining -->
+    <althing.test.hot>-Xmx1g -XX:+UseSerialGC -XX:MaxInlineLevel=4 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800 -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=4000 -XX:Tier4CompileThreshold=90000 -XX:Tier4BackEdgeThreshold=200000</althing.test.hot>
     <althing.test.tls/>
     <lint.skip>false</lint.skip>
     <!-- `./althing test` with the option for all tests adds "long"; "soak" is run by name -->

@@ -11,8 +11,7 @@
   <description>Simulation, process drills, faults, histories, checkers, load</description>
 
   <properties>
-    <!-- the second compiler pays here only for the hottest methods, and with little inlining -->
-    <althing.test.jvm>-Xmx1g -XX:+UseSerialGC -XX:MaxInlineLevel=4 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800 -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=4000 -XX:Tier4CompileThreshold=90000 -XX:Tier4BackEdgeThreshold=200000</althing.test.jvm>
+    <althing.test.jvm>${althing.test.hot}</althing.test.jvm>
   </properties>
 
   <dependencies>

@@ -11,7 +11,8 @@
   <description>The vocabulary, the pure state machine, the audit tree, and their replication</description>
 
   <properties>
-    <!-- with the JDK's first compiler alone, AES takes most of the time of the tests that replicate much; the other modules test with it -->
+    <althing.test.jvm>${althing.test.hot}</althing.test.jvm>
+    <!-- until the JDK's second compiler has come to it, AES takes most of the time of the tests that replicate much; the other modules test with it -->
     <althing.test.tls>-Djdk.tls.server.cipherSuites=TLS_CHACHA20_POLY1305_SHA256,TLS_AES_128_GCM_SHA256,TLS_AES_256_GCM_SHA384,TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256</althing.test.tls>
   </properties>
 

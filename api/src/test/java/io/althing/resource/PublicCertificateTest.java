@@ -65,8 +65,10 @@ class PublicCertificateTest {
                 .issue(new PeerIdentity("town", "eu-west", "eu-1"), Duration.ofHours(1), node);
     }
 
-    private TestRegion start(String kind, String signature) throws Exception {
-        KeyPair pair = KeyPairGenerator.getInstance(kind).generateKeyPair();
+    private TestRegion start(String kind, int bits, String signature) throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance(kind);
+        generator.initialize(bits);
+        KeyPair pair = generator.generateKeyPair();
         var subject = new X500Principal("CN=public");
         write(own.key(), new JcaPKCS8Generator(pair.getPrivate(), null));
         write(own.chain(), new JcaX509v3CertificateBuilder(subject, BigInteger.ONE, Date.from(Instant.EPOCH),
@@ -103,9 +105,10 @@ class PublicCertificateTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"RSA, SHA256withRSA", "Ed25519, Ed25519"})
-    void a_certificate_for_a_public_name_shuts_out_no_agent_or_command(String kind, String signature) throws Exception {
-        try (TestRegion region = start(kind, signature);
+    @CsvSource({"RSA, 2048, SHA256withRSA", "Ed25519, 255, Ed25519"})
+    void a_certificate_for_a_public_name_shuts_out_no_agent_or_command(String kind, int bits, String signature)
+            throws Exception {
+        try (TestRegion region = start(kind, bits, signature);
                 HttpClient client = Http.client(Duration.ofSeconds(5),
                         Optional.of(NodeTrust.context(node.authorities())))) {
             for (String member : List.of("127.0.0.1", "localhost")) {

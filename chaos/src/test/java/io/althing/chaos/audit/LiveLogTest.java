@@ -42,10 +42,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three real regions of which one is cut off and healed; strangers then check what they served. */
+@Tag("long")
 class LiveLogTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Region US = new Region("us-east");

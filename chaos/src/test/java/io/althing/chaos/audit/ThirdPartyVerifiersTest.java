@@ -24,9 +24,11 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class ThirdPartyVerifiersTest {
     private static final String ORIGIN = "audit.althing.example/log";
     private static final NoteSigner LOG = new NoteSigner(ORIGIN, KeyType.ED25519, new byte[32]);

@@ -21,9 +21,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Holds the page on rollouts to the code: its tables are what happens in the stories and on a long random walk. */
+@Tag("long")
 class RolloutPageTest {
     private static final Path PAGE = Path.of("..", "docs", "ROLLOUTS.md");
     private static final int LIVES = 60;
