@@ -98,7 +98,9 @@ public final class FileCosignStore implements CosignStore, AutoCloseable {
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (MalformedException e) {
-            throw new IOException(file + " is damaged (" + e.getMessage() + "): restore it before cosigning again", e);
+            throw new IOException(file + " is damaged (" + e.getMessage()
+                    + "): stop the node, delete the file and start the node. It then asks the other regions what it signed last",
+                    e);
         }
     }
 

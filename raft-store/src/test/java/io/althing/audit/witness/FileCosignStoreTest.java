@@ -68,7 +68,8 @@ public class FileCosignStoreTest extends CosignStoreContract {
             Path file = files.filter(path -> path.getFileName().toString().length() == 64).findFirst().orElseThrow();
             Files.writeString(file, "a\n25");
         }
-        assertThatThrownBy(() -> store.latest("a")).isInstanceOf(IOException.class).hasMessageContaining("is damaged");
+        assertThatThrownBy(() -> store.latest("a")).isInstanceOf(IOException.class).hasMessageContaining("is damaged")
+                .hasMessageContaining("delete the file");
         assertThatThrownBy(() -> store.advance("a", Optional.empty(), Vectors.largeHead(257)))
                 .isInstanceOf(IOException.class);
     }
