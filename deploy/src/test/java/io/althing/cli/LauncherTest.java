@@ -108,6 +108,13 @@ class LauncherTest {
     }
 
     @Test
+    void a_large_first_heap_takes_the_place_of_the_usual_largest_heap_however_it_is_written() throws Exception {
+        for (String large : List.of("-Xms8g", "-XX:InitialHeapSize=8g")) {
+            assertThat(optionsOfNode(large)).contains(large).doesNotContain("-Xmx");
+        }
+    }
+
+    @Test
     void a_node_gets_the_flags_that_benchmarks_measure_it_with() throws Exception {
         assertThat(optionsOfNode("").split(" ")).containsAll(JvmFlags.of("all")).containsAll(JvmFlags.of("node"));
     }

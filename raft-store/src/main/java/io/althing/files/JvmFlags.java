@@ -14,7 +14,7 @@ public final class JvmFlags {
     public static final List<String> VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     private static final Pattern PARENTS_OWN = Pattern.compile("(?<!\\S)([\"']?)("
-            + String.join("|", "-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC", "-Xms\\w+",
+            + String.join("|", "-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC", "-(Xms|XX:InitialHeapSize=)\\w+",
                     "-(agentlib:jdwp=|Xrunjdwp:)[^\\s\"']*", "-Dcom\\.sun\\.management\\.jmxremote[.a-z]*\\.port=\\d+")
             + ")\\1(?!\\S)");
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class JvmFlagsTest {
     @ParameterizedTest
-    @ValueSource(strings = {"-XX:+UseG1GC", "\"-XX:+UseG1GC\"", "'-XX:+UseZGC'", "-Xms512m",
+    @ValueSource(strings = {"-XX:+UseG1GC", "\"-XX:+UseG1GC\"", "'-XX:+UseZGC'", "-Xms512m", "-XX:InitialHeapSize=512m",
             "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=*:5005",
             "-Xrunjdwp:transport=dt_socket,server=y,address=5005", "-Dcom.sun.management.jmxremote.port=9010",
             "-Dcom.sun.management.jmxremote.rmi.port=9010"})
