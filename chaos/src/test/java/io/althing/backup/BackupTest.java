@@ -1,5 +1,6 @@
 package io.althing.backup;
 
+import static io.althing.backup.OldCluster.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,7 +25,6 @@ import io.althing.raft.formation.RaftNodeConfig;
 import io.althing.raft.formation.RaftSettings;
 import io.althing.raft.registry.JraftStore;
 import io.althing.registry.Command;
-import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
 import io.althing.registry.Papers;
 import io.althing.registry.Proposal;
@@ -393,10 +393,5 @@ class BackupTest {
         return new Restore.Plan(dir.resolve("new"), seeds(names), secrets,
                 Map.of(Town.EU, List.of(new FenceStore.Fence(Town.DIGITS, LATER, Optional.of(inEurope)))), List.of(),
                 "fire");
-    }
-
-    private static List<Genesis.Member> seeds(String names) {
-        return Town.REGIONS.stream().map(region -> new Genesis.Member(new NodeId(names + "-" + region), region,
-                "127.0.0.1:" + (7700 + 10 * Town.REGIONS.indexOf(region)))).toList();
     }
 }

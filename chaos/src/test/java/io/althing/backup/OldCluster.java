@@ -16,6 +16,8 @@ import io.althing.local.MachineFiles;
 import io.althing.node.ConfigException;
 import io.althing.node.GenesisFiles;
 import io.althing.node.TrustFiles;
+import io.althing.registry.Genesis;
+import io.althing.registry.NodeId;
 import io.althing.registry.Sha256;
 import io.althing.registry.Town;
 import io.althing.registry.rules.Registry;
@@ -129,5 +131,11 @@ final class OldCluster implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
+    }
+
+    /** Other machines for the same regions. */
+    static List<Genesis.Member> seeds(String names) {
+        return Town.REGIONS.stream().map(region -> new Genesis.Member(new NodeId(names + "-" + region), region,
+                "127.0.0.1:" + (7700 + 10 * Town.REGIONS.indexOf(region)))).toList();
     }
 }

@@ -16,7 +16,7 @@ class CurrentStatusTest {
         try (World world = new World(directory)) {
             world.under("strategy: {canary: {steps: [{setWeight: 25}, {pause: {}}, {setWeight: 100}]}}").serving();
             RolloutId rollout = world.rollout(V2, AP);
-            World.Station station = world.station(AP);
+            Station station = world.station(AP);
             world.until("the canary runs", () -> station.router.weight(DIGITS) > 0);
             world.passes(1_000);
 

@@ -56,7 +56,7 @@ class CutOffTest {
             world.under("strategy: {canary: {steps: [{setWeight: 25}, {pause: {}}, {setWeight: 100}]}}").serving();
             RolloutId rollout = world.rollout(V2, AP);
             world.until("v2 may get all traffic", () -> world.part(rollout, AP).promotable());
-            World.Station station = world.station(AP);
+            Station station = world.station(AP);
             station.link.now(FakeLink.Trouble.CUT);
             station.journal.append(new JournalAct.WentBack(DIGITS, rollout, V2, JournalAct.Cause.BROKEN_COMPARISON,
                     "the shares differ", Optional.empty()));
@@ -109,7 +109,7 @@ class CutOffTest {
     @Test
     void a_target_that_is_older_than_the_fence_is_not_held_against_its_version(@TempDir Path directory) {
         try (World world = new World(directory)) {
-            World.Station station = world.serving().station(AP);
+            Station station = world.serving().station(AP);
             station.link.now(FakeLink.Trouble.CUT);
             station.router.apply(new RouteTarget(DIGITS, 1_000, Optional.empty(), Optional.empty()));
             station.restart();
@@ -125,7 +125,7 @@ class CutOffTest {
     @Test
     void a_region_whose_node_lost_a_rollback_serves_what_it_served_last(@TempDir Path directory) {
         try (World world = new World(directory)) {
-            World.Station station = world.under("strategy: {allAtOnce: {}}").serving().station(AP);
+            Station station = world.under("strategy: {allAtOnce: {}}").serving().station(AP);
             restartsBehind(world,
                     new Command.RollbackModel(DIGITS, Optional.of(V2), Optional.empty(), List.of(), "harm"));
             assertThat(world.serves(AP, V1)).isTrue();
@@ -146,7 +146,7 @@ class CutOffTest {
 
     /** v2 serves until the command; then agent and node restart, the node without the command. What the router was told since. */
     private static List<ActualWeights> restartsBehind(World world, Command command) {
-        World.Station station = world.station(AP);
+        Station station = world.station(AP);
         RolloutId id = world.rollout(V2, AP);
         world.until("v2 is live", () -> world.state(id) == Rollout.State.SUCCEEDED);
         RegionView old = world.read(state -> RegionView.of(state, AP, world.store().status().appliedIndex()));

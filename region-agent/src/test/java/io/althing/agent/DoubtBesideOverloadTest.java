@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Under {@code onInconclusive: promote} a region goes on despite its agents' doubts, but not despite an overload at one of them. */
 class DoubtBesideOverloadTest extends UsersStory {
-    private final World.Station standby;
+    private final Station standby;
 
     DoubtBesideOverloadTest(@TempDir Path directory) throws IOException {
         super(directory);
@@ -29,7 +29,7 @@ class DoubtBesideOverloadTest extends UsersStory {
     void the_step_passes_only_once_the_overload_is_over(boolean atLeader) {
         Users overloaded = atLeader ? users : standby.users();
         overloaded.turnedAway = 0.5;
-        World.Station doubting = atLeader ? standby : world.station(AP);
+        Station doubting = atLeader ? standby : world.station(AP);
         doubting.accuracy.put(V2, 0.9);
         rollsOutFor(22);
         assertThat(world.weight(AP)).isEqualTo(2_500);

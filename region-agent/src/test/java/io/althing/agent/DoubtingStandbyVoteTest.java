@@ -52,7 +52,7 @@ class DoubtingStandbyVoteTest extends UsersStory {
     @Test
     void the_region_has_promoted_the_version() throws IOException {
         policy(SHORT, BRISK, ERRORS, "monitoring: {duration: 3s}");
-        World.Station standby = standby();
+        Station standby = standby();
         RolloutId id = monitored();
         standby.users().failing = 1;
         world.until("promoted", () -> world.part(id, AP).phase() == RegionRollout.Phase.PROMOTED);
@@ -68,7 +68,7 @@ class DoubtingStandbyVoteTest extends UsersStory {
                 "interval: 1s, minSampleSize: 100, maxDuration: 4s, alpha: {rollback: 0.000001}, onInconclusive: promote",
                 ERRORS + ", {name: accuracy, kind: rate, bad: decrease, labelWindow: 1s}",
                 "monitoring: {holdback: 50, duration: 1h}");
-        World.Station standby = standby();
+        Station standby = standby();
         RolloutId id = monitored();
         world.passes(4_000);
         standby.accuracy.put(V2, 0.85);
@@ -96,7 +96,7 @@ class DoubtingStandbyVoteTest extends UsersStory {
         policy(SHORT, BRISK + ", alpha: {rollback: 0.000001}",
                 "{name: error_rate, kind: rate, bad: increase, slo: 0.01, promoteWithin: {absolute: 0.05}}",
                 "monitoring: {duration: 1h}");
-        World.Station standby = standby();
+        Station standby = standby();
         RolloutId id = monitored();
         standby.users().failing = 0.03;
         world.until("it has evidence",

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** An agent rolls back during a vote, so only its roll call tells of that, and then leaves the list of agents, as it can below level 19. */
 class GoneAgentTest {
     private final World world;
-    private final World.Station a;
+    private final Station a;
     private final RolloutId id;
 
     GoneAgentTest(@TempDir Path dir) throws IOException {
@@ -39,7 +39,7 @@ class GoneAgentTest {
         world.close();
     }
 
-    private void leavesTheRollout(World.Station next) {
+    private void leavesTheRollout(Station next) {
         world.passes(15_000);
         assertThat(next.router.history()).isNotEmpty().allMatch(actual -> actual.canary().isEmpty());
         assertThat(world.part(id, World.AP).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
@@ -54,7 +54,7 @@ class GoneAgentTest {
 
     @Test
     void its_rollback_holds_when_it_is_forgotten() throws IOException {
-        World.Station b = world.second(World.AP, new FakeRouter()).named();
+        Station b = world.second(World.AP, new FakeRouter()).named();
         world.passes(3_000);
         assertThat(world.part(id, World.AP).phase()).isEqualTo(RegionRollout.Phase.CANARY);
         a.down = true;
@@ -64,9 +64,9 @@ class GoneAgentTest {
 
     @Test
     void its_rollback_holds_when_only_a_standby_remembers_it() throws IOException {
-        World.Station b = world.second(World.AP, new FakeRouter()).named();
+        Station b = world.second(World.AP, new FakeRouter()).named();
         world.passes(1_000);
-        World.Station c = world.another(World.AP, "c", new FakeRouter()).named();
+        Station c = world.another(World.AP, "c", new FakeRouter()).named();
         world.passes(2_000);
         a.down = true;
         assertThat(world.asks(World.ADMIN, Optional.empty(), new Command.ForgetAgent(World.AP, "a"))).isTrue();

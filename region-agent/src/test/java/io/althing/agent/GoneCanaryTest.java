@@ -118,7 +118,7 @@ class GoneCanaryTest {
     void a_canary_is_still_judged_if_the_last_reading_before_a_partition_showed_older_settings() {
         world.writePolicy(AP, "ap-south",
                 file -> file.replace("after: 5s", "after: 1h").replaceAll("\\{duration: \\w+}", "{}"));
-        World.Station station = world.serving().station(AP);
+        Station station = world.serving().station(AP);
         world.rollout(V2, AP);
         world.until("the canary runs", () -> world.weight(AP) > 0);
         ActualWeights placed = station.router.actual(DIGITS);

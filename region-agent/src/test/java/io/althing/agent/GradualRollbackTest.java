@@ -110,7 +110,7 @@ class GradualRollbackTest {
         }
     }
 
-    private static World.Station onItsWayOut(World world) {
+    private static Station onItsWayOut(World world) {
         world.minor().under("strategy: {canary: {steps: [{setWeight: 30}, {pause: {duration: 60s}}, "
                 + "{setWeight: 100}]}}\nrollback: {minor: {gradual: [25, 20, 15, 10, 5, 0]}}").serving();
         RolloutId id = world.rollout(V3, AP);
@@ -122,7 +122,7 @@ class GradualRollbackTest {
     @Test
     void a_version_on_its_way_out_is_unloaded_only_after_its_last_share(@TempDir Path directory) {
         try (World world = new World(directory)) {
-            World.Station station = onItsWayOut(world);
+            Station station = onItsWayOut(world);
             assertThat(station.host.loaded).contains(V3);
             world.until("back", () -> world.serves(AP, V1));
             world.passes(200);
@@ -134,7 +134,7 @@ class GradualRollbackTest {
     void a_version_on_its_way_out_leaves_while_the_node_is_down_even_after_a_restart_beside_a_router(
             @TempDir Path directory) {
         try (World world = new World(directory)) {
-            World.Station station = onItsWayOut(world);
+            Station station = onItsWayOut(world);
             station.restart();
             world.passes(100);
             station.link.now(FakeLink.Trouble.DOWN);
@@ -150,7 +150,7 @@ class GradualRollbackTest {
             world.minor().under("strategy: {canary: {steps: [{setWeight: 30}, {pause: {duration: 60s}}, "
                     + "{setWeight: 100}]}}\nrollback: {minor: {gradual: [20, 10, 0]}}").serving();
             world.station(AP).named();
-            World.Station standby = world.second(AP, new FakeRouter()).named();
+            Station standby = world.second(AP, new FakeRouter()).named();
             RolloutId id = world.rollout(V3, AP);
             world.until("at 30 %", () -> standby.router.weight(World.DIGITS) == 3_000);
             standby.down = true;

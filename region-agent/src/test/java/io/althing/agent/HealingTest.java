@@ -16,7 +16,7 @@ class HealingTest {
     void rollbacks_made_alone_enter_the_log_once_and_in_order_though_the_link_breaks_again_while_it_heals(
             @TempDir Path directory) {
         try (World world = new World(directory).serving()) {
-            World.Station ap = world.station(World.AP);
+            Station ap = world.station(World.AP);
             var rollouts = new ArrayList<RolloutId>();
             for (VersionId version : List.of(World.V2, World.V3)) {
                 RolloutId id = world.rollout(version, World.AP);

@@ -28,7 +28,7 @@ class IdleRestartTest extends UsersStory {
         prometheus.close();
     }
 
-    private RolloutId restartsInAnEmptyStep(World.Station agent) {
+    private RolloutId restartsInAnEmptyStep(Station agent) {
         agent.users().prometheus = Optional.of(prometheus);
         agent.restart();
         RolloutId id = rollsOutFor(5);

@@ -24,7 +24,7 @@ class LateRouterTest {
     private static final long READING = 6_000;
 
     private final World world;
-    private final World.Station station;
+    private final Station station;
 
     LateRouterTest(@TempDir Path directory) {
         world = new World(directory);

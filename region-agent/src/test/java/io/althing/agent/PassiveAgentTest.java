@@ -20,14 +20,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** All users come to the standby. Prometheus gives the leader their requests, but not their labels. */
 class PassiveAgentTest extends UsersStory {
     private final ScrapedGateways prometheus = new ScrapedGateways();
-    private final World.Station active;
+    private final Station active;
 
     PassiveAgentTest(@TempDir Path directory) throws IOException {
         super(directory);
         policy(QUARTER, BRISK + ", onInconclusive: rollback", ERRORS + ", " + ACCURACY);
         active = standby();
         users.perTick = 0;
-        for (World.Station agent : List.of(world.station(AP), active)) {
+        for (Station agent : List.of(world.station(AP), active)) {
             agent.users().prometheus = Optional.of(prometheus);
             agent.restart();
         }

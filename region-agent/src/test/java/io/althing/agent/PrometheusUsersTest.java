@@ -51,7 +51,7 @@ class PrometheusUsersTest extends UsersStory {
         prometheus.scrapeInterval = Duration.ofMillis(1_500);
         policy(TWO_STEPS, SLOW_CHECKS, ERRORS);
         world.station(AP).named();
-        World.Station standby = world.second(AP, new FakeRouter());
+        Station standby = world.second(AP, new FakeRouter());
         standby.users().perTick = 0;
         standby.users().prometheus = Optional.of(prometheus);
         standby.named();
@@ -65,7 +65,7 @@ class PrometheusUsersTest extends UsersStory {
         policy(steps("{setWeight: 25}, {pause: {duration: 23s}}, {setWeight: 50}, {pause: {duration: 23s}}"),
                 "interval: 11s, minSampleSize: 50, maxDuration: 2m", ERRORS);
         users.perTick = 10;
-        World.Station standby = standby();
+        Station standby = standby();
         standby.users().perTick = 10;
         standby.users().prometheus = Optional.of(prometheus);
         standby.restart();

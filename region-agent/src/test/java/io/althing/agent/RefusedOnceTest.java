@@ -34,7 +34,7 @@ class RefusedOnceTest {
     void a_policy_file_that_the_registry_refused_is_at_fault_whenever_it_lies_there(@TempDir Path directory) {
         try (World world = new World(directory)) {
             world.serving();
-            World.Station station = world.station(AP);
+            Station station = world.station(AP);
             station.link.toProposals = Optional.of(new RegistryAnswer.Rejected<>("invalid-field", "too large"));
             for (int time = 0; time < 2; time++) {
                 world.writePolicy(AP, AP.value(), text -> text + "# more\n");

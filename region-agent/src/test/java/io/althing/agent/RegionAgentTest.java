@@ -14,7 +14,7 @@ class RegionAgentTest {
     @Test
     void the_agents_thread_goes_on_after_an_error(@TempDir Path directory) throws Exception {
         try (var world = new World(directory)) {
-            World.Station station = world.station(World.EU);
+            Station station = world.station(World.EU);
             var failed = new AtomicBoolean();
             var after = new CountDownLatch(5);
             AgentTime begin = AgentClock.system().now();

@@ -36,8 +36,8 @@ class ReplacedAgentVoteTest extends UsersStory {
         return id;
     }
 
-    private World.Station joins() throws IOException {
-        World.Station late = world.second(AP, new FakeRouter());
+    private Station joins() throws IOException {
+        Station late = world.second(AP, new FakeRouter());
         late.users();
         return late.named();
     }

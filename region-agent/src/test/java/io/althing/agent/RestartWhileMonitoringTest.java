@@ -22,7 +22,7 @@ class RestartWhileMonitoringTest {
     private static final String HOLDBACK = "strategy: {allAtOnce: {}}\nmonitoring: {holdback: 2, duration: 7d}";
 
     private final World world;
-    private final World.Station station;
+    private final Station station;
 
     RestartWhileMonitoringTest(@TempDir Path directory) {
         world = new World(directory);

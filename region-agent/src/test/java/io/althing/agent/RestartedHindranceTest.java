@@ -21,7 +21,7 @@ class RestartedHindranceTest extends UsersStory {
         super(directory);
     }
 
-    private void passesOnlyOnceTheOverloadEnds(World.Station agent) {
+    private void passesOnlyOnceTheOverloadEnds(Station agent) {
         agent.users().turnedAway = 0.5;
         rollsOutFor(4);
         agent.restart();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The registry knows an agent by its journal, and a rollback by its place there. */
 class RestartedJournalTest extends UsersStory {
-    private final World.Station first = world.station(AP);
+    private final Station first = world.station(AP);
 
     RestartedJournalTest(@TempDir Path directory) {
         super(directory);
@@ -26,7 +26,7 @@ class RestartedJournalTest extends UsersStory {
     void the_doubt_of_an_agent_that_never_rolled_back_outlasts_its_restart() throws IOException {
         policy(steps("{setWeight: 25}, {pause: {duration: 35s}}"),
                 "interval: 30s, minSampleSize: 100, maxDuration: 1h, alpha: {rollback: 0.000000000001}", ERRORS);
-        World.Station standby = standby();
+        Station standby = standby();
         users.perTick = 2;
         standby.users().perTick = 2;
         standby.users().failing = 0.1;

@@ -27,9 +27,9 @@ class SecondVerdictTest {
             @TempDir Path directory)
             throws IOException {
         try (World world = new World(directory)) {
-            World.Station a = world.under(STEPS).serving().station(AP).named();
+            Station a = world.under(STEPS).serving().station(AP).named();
             world.passes(1_000);
-            World.Station b = world.second(AP, new FakeRouter()).named();
+            Station b = world.second(AP, new FakeRouter()).named();
             world.passes(3_000);
             RolloutId first = world.rollout(V2, AP);
             world.until("both serve the canary", () -> b.router.weight(DIGITS) > 0 && world.weight(AP) > 0);

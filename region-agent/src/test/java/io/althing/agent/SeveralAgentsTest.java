@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SeveralAgentsTest {
     private final World world;
-    private final World.Station a;
+    private final Station a;
 
     SeveralAgentsTest(@TempDir Path dir) throws IOException {
         world = new World(dir);
@@ -41,8 +41,8 @@ class SeveralAgentsTest {
         world.close();
     }
 
-    private World.Station standby(FakeRouter router) throws IOException {
-        World.Station b = world.second(World.AP, router).named();
+    private Station standby(FakeRouter router) throws IOException {
+        Station b = world.second(World.AP, router).named();
         world.passes(3_000);
         assertThat(living()).containsExactly("a", "b");
         return b;
@@ -69,7 +69,7 @@ class SeveralAgentsTest {
 
     @Test
     void both_follow_a_rollout_and_then_write_nothing() throws IOException {
-        World.Station b = standby(new FakeRouter());
+        Station b = standby(new FakeRouter());
         reaches(canary(World.V2, World.AP), Rollout.State.SUCCEEDED);
         assertThat(b.router.actual(World.DIGITS).stable()).contains(World.V2);
         world.passes(1_000);
@@ -134,7 +134,7 @@ class SeveralAgentsTest {
     @ValueSource(booleans = {false, true})
     void an_agent_that_starts_at_a_node_that_is_behind_takes_no_users_from_a_shared_router(boolean inFirstStep)
             throws IOException {
-        World.Station b = standby(a.router);
+        Station b = standby(a.router);
         b.down = !inFirstStep;
         RolloutId id = canary(World.V2, World.AP);
         b.down = true;
@@ -177,7 +177,7 @@ class SeveralAgentsTest {
 
     @Test
     void an_agent_without_quorum_takes_no_check_once_a_shared_router_has_the_next_rollout() throws IOException {
-        World.Station b = standby(a.router);
+        Station b = standby(a.router);
         RolloutId id = canary(World.V2, World.AP);
         b.traffic.silent.addAll(List.of(World.V1, World.V2));
         b.link.now(FakeLink.Trouble.DOWN);
@@ -192,7 +192,7 @@ class SeveralAgentsTest {
 
     @Test
     void harm_that_only_the_standby_sees_rolls_both_back_at_half_of_alpha() throws IOException {
-        World.Station b = standby(new FakeRouter());
+        Station b = standby(new FakeRouter());
         b.accuracy.put(World.V2, 0.6);
 
         RolloutId id = canary(World.V2, World.AP);
@@ -223,7 +223,7 @@ class SeveralAgentsTest {
 
     @Test
     void a_rollback_is_not_confirmed_while_a_living_agent_serves_the_version() throws IOException {
-        World.Station b = standby(new FakeRouter());
+        Station b = standby(new FakeRouter());
         RolloutId id = canary(World.V2, World.AP);
         b.router.breaks(true);
         world.abort(id);
@@ -234,8 +234,8 @@ class SeveralAgentsTest {
     }
 
     /** The standby misses the rollback of the stable version, and returns while it cannot load the way back. */
-    private World.Station backWithTheVersion() throws IOException {
-        World.Station b = standby(new FakeRouter());
+    private Station backWithTheVersion() throws IOException {
+        Station b = standby(new FakeRouter());
         reaches(canary(World.V2, World.AP), Rollout.State.SUCCEEDED);
         b.down = true;
         assertThat(world.asks(World.ADMIN, Optional.empty(),
@@ -253,7 +253,7 @@ class SeveralAgentsTest {
 
     @Test
     void an_agent_that_returns_is_named_until_it_has_left_the_version_that_was_rolled_back() throws IOException {
-        World.Station b = backWithTheVersion();
+        Station b = backWithTheVersion();
         assertThat(agents().advice()).singleElement().asString().contains("agent b of ap-south");
 
         world.away.clear();
@@ -263,7 +263,7 @@ class SeveralAgentsTest {
 
     @Test
     void it_is_still_named_after_it_has_reported_that_it_cannot_serve_the_way_back() throws IOException {
-        World.Station b = backWithTheVersion();
+        Station b = backWithTheVersion();
         world.passes(150_000);
         assertThat(b.router.actual(World.DIGITS).stable()).contains(World.V2);
         assertThat(agents().advice()).singleElement().asString().contains("agent b of ap-south");
@@ -284,7 +284,7 @@ class SeveralAgentsTest {
 
     @Test
     void it_reports_again_what_it_cannot_serve_after_the_region_has_confirmed_without_it() throws IOException {
-        World.Station b = backWithTheVersion();
+        Station b = backWithTheVersion();
         joins(new ModelName("second"));
         world.until("b reports its fault", () -> fault().isPresent());
         b.down = true;
@@ -296,7 +296,7 @@ class SeveralAgentsTest {
 
     @Test
     void a_stop_after_a_fault_is_confirmed_without_the_agent_that_is_gone() throws IOException {
-        World.Station b = backWithTheVersion();
+        Station b = backWithTheVersion();
         joins(new ModelName("second"));
         world.until("b reports its fault", () -> fault().isPresent());
         b.down = true;
@@ -318,7 +318,7 @@ class SeveralAgentsTest {
 
     @Test
     void two_running_agents_of_one_name_say_so() throws IOException {
-        World.Station twin = world.second(World.AP, new FakeRouter()).named("a");
+        Station twin = world.second(World.AP, new FakeRouter()).named("a");
         world.passes(3_000);
         assertThat(List.of(a, twin)).allSatisfy(agent -> assertThat(agent.status().troubles()).singleElement()
                 .asString().contains("another agent is named a, too"));
@@ -329,7 +329,7 @@ class SeveralAgentsTest {
         world.passes(3_000);
         a.down = true;
         world.writePolicy(World.AP, "ap-south");
-        World.Station next = world.second(World.AP, new FakeRouter());
+        Station next = world.second(World.AP, new FakeRouter());
         world.passes(3_000);
         assertThat(next.status().troubles()).singleElement().asString().contains("not proposed", "forget-agent");
     }
@@ -338,7 +338,7 @@ class SeveralAgentsTest {
     void an_agent_that_replaces_one_of_its_name_has_no_trouble() throws IOException {
         world.passes(3_000);
         a.down = true;
-        World.Station next = world.second(World.AP, new FakeRouter()).named("a");
+        Station next = world.second(World.AP, new FakeRouter()).named("a");
         world.passes(3_000);
         assertThat(living()).containsExactly("a", "a");
         assertThat(next.status().troubles()).isEmpty();
@@ -346,7 +346,7 @@ class SeveralAgentsTest {
 
     @Test
     void the_warning_of_a_namesake_ends_in_an_idle_region_once_that_one_is_gone() throws IOException {
-        World.Station twin = world.second(World.AP, new FakeRouter()).named("a");
+        Station twin = world.second(World.AP, new FakeRouter()).named("a");
         world.passes(3_000);
         a.down = true;
         world.passes(90_000);
@@ -368,7 +368,7 @@ class SeveralAgentsTest {
 
     @Test
     void the_policy_file_that_changed_last_counts_also_after_restarts() throws IOException {
-        World.Station b = standby(new FakeRouter());
+        Station b = standby(new FakeRouter());
         Files.writeString(b.file.orElseThrow(),
                 Files.readString(b.file.orElseThrow()).replace("after: 5m", "after: 6m"));
         world.until("policy set 2", () -> world.actual() == 2);

@@ -22,7 +22,7 @@ class StartingAgentTest {
         try (World world = new World(directory)) {
             world.serving();
             world.away.add(World.V1);
-            World.Station second = world.second(EU, new FakeRouter());
+            Station second = world.second(EU, new FakeRouter());
             world.passes(1_000);
 
             assertThat(second.router.actual(DIGITS).stable()).isEmpty();
@@ -34,7 +34,7 @@ class StartingAgentTest {
     void only_a_quorums_answer_tells_the_gateway_which_models_are_lost(@TempDir Path directory) {
         try (World world = new World(directory)) {
             world.serving();
-            World.Station second = world.second(EU, new FakeRouter());
+            Station second = world.second(EU, new FakeRouter());
             second.link.now(FakeLink.Trouble.QUORUM_FAR);
             world.passes(1_000);
             assertThat(second.router.awaited).isEmpty();
@@ -77,7 +77,7 @@ class StartingAgentTest {
         var log = (Logger) LoggerFactory.getLogger("io.althing.agent");
         lines.start();
         try (World world = new World(directory)) {
-            World.Station leader = world.station(EU).named();
+            Station leader = world.station(EU).named();
             world.serving();
             leader.link.now(FakeLink.Trouble.CUT);
             leader.restart();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two agents of a region that do not see the same, or cannot serve the same. */
 class UnequalAgentsTest {
     private final World world;
-    private final World.Station leader;
+    private final Station leader;
 
     UnequalAgentsTest(@TempDir Path dir) {
         world = new World(dir);
@@ -29,15 +29,15 @@ class UnequalAgentsTest {
         world.close();
     }
 
-    private World.Station standby(UnaryOperator<String> policy) throws IOException {
+    private Station standby(UnaryOperator<String> policy) throws IOException {
         world.writePolicy(World.AP, "ap-south", policy);
         return standby();
     }
 
-    private World.Station standby() throws IOException {
+    private Station standby() throws IOException {
         world.serving();
         leader.named();
-        World.Station standby = world.second(World.AP, new FakeRouter()).named();
+        Station standby = world.second(World.AP, new FakeRouter()).named();
         world.passes(3_000);
         return standby;
     }
@@ -46,7 +46,7 @@ class UnequalAgentsTest {
         return world.read(state -> state.all(Table.TARGETS, "")).stream().anyMatch(t -> t.fault().isPresent());
     }
 
-    private void restartsWithoutItsModel(World.Station agent) {
+    private void restartsWithoutItsModel(Station agent) {
         world.broken.addAll(List.of(World.V1, World.V2));
         agent.router.restart(actual -> {});
         agent.restart();
@@ -62,7 +62,7 @@ class UnequalAgentsTest {
 
     @Test
     void a_fault_ends_when_the_standby_serves_again() throws IOException {
-        World.Station standby = standby();
+        Station standby = standby();
         RolloutId id = world.rollout(World.V2, World.AP);
         assertThat(end(id)).isEqualTo(Rollout.State.SUCCEEDED);
         restartsWithoutItsModel(standby);
@@ -90,27 +90,27 @@ class UnequalAgentsTest {
     @Test
     void monitoring_ends_although_the_labels_of_the_standby_say_nothing() throws IOException {
         world.under("strategy: {allAtOnce: {}}\nmonitoring: {holdback: 20, duration: 10s}");
-        World.Station standby = standby();
+        Station standby = standby();
         standby.accuracy.replaceAll((version, right) -> 0.0);
         assertThat(end(world.rollout(World.V2, World.AP))).isEqualTo(Rollout.State.SUCCEEDED);
     }
 
-    private World.Station doubtingStandby() throws IOException {
-        World.Station standby = standby(text -> text.replace("maxDuration: 2m", "maxDuration: 20s")
+    private Station doubtingStandby() throws IOException {
+        Station standby = standby(text -> text.replace("maxDuration: 2m", "maxDuration: 20s")
                 .replace("duration: 2s", "duration: 19s").replace("rollback: 0.01", "rollback: 0.0001")
                 .replace("{absolute: 0.1}", "{absolute: 0.05}").replaceFirst("(?s) +- .setWeight: 25.*?3s..\n", ""));
         standby.accuracy.put(World.V2, 0.89);
         return standby;
     }
 
-    private void doubts(World.Station agent) {
+    private void doubts(Station agent) {
         world.until("it has doubts", () -> agent.status().analyses().stream()
                 .anyMatch(analysis -> analysis.state().result() == AnalysisState.AnalysisResult.DOUBTFUL));
     }
 
     @Test
     void doubts_of_the_standby_ask_a_person_when_time_is_up() throws IOException {
-        World.Station standby = doubtingStandby();
+        Station standby = doubtingStandby();
         RolloutId id = world.rollout(World.V2, World.AP);
         doubts(standby);
         assertThat(end(id)).isEqualTo(Rollout.State.PAUSED);
@@ -120,7 +120,7 @@ class UnequalAgentsTest {
 
     @Test
     void doubts_outlast_a_check_without_users() throws IOException {
-        World.Station standby = doubtingStandby();
+        Station standby = doubtingStandby();
         RolloutId id = world.rollout(World.V2, World.AP);
         doubts(standby);
         standby.traffic.silent.addAll(List.of(World.V1, World.V2));

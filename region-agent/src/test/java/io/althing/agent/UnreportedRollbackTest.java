@@ -76,7 +76,7 @@ class UnreportedRollbackTest {
         world.until("policy set 2", () -> world.actual() == 2);
         world.station(World.AP).named();
         world.passes(1_000);
-        World.Station b = world.second(World.AP, new FakeRouter()).named();
+        Station b = world.second(World.AP, new FakeRouter()).named();
         RolloutId id = world.rollout(World.V2);
         world.until("the step is passed", () -> strategy.equals(PERSON)
                 ? world.part(id, World.AP).promotable()

@@ -44,9 +44,9 @@ abstract class UsersStory {
     }
 
     /** A second agent of ap-south, with a gateway and users of its own. */
-    World.Station standby() throws IOException {
+    Station standby() throws IOException {
         world.station(AP).named();
-        World.Station standby = world.second(AP, new FakeRouter());
+        Station standby = world.second(AP, new FakeRouter());
         standby.users();
         standby.named();
         world.passes(1_000);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** People erase an agent's data once its status says that nothing waits. Here the registry refuses the region's key for a while. */
 class WaitingReportTest {
     private final World world;
-    private final World.Station station;
+    private final Station station;
     private final List<String> own;
     private final RolloutId rollout;
 

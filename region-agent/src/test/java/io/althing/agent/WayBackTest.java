@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A region has served v1 and v2, and v3 leaves it while its model server or router is in trouble. */
 class WayBackTest {
     private final World world;
-    private final World.Station station;
+    private final Station station;
 
     WayBackTest(@TempDir Path directory) {
         world = new World(directory);

@@ -2,8 +2,6 @@ package io.althing.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.agent.journal.Journal;
-import io.althing.agent.journal.JournalDamagedException;
 import io.althing.agent.plan.AgentTime;
 import io.althing.codec.Codecs;
 import io.althing.keys.SigningKey;
@@ -11,12 +9,10 @@ import io.althing.policy.PolicyFile;
 import io.althing.registry.Actor;
 import io.althing.registry.Artifact;
 import io.althing.registry.Blob;
-import io.althing.registry.Clock;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Genesis;
-import io.althing.registry.GlobalPolicyFile;
 import io.althing.registry.IoSchema;
 import io.althing.registry.Lineage;
 import io.althing.registry.ModelName;
@@ -32,7 +28,6 @@ import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.Registry;
-import io.althing.registry.rules.StepGates;
 import io.althing.store.Consistency;
 import io.althing.store.Ed25519Check;
 import io.althing.store.MemoryStore;
@@ -47,7 +42,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,6 +50,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -69,29 +64,25 @@ public final class World implements AutoCloseable {
     static final VersionId V1 = new VersionId("v1");
     public static final VersionId V2 = new VersionId("v2");
     static final VersionId V3 = new VersionId("v3");
-    private static final Map<VersionId, Double> ACCURACY = Map.of(V1, 0.95, V2, 0.97, V3, 0.6);
+    static final Map<VersionId, Double> ACCURACY = Map.of(V1, 0.95, V2, 0.97, V3, 0.6);
     private static final Path POLICIES = Path.of("src", "test", "resources", "policies");
     private static final long STEP_MILLIS = 100;
-    private static final long TICK_MILLIS = 500;
     static final Actor ADMIN = person("adam", Actor.Role.ADMIN, Actor.Role.OPERATOR);
     private static final Actor APPROVER = person("anna", Actor.Role.APPROVER);
-    private static final Actor CONTROLLER = new Actor("controller", Actor.Kind.CONTROLLER, Optional.empty(),
-            List.of(Actor.Role.CONTROLLER), "in-process", Optional.empty());
 
     /** Versions that no region can load. */
     final Set<VersionId> broken = new HashSet<>();
     /** Versions whose server is not there for the moment. */
     final Set<VersionId> away = new HashSet<>();
-    private final Path directory;
+    final Path directory;
     private final Codecs codecs = Codecs.create();
     private final RegistryStore store;
     private final Map<Region, Signer> signers = new LinkedHashMap<>();
     private final Map<Region, Station> stations = new LinkedHashMap<>();
+    private final FakeController controller = new FakeController(this);
     private long nanos = 1_000_000_000_000L;
     private Instant wall = Instant.parse("2026-03-01T12:00:00Z");
     private int ids;
-    private long untold;
-    private String assembled = "";
     private boolean minor;
 
     public World(Path directory) {
@@ -105,108 +96,12 @@ public final class World implements AutoCloseable {
         form(level);
         REGIONS.forEach(region -> {
             writePolicy(region, region.value());
-            stations.put(region, new Station(region, "a", new FakeRouter(), new FakeLink(store, region)));
+            stations.put(region, new Station(this, region, "a", new FakeRouter(), new FakeLink(store, region)));
         });
     }
 
-    /** One region's agent with everything around it. */
-    final class Station {
-        final Region region;
-        final String name;
-        final FakeRouter router;
-        final FakeLink link;
-        final ScriptedTraffic traffic;
-        /** How often each version answers rightly here. */
-        final Map<VersionId, Double> accuracy = new HashMap<>(ACCURACY);
-        final FakeHost host = new FakeHost(broken, away, ACCURACY);
-        Journal journal;
-        RegionAgent agent;
-        /** Whether the agent's process is away. */
-        boolean down;
-        /** The agent's own policy file, once it has a name. */
-        Optional<Path> file = Optional.empty();
-        private int starts;
-        private Optional<String> called = Optional.empty();
-        private Optional<Users> users = Optional.empty();
-
-        Station(Region region, String name, FakeRouter router, FakeLink link) {
-            this.region = region;
-            this.name = name;
-            this.router = router;
-            this.link = link;
-            this.traffic = new ScriptedTraffic(router, () -> nanos, 400, accuracy);
-            this.journal = journal();
-            this.agent = agent();
-        }
-
-        Path journalFile() {
-            return directory.resolve("journal-" + region + "-" + name + ".jsonl");
-        }
-
-        private Journal journal() {
-            try {
-                return Journal.open(journalFile(),
-                        new Journal.Parts(region, "journal-" + name + "-" + starts++, codecs.json(), () -> wall));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            } catch (JournalDamagedException e) {
-                throw new AssertionError(e);
-            }
-        }
-
-        private RegionAgent agent() {
-            var settings = AgentSettings
-                    .of(region, file.orElse(policyPath(region)), directory.resolve("memory-" + region + name))
-                    .named(called);
-            var fresh = new RegionAgent(settings,
-                    new AgentParts(link, router, host, users.map(Users::observed).orElse(traffic), journal,
-                            signer(region), codecs.json(), () -> new AgentTime(nanos, wall), host::run));
-            fresh.listen(() -> {});
-            return fresh;
-        }
-
-        /** The process dies and comes back: what was only in memory is gone. */
-        void restart() {
-            try {
-                journal.close();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-            journal = journal();
-            agent = agent();
-        }
-
-        /** Restarts the agent with its name and a copy of the region's policy file. */
-        Station named() throws IOException {
-            return named(name);
-        }
-
-        Station named(String as) throws IOException {
-            called = Optional.of(as);
-            file = Optional.of(Files.copy(policyPath(region), directory.resolve(region + name + ".yaml")));
-            restart();
-            return this;
-        }
-
-        /** Single users, who come in place of the scripted traffic from the first call on. */
-        Users users() {
-            if (users.isEmpty()) {
-                users = Optional.of(new Users(router, () -> nanos, accuracy));
-                restart();
-            }
-            return users.orElseThrow();
-        }
-
-        private void tick() {
-            if (!down) {
-                users.ifPresent(Users::come);
-                agent.tick();
-            }
-        }
-
-        AgentStatus status() {
-            return agent.status().orElseThrow();
-        }
+    AgentTime time() {
+        return new AgentTime(nanos, wall);
     }
 
     Station station(Region region) {
@@ -223,7 +118,7 @@ public final class World implements AutoCloseable {
     }
 
     Station another(Region region, String name, FakeRouter router) {
-        var another = new Station(region, name, router, new FakeLink(store, region));
+        var another = new Station(this, region, name, router, new FakeLink(store, region));
         stations.put(new Region(region + "-" + name), another);
         return another;
     }
@@ -282,7 +177,7 @@ public final class World implements AutoCloseable {
                 Lineage.unknown(), new TreeMap<>());
     }
 
-    private Path policyPath(Region region) {
+    Path policyPath(Region region) {
         return directory.resolve(region + ".yaml");
     }
 
@@ -415,7 +310,7 @@ public final class World implements AutoCloseable {
                 Duration.ofSeconds(1)).join().accepted();
     }
 
-    private void does(Actor actor, Command command) {
+    void does(Actor actor, Command command) {
         assertThat(asks(actor, Optional.empty(), command)).as("%s", command).isTrue();
     }
 
@@ -453,58 +348,18 @@ public final class World implements AutoCloseable {
         for (long left = millis; left > 0; left -= STEP_MILLIS) {
             nanos += Duration.ofMillis(STEP_MILLIS).toNanos();
             wall = wall.plusMillis(STEP_MILLIS);
-            untold += STEP_MILLIS;
-            if (untold >= TICK_MILLIS) {
-                does(CONTROLLER, new Command.Tick(untold));
-                untold = 0;
-            }
-            control();
+            controller.passes(STEP_MILLIS);
             List.copyOf(stations.values()).forEach(station -> station.link.passes());
             List.copyOf(stations.values()).forEach(Station::tick);
         }
     }
 
     /** Lets time pass until something holds, at most five simulated minutes. */
-    void until(String what, java.util.function.BooleanSupplier holds) {
+    void until(String what, BooleanSupplier holds) {
         for (int i = 0; i < 3_000 && !holds.getAsBoolean(); i++) {
             passes(STEP_MILLIS);
         }
         assertThat(holds.getAsBoolean()).as(what).isTrue();
-    }
-
-    private void control() {
-        assemble().ifPresent(command -> does(CONTROLLER, command));
-        for (Command.AdvanceRegion step : read(World::open)) {
-            asks(CONTROLLER, Optional.empty(), step);
-        }
-    }
-
-    /** The steps nothing stands in the way of. */
-    private static List<Command.AdvanceRegion> open(RegistryState state) {
-        return state.all(Table.ROLLOUTS, "").stream().filter(r -> r.state().active())
-                .flatMap(rollout -> rollout.scope().stream()
-                        .filter(region -> StepGates.next(state, rollout.id(), region, agreed(state)).isEmpty())
-                        .map(region -> new Command.AdvanceRegion(rollout.id(), region,
-                                StepGates.nextStep(state, rollout.id(), region).orElseThrow())))
-                .toList();
-    }
-
-    private static long agreed(RegistryState state) {
-        return state.get(Table.CLOCK, Table.ONLY).map(Clock::agreedMillis).orElse(0L);
-    }
-
-    private Optional<Command> assemble() {
-        String files = read(s -> s.all(Table.REGION_POLICIES, "").stream().map(f -> f.digest().value()).toList()
-                + s.get(Table.GLOBAL_POLICIES, Table.ONLY).map(GlobalPolicyFile::digest).map(Object::toString)
-                        .orElse(""));
-        boolean ready = read(s -> s.all(Table.REGION_POLICIES, "").size() == REGIONS.size()
-                && s.get(Table.GLOBAL_POLICIES, Table.ONLY).isPresent()
-                && s.get(Table.POLICY_STATE, Table.ONLY).filter(p -> p.candidate() != 0).isEmpty());
-        if (!ready || files.equals(assembled)) {
-            return Optional.empty();
-        }
-        assembled = files;
-        return Optional.of(new Command.AssembleCandidate(actual() + 1, 600_000));
     }
 
     @Override

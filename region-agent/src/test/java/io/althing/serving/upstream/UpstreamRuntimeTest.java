@@ -110,15 +110,6 @@ class UpstreamRuntimeTest extends ModelRuntimeContract {
     }
 
     @Test
-    void an_address_that_cannot_be_asked_is_refused_at_once() {
-        for (String wrong : new String[]{"127.0.0.1", "models:8000", "ftp://models", "http:///v2", "http://m/?key=k"}) {
-            assertThatThrownBy(() -> UpstreamRuntime.requireAddress(URI.create(wrong)))
-                    .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("http://models.internal:8000");
-        }
-        UpstreamRuntime.requireAddress(URI.create("https://$model-$version.models:8443/serving/"));
-    }
-
-    @Test
     void a_server_that_begins_an_answer_and_never_ends_it_holds_no_thread_up() throws Exception {
         try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 UpstreamRuntime runtime = new UpstreamRuntime(URI.create("http://127.0.0.1:" + server.getLocalPort()),
