@@ -22,8 +22,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
- * Rolls one version after another out, has it approved, waits for its end, edits a policy file of the drill's own agents now and then, and takes every fourth good
- * version back by hand. Whatever is asked is recorded with its answer.
+ * Rolls one version after another out, has it approved, waits for its end, edits a policy file of the drill's own agents now and then, and asks for a rollback
+ * by hand in every fourth round. Whatever is asked is recorded with its answer.
  */
 public final class People implements AutoCloseable {
     private static final Set<String> ENDED = Set.of("succeeded", "succeeded-partly", "recovered", "escalated",
