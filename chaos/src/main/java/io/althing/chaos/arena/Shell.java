@@ -36,14 +36,14 @@ public final class Shell {
 
     /**
      * Runs a line of somebody else's by {@code sh}. Its output goes to a file, since a process that it leaves running would keep a pipe open.
-     * It ignores Ctrl-C, which a terminal sends to it as well: what a broken-off {@code ssh} began goes on at the other end.
+     * It ignores Ctrl-C and a hang-up, which a terminal sends to it as well: what a broken-off {@code ssh} began goes on at the other end.
      *
      * @throws IOException with what it printed if it fails, or if it had to be ended
      */
     public static void within(Duration patience, String line) throws IOException {
         Path output = Files.createTempFile("althing-drill-", ".out");
         try {
-            Process process = new ProcessBuilder("sh", "-c", "trap '' INT; " + line).redirectErrorStream(true)
+            Process process = new ProcessBuilder("sh", "-c", "trap '' INT HUP; " + line).redirectErrorStream(true)
                     .redirectOutput(output.toFile()).start();
             process.getOutputStream().close();
             boolean ended = ends(process, patience);

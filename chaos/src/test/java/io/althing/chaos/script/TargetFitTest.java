@@ -193,9 +193,9 @@ class TargetFitTest {
     }
 
     @Test
-    void ctrl_c_does_not_break_a_command_off() throws IOException {
+    void neither_ctrl_c_nor_a_hang_up_breaks_a_command_off() throws IOException {
         var arena = new TargetArena(
-                TargetConfig.read(config("commands: {pause: 'kill -INT $$', resume: 'kill -INT $$'}")),
+                TargetConfig.read(config("commands: {pause: 'kill -INT $$', resume: 'kill -HUP $$'}")),
                 new ApiClient(List.of(), Optional.empty()), 0);
         arena.pause("a", true);
         assertThat(arena.undo()).isEmpty();
