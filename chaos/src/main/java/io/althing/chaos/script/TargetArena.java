@@ -60,8 +60,13 @@ final class TargetArena implements Arena, Links {
     }
 
     /** Closes it and undoes every fault that is not healed; returns what could not be undone. */
-    synchronized List<String> undo() {
+    List<String> undo() {
+        // before the wait for a running command: the fault's next command would get the lock first
         close();
+        return undoOwed();
+    }
+
+    private synchronized List<String> undoOwed() {
         List<String> failed = new ArrayList<>();
         for (Undo undo : owed) {
             try {

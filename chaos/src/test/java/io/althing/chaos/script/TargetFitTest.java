@@ -3,6 +3,7 @@ package io.althing.chaos.script;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.althing.chaos.cluster.Waiting;
 import io.althing.chaos.fault.Faults;
 import io.althing.chaos.history.History;
 import io.althing.chaos.history.RolloutLine;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -199,6 +201,30 @@ class TargetFitTest {
                 new ApiClient(List.of(), Optional.empty()), 0);
         arena.pause("a", true);
         assertThat(arena.undo()).isEmpty();
+    }
+
+    @Test
+    void a_stop_during_a_command_spares_the_other_victims() throws Exception {
+        Path killed = directory.resolve("killed");
+        Path end = directory.resolve("end");
+        var arena = new TargetArena(TargetConfig.read(config("""
+                commands: {start: 'true', kill: 'echo {node} >> "%s"; until [ -e "%s" ]; do :; done'}
+                """.formatted(killed, end))), new ApiClient(List.of(), Optional.empty()), 0);
+        var fault = CompletableFuture.runAsync(() -> assertThatThrownBy(() -> arena.kill(List.of("a", "b")))
+                .hasMessageContaining("stopped"), task -> new Thread(task).start());
+        var cleanUp = new Thread(arena::undo);
+        try {
+            Waiting.until("the first command runs", Duration.ofMinutes(1), () -> Files.exists(killed));
+            cleanUp.start();
+            Waiting.until("the clean-up waits", Duration.ofMinutes(1),
+                    () -> cleanUp.getState() == Thread.State.BLOCKED);
+            assertThat(arena.stopped()).isTrue();
+        } finally {
+            Files.createFile(end);
+            cleanUp.join();
+        }
+        fault.join();
+        assertThat(killed).hasContent("a");
     }
 
     @Test
