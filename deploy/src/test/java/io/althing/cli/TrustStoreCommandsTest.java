@@ -20,7 +20,7 @@ class TrustStoreCommandsTest {
         Files.write(dir.resolve("authority.pem"), usual.getCertificate(usual.aliases().nextElement()).getEncoded());
         String commands = Files.readString(Path.of("../docs/CERTIFICATES.md")).split("## Java's trust store", -1)[1]
                 .split("```", -1)[1];
-        ProcessBuilder bash = new ProcessBuilder("bash", "-c", commands.replace("/etc/althing", "."))
+        ProcessBuilder bash = new ProcessBuilder("bash", "-c", commands.replace("/etc/althing", "new"))
                 .directory(dir.toFile())
                 .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
         bash.environment().remove("JAVA_HOME");
@@ -28,7 +28,7 @@ class TrustStoreCommandsTest {
 
         assertThat(bash.start().waitFor()).isZero();
 
-        KeyStore made = KeyStore.getInstance(dir.resolve("cacerts").toFile(), (char[]) null);
+        KeyStore made = KeyStore.getInstance(dir.resolve("new/cacerts").toFile(), (char[]) null);
         assertThat(made.size()).isEqualTo(usual.size() + 1);
         assertThat(made.isCertificateEntry("own")).isTrue();
     }
