@@ -34,6 +34,9 @@ public interface Arena extends Cluster {
         return 0;
     }
 
+    /** Takes note that a fault has failed. A {@link #shared} arena refuses further harm from then on, and still heals. */
+    default void faultFailed(Exception why) {}
+
     /** Whether the drill was stopped, and what it wrote is being cleared away. */
     default boolean stopped() {
         return false;

@@ -36,7 +36,14 @@ final class Repeating {
 
     /** Where other people use the cluster, the first failure ends it: the next round could take a second node from them. */
     static Repeating hurting(Arena arena, Duration pause, Step step) {
-        return new Repeating(pause, step, arena.shared()).started();
+        return new Repeating(pause, round -> {
+            try {
+                step.run(round);
+            } catch (UserError notBack) {
+                arena.faultFailed(notBack);
+                throw notBack;
+            }
+        }, arena.shared()).started();
     }
 
     private Repeating started() {

@@ -180,6 +180,7 @@ public final class DrillRun {
             open.fault().heal().heal();
         } catch (UserError inVain) {
             if (arena.shared()) {
+                arena.faultFailed(inVain);
                 throw new UserError(ExitCode.REFUSED, step.fault().name() + " failed: " + inVain.text(), inVain);
             }
             recorder.note(HistoryChecks.FAULTS, step.fault().name() + " could not be healed: " + inVain.text());

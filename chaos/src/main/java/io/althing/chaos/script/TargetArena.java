@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
 
 /** A cluster of somebody's own, hurt by the commands its configuration names. It remembers what is left to undo. */
@@ -35,6 +36,7 @@ final class TargetArena implements Arena, Links {
     private final long firstEntry;
     private final Duration patience;
     private volatile boolean closed;
+    private final AtomicReference<Exception> firstFailure = new AtomicReference<>();
 
     private record Undo(String command, String node) {}
 
@@ -53,10 +55,30 @@ final class TargetArena implements Arena, Links {
     /** A command that fails may have done its harm, so its undoing is owed before it runs. */
     private synchronized void run(String command, Map<String, String> names) throws IOException {
         requireOpen();
-        Optional.ofNullable(UNDONE_BY.get(command))
-                .ifPresent(undo -> names.values().forEach(node -> owed.add(new Undo(undo, node))));
-        execute(command, names);
+        String undo = UNDONE_BY.get(command);
+        if (undo != null) {
+            requireNoFailure();
+            names.values().forEach(node -> owed.add(new Undo(undo, node)));
+        }
+        try {
+            execute(command, names);
+        } catch (IOException e) {
+            faultFailed(e);
+            throw e;
+        }
         names.values().forEach(node -> owed.remove(new Undo(command, node)));
+    }
+
+    @Override
+    public void faultFailed(Exception why) {
+        firstFailure.compareAndSet(null, why);
+    }
+
+    private void requireNoFailure() {
+        Exception first = firstFailure.get();
+        if (first != null) {
+            throw new UserError(ExitCode.REFUSED, "an earlier fault failed: " + first.getMessage(), first);
+        }
     }
 
     /** Closes it and undoes every fault that is not healed; returns what could not be undone. */

@@ -177,10 +177,11 @@ class TargetFitTest {
         var arena = new TargetArena(TargetConfig.read(config(
                 "commands: {kill: 'false', start: 'false', pause: 'true', resume: 'echo {node} >> \"" + done + "\"'}")),
                 new ApiClient(List.of(), Optional.empty()), 0);
-        assertThatThrownBy(() -> arena.kill(List.of("a"))).isInstanceOf(IOException.class);
         arena.pause("b", true);
-        arena.pause("b", false);
         arena.pause("c", true);
+        assertThatThrownBy(() -> arena.kill(List.of("a"))).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> arena.pause("d", true)).hasMessageContaining("earlier fault failed");
+        arena.pause("b", false);
         assertThat(arena.undo()).singleElement().asString().startsWith("start a by hand");
         assertThat(done).hasContent("b\nc");
         assertThatThrownBy(() -> arena.pause("b", true)).hasMessageContaining("stopped");
