@@ -105,7 +105,8 @@ final class ClusterReplaceCommand extends JoiningCommand {
                 .toList();
         if (others.isEmpty()) {
             throw new UserError(ExitCode.REFUSED, old.node()
-                    + " is the only node, and a cluster never shrinks to one voter; first: althing cluster add NODE.REGION@HOST:PORT");
+                    + " is the only node, and a cluster never shrinks to one voter. To move it: althing backup, then althing restore."
+                    + " Or first add a voter, which must then stay: althing cluster add NODE.REGION@HOST:PORT");
         }
         requireOnlySuccessor(members.all(), old, fresh, template);
         JsonNode region = members.get("/v1/regions/" + old.region());
