@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.security.KeyStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -20,7 +21,7 @@ class TrustStoreCommandsTest {
         Files.write(dir.resolve("authority.pem"), usual.getCertificate(usual.aliases().nextElement()).getEncoded());
         String commands = Files.readString(Path.of("../docs/CERTIFICATES.md")).split("## Java's trust store", -1)[1]
                 .split("```", -1)[1];
-        ProcessBuilder bash = new ProcessBuilder("bash", "-c", commands.replace("/etc/althing", "new"))
+        ProcessBuilder bash = new ProcessBuilder("bash", "-c", "umask 077" + commands.replace("/etc/althing", "new"))
                 .directory(dir.toFile())
                 .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
         bash.environment().remove("JAVA_HOME");
@@ -31,5 +32,6 @@ class TrustStoreCommandsTest {
         KeyStore made = KeyStore.getInstance(dir.resolve("new/cacerts").toFile(), (char[]) null);
         assertThat(made.size()).isEqualTo(usual.size() + 1);
         assertThat(made.isCertificateEntry("own")).isTrue();
+        assertThat(Files.getPosixFilePermissions(dir.resolve("new"))).contains(PosixFilePermission.OTHERS_EXECUTE);
     }
 }
