@@ -29,13 +29,9 @@ final class LoggingTrustManager extends X509ExtendedTrustManager {
                     .map(c -> PeerIdentity.of(c[0]).map(PeerIdentity::toString)
                             .orElseGet(() -> c[0].getSubjectX500Principal().getName()))
                     .orElse("nobody");
-            if (TlsMaterial.expired(e)) {
-                refusals.refuse(Refusals.Kind.EXPIRED_CERTIFICATE, host, "the certificate of " + whose
-                        + " has expired; issue a new one");
-            } else {
-                refusals.refuse(Refusals.Kind.FOREIGN_CERTIFICATE, host, "the certificate of " + whose
-                        + " is of no authority trusted here");
-            }
+            var kind = TlsMaterial.expired(e) ? Refusals.Kind.EXPIRED_CERTIFICATE : Refusals.Kind.FOREIGN_CERTIFICATE;
+            String why = TlsMaterial.untimely(e).orElse("is of no authority trusted here");
+            refusals.refuse(kind, host, "the certificate of " + whose + " " + why);
             throw e;
         }
     }

@@ -14,6 +14,7 @@ import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -21,6 +22,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
@@ -76,12 +78,9 @@ final class TlsMaterial {
             trust.checkClientTrusted(chain, TLS_1_3);
             return new TlsMaterial(identity, active(chain, authorities), OwnCertificate.keys(chain, key), trust);
         } catch (CertificateException e) {
-            throw new IOException("certificate " + files.certificate() + (expired(e)
-                    ? " has expired; issue a new one"
-                    : " is not fit for both ends of TLS, or none of the authorities in " + files.authorities()
-                            + " stands for it ("
-                            + e.getMessage() + ")"),
-                    e);
+            String unfit = "is not fit for both ends of TLS, or none of the authorities in " + files.authorities()
+                    + " stands for it (" + e.getMessage() + ")";
+            throw new IOException("certificate " + files.certificate() + " " + untimely(e).orElse(unfit), e);
         } catch (GeneralSecurityException e) {
             throw new IOException("certificate " + files.certificate() + ", key " + files.key() + " and authorities "
                     + files.authorities() + " cannot be used: " + e.getMessage(), e);
@@ -103,8 +102,20 @@ final class TlsMaterial {
 
     /** Whether the failure is, at its root, that a certificate's time is over. */
     static boolean expired(Throwable failure) {
+        return isCausedBy(failure, CertificateExpiredException.class);
+    }
+
+    /** What to say of a certificate that was refused for its dates, with the remedy. */
+    static Optional<String> untimely(Throwable failure) {
+        if (isCausedBy(failure, CertificateNotYetValidException.class)) {
+            return Optional.of("is not valid yet; check the clocks of this machine and of the one that issued it");
+        }
+        return expired(failure) ? Optional.of("has expired; issue a new one") : Optional.empty();
+    }
+
+    private static boolean isCausedBy(Throwable failure, Class<? extends CertificateException> cause) {
         for (Throwable t = failure; t != null; t = t.getCause()) {
-            if (t instanceof CertificateExpiredException) {
+            if (cause.isInstance(t)) {
                 return true;
             }
         }

@@ -2,6 +2,7 @@ package io.althing.raft.transport;
 
 import static io.althing.raft.RaftTestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -124,6 +125,17 @@ class TlsRefusalTest {
         callTwice(Optional.of(files("expired")));
         refusedTwiceAndLoggedOnce(Refusals.Kind.EXPIRED_CERTIFICATE,
                 "127.0.0.1: the certificate of althing://c/there/client has expired");
+    }
+
+    @Test
+    void a_certificate_that_is_not_valid_yet() throws IOException {
+        authority.save(dir.resolve("ca.pem"), dir.resolve("ca.key"));
+        NodeCertificates.open(dir.resolve("ca.pem"), dir.resolve("ca.key"),
+                InstantSource.offset(InstantSource.system(), HOUR), new SecureRandom())
+                .issue(CLIENT, HOUR, files("early"));
+        callTwice(Optional.of(files("early")));
+        refusedTwiceAndLoggedOnce(Refusals.Kind.FOREIGN_CERTIFICATE, "client is not valid yet; check the clocks");
+        assertThatThrownBy(() -> TlsMaterial.load(files("early"))).hasMessageContaining("check the clocks");
     }
 
     @Test
