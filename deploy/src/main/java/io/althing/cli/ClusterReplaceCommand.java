@@ -103,9 +103,9 @@ final class ClusterReplaceCommand extends JoiningCommand {
             throws IOException, ConfigException {
         List<Genesis.Member> others = running(members).stream().filter(member -> !member.node().equals(old.node()))
                 .toList();
-        if (others.isEmpty()) {
+        if (others.isEmpty() || members.voters().equals(List.of(old))) {
             throw new UserError(ExitCode.REFUSED, old.node()
-                    + " is the only node, and a cluster never shrinks to one voter. To move it: althing backup, then althing restore."
+                    + " is the only voter, and a cluster never shrinks to one. To move it: althing backup, then althing restore."
                     + " Or first add a voter, which must then stay: althing cluster add NODE.REGION@HOST:PORT");
         }
         requireOnlySuccessor(members.all(), old, fresh, template);

@@ -257,7 +257,7 @@ final class Members {
         return false;
     }
 
-    private List<Genesis.Member> voters() {
+    List<Genesis.Member> voters() {
         return all().stream().filter(member -> record(member).path("voter").asBoolean()).toList();
     }
 

@@ -49,6 +49,14 @@ class ReplaceBesideStandbyTest {
     }
 
     @Test
+    void the_only_voter_is_not_replaced_although_a_learner_runs() throws Exception {
+        registry(node("us-1", old).replace("false", "true"));
+
+        assertThat(replace("us-2@127.0.0.1:24950")).contains("us-1 is the only voter");
+        assertThat(home.path().resolve("machines/us-2")).doesNotExist();
+    }
+
+    @Test
     void a_standby_that_reports_to_the_old_node_is_named_before_that_stops() throws Exception {
         written(fresh);
         runs(fresh, "us-2", "us-2");
