@@ -189,6 +189,10 @@ abstract class JoiningCommand extends GuidedCommand {
     /** @param admit sees the members just before the node is added, and throws if it must not be */
     void join(Members members, Genesis.Member member, Consumer<List<Genesis.Member>> admit)
             throws IOException, ConfigException, InterruptedException {
+        if (!learner && members.voters().size() == 1 && !members.voters().contains(member)) {
+            cluster.progress("warning: " + member.node() + " will be the second voter. Then neither can be removed"
+                    + " without a third, and the loss of either stops all writes. With --learner it gets no vote");
+        }
         await(() -> members.whyNotRunning(member).map(why -> {
             renewJoin(members, member);
             return "you to start the node: copy " + cluster.directory().machine(member.node()) + " to "

@@ -57,6 +57,15 @@ class ReplaceBesideStandbyTest {
     }
 
     @Test
+    void who_adds_a_second_voter_is_warned_before_the_node_starts() throws Exception {
+        registry(node("us-1", old).replace("false", "true"));
+        String add = "cluster add us-2.us@127.0.0.1:24950";
+
+        assertThat(said(add)).containsSubsequence("us-2 will be the second voter", "start the node");
+        assertThat(said(add + " --learner")).contains("start the node").doesNotContain("second voter");
+    }
+
+    @Test
     void a_standby_that_reports_to_the_old_node_is_named_before_that_stops() throws Exception {
         written(fresh);
         runs(fresh, "us-2", "us-2");
@@ -199,8 +208,11 @@ class ReplaceBesideStandbyTest {
     }
 
     private String replace(String with) throws IOException {
+        return said("cluster replace us-1 --with " + with + " --learner");
+    }
+
+    private String said(String command) throws IOException {
         new Endpoints("town", List.of(other.endpoint()), Optional.empty(), Optional.empty()).write(home.endpoints());
-        return Cli.said("cluster replace us-1 --with " + with
-                + " --learner --timeout 0 --token secret --target " + home.endpoints());
+        return Cli.said(command + " --timeout 0 --token secret --target " + home.endpoints());
     }
 }
