@@ -101,13 +101,12 @@ final class ClusterReplaceCommand extends JoiningCommand {
 
     private NewMachine directory(Members members, Genesis.Member old, Genesis.Member fresh, Path template)
             throws IOException, ConfigException {
-        List<Genesis.Member> others = running(members).stream().filter(member -> !member.node().equals(old.node()))
-                .toList();
-        if (others.isEmpty() || members.voters().equals(List.of(old))) {
+        if (members.voters().equals(List.of(old))) {
             throw new UserError(ExitCode.REFUSED, old.node()
                     + " is the only voter, and a cluster never shrinks to one. To move it: althing backup, then althing restore."
                     + " Or first add a voter, which must then stay: althing cluster add NODE.REGION@HOST:PORT");
         }
+        List<Genesis.Member> others = running(members, member -> !member.node().equals(old.node()));
         requireOnlySuccessor(members.all(), old, fresh, template);
         JsonNode region = members.get("/v1/regions/" + old.region());
         if (agentName(template).isPresent() && listedAgents(region).contains(fresh.node().value())) {

@@ -125,10 +125,14 @@ abstract class JoiningCommand extends GuidedCommand {
     }
 
     static List<Genesis.Member> running(Members members) {
-        List<Genesis.Member> running = members.all().stream().filter(members::follows).toList();
+        return running(members, member -> true);
+    }
+
+    static List<Genesis.Member> running(Members members, Predicate<Genesis.Member> stays) {
+        List<Genesis.Member> running = members.all().stream().filter(stays).filter(members::follows).toList();
         if (running.isEmpty()) {
             throw new UserError(ExitCode.UNREACHABLE,
-                    "no member's API answers on the port after its own; run this command where the machines' addresses can be reached."
+                    "no remaining member's API answers on the port after its own; run this command where the machines' addresses can be reached."
                             + " If the nodes have an api.certificate, it must name the host of each member's address, too");
         }
         return running;

@@ -57,6 +57,14 @@ class ReplaceBesideStandbyTest {
     }
 
     @Test
+    void voters_that_cannot_be_asked_from_here_still_count() throws Exception {
+        list(region(node("us-1", old)).replace("false", "true"));
+        other.answer("GET /v1/cluster", 502, "");
+
+        assertThat(replace("us-2@127.0.0.1:24950")).contains("addresses can be reached").doesNotContain("only voter");
+    }
+
+    @Test
     void who_adds_a_second_voter_is_warned_before_the_node_starts() throws Exception {
         registry(node("us-1", old).replace("false", "true"));
         String add = "cluster add us-2.us@127.0.0.1:24950";
