@@ -160,7 +160,8 @@ class MembersTest {
         try (var us = new FakeRegion("us"); var sa = new FakeRegion("sa")) {
             machine(founded(town, us), member("sa-1", sa)).write();
             us.answer("GET /v1/regions/sa", 200, "{}").answer("GET /v1/policies/global", 200, "{\"file\": \"f\"}")
-                    .answer("GET /v1/blobs/f", 200, "spec: {waves: [[us], [sa]]}");
+                    .answer("GET /v1/blobs/f", 200, "spec: {waves: [[us], [sa]]}")
+                    .answer("GET /v1/regions/us", 200, record(us));
             sa.answer("GET /v1/cluster", 502, "<html>");
             String add = "region add sa --node sa-1@" + member("sa-1", sa).peer() + " --timeout 0";
 
