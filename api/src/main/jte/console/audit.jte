@@ -4,11 +4,11 @@
 <h1>Audit log</h1>
 <form class="search" role="search" action="/console/audit">
 @for(String field : page.fields())
-<label>${field} <input name="${field}" value="${page.wanted().getOrDefault(field, "")}"></label>
+<label>${field} <input name="${field}" value="${page.search().text(field)}"></label>
 @endfor
 <button>Search</button></form>
 <section>@if(page.entries().isEmpty() && page.next().isPresent())<p class="empty">None among the entries searched so far.</p>
-@elseif(page.entries().isEmpty() && !page.wanted().isEmpty())<p class="empty">No entry matches. Each field takes a whole name, not a part of it.</p>@else
+@elseif(page.entries().isEmpty() && !page.search().wanted().isEmpty())<p class="empty">No entry matches. Each field takes a whole name, not a part of it.</p>@else
 @template.console.story(entries = page.entries())@endif
 @if(page.next().isPresent())<p><a href="${page.next().get()}">Older entries</a></p>@endif</section>
 `)

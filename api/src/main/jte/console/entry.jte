@@ -3,12 +3,13 @@
 @import io.althing.page.Words
 @param EntryPage page
 @template.console.layout(layout = page.layout(), content = @`
-<h1>Audit entry ${page.entry().auditIndex()}</h1>
-@for(String words : page.entry().what())<p class="lead">${words}</p>@endfor
-<p>${page.entry().who()}, ${Words.time(page.entry().time())} UTC</p>
+<h1>Audit entry ${page.line().entry().auditIndex()}</h1>
+@for(String words : page.line().entry().what())<p class="lead">${words}</p>@endfor
+<p>${page.line().entry().who()}, ${Words.time(page.line().entry().time())} UTC</p>
+@template.console.links(links = page.line().links())
 <section aria-labelledby="proof"><h2 id="proof">Proof</h2>
 <p>Your browser computes that this entry is in the log, and that the regions have signed for the log.</p>
-<button type="button" class="go" data-verify="${page.entry().auditIndex()}" data-program="${Assets.address("verify.js")}">Verify here</button>
+<button type="button" class="go" data-verify="${page.line().entry().auditIndex()}" data-program="${Assets.address("verify.js")}">Verify here</button>
 <ol id="verification" class="proof"></ol></section>
 <section aria-labelledby="json"><h2 id="json">The entry itself</h2><pre tabindex="0">${page.json()}</pre></section>
 `)

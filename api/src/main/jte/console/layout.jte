@@ -16,8 +16,8 @@
 <header>
 <a class="brand" href="/">Althing</a> <span class="place" title="the region whose node shows this">${layout.region().value()}</span>
 <nav aria-label="Pages">
-@for(var entry : java.util.List.of(java.util.Map.entry("overview", "/"), java.util.Map.entry("policies", "/console/policies"), java.util.Map.entry("audit", "/console/audit"), java.util.Map.entry("cluster", "/console/cluster")))
-<a href="${entry.getValue()}" aria-current="${entry.getKey().equals(layout.section()) ? "page" : null}">${entry.getKey()}</a>
+@for(var entry : java.util.List.of("overview", "models", "rollouts", "policies", "audit", "cluster"))
+<a href="${entry.equals("overview") ? "/" : "/console/" + entry}" aria-current="${entry.equals(layout.section()) ? "page" : null}">${entry}</a>
 @endfor
 </nav>
 <span class="who">${layout.actor().id()} <small>${layout.roles()}</small></span>

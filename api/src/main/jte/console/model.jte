@@ -4,7 +4,8 @@
 @template.console.layout(layout = page.layout(), content = @`
 <h1>${page.model().name().value()}</h1>
 <p class="lead">${page.model().description()}</p>
-<p>Owner ${page.model().owner()}, since ${Words.time(page.model().createdAt())} UTC.</p>
+<p>Owner ${page.model().owner()}, since ${Words.time(page.model().createdAt())} UTC.
+<span class="links"><a href="/console/rollouts?model=${page.model().name().value()}">Its rollouts</a> <a href="/console/audit?model=${page.model().name().value()}">Its audit entries</a></span></p>
 <div class="actions"><button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/rollback" data-field="reason" data-required data-body="${page.recall().body()}" data-what="${page.recall().words()}" disabled="${!page.recall().allowed()}">Emergency rollback</button></div>
 @if(!page.unread().isEmpty())
 <p class="band" role="alert">The history cannot be read, so only the versions that regions serve are shown: ${page.unread()}</p>

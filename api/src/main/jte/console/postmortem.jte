@@ -33,5 +33,5 @@
 @if(known.difference().isPresent())
 <section aria-labelledby="difference"><h2 id="difference">What is different in ${rollout.version().value()}</h2>@template.console.difference(difference = known.difference().get(), version = rollout.version().value())</section>
 @endif
-<section aria-labelledby="story"><h2 id="story">What happened</h2>@template.console.story(entries = known.timeline())</section>
+<section aria-labelledby="story"><h2 id="story">What happened</h2>@template.console.story(entries = io.althing.console.StoryLine.bare(known.timeline()))</section>
 `)

@@ -50,5 +50,5 @@
 @if(page.difference().isPresent())
 <section aria-labelledby="difference"><h2 id="difference">What is different in ${rollout.version().value()}</h2>@template.console.difference(difference = page.difference().get(), version = rollout.version().value())</section>
 @endif
-<section aria-labelledby="story"><h2 id="story">What happened</h2>@template.console.story(entries = page.story())</section>
+<section aria-labelledby="story"><h2 id="story">What happened</h2>@template.console.story(entries = io.althing.console.StoryLine.bare(page.story()))</section>
 `)

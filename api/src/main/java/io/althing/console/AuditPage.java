@@ -1,27 +1,35 @@
 package io.althing.console;
 
-import io.althing.history.Happened;
+import io.althing.audit.entry.EntryField;
+import io.althing.audit.entry.EntryFilter;
+import io.althing.search.AuditSearch;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
  * The audit log, newest first.
  *
- * @param wanted what is searched for, by field
  * @param next the address of the next page
  */
-public record AuditPage(PageLayout layout, Map<String, String> wanted, List<Happened> entries, Optional<String> next) {
+public record AuditPage(PageLayout layout, Search search, List<StoryLine> entries, Optional<String> next) {
     /** What one can search by. */
     static final List<String> FIELDS = List.of("model", "version", "region", "rollout", "actor", "action");
+    private static final int PAGE = 50;
 
     public AuditPage {
-        wanted = Map.copyOf(wanted);
         entries = List.copyOf(entries);
     }
 
     /** The fields of the search form. */
     public List<String> fields() {
         return FIELDS;
+    }
+
+    static AuditSearch.Query query(Search search) {
+        EntryFilter filter = EntryFilter.ALL;
+        for (String field : search.wanted().keySet()) {
+            filter = filter.with(EntryField.ofLabel(field).orElseThrow(), search.text(field));
+        }
+        return new AuditSearch.Query(filter, AuditSearch.Order.NEWEST_FIRST, search.fromIndex(), PAGE);
     }
 }

@@ -2,6 +2,7 @@ package io.althing.console;
 
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
+import io.althing.audit.entry.EntryRecord;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.RecordJson;
 import io.althing.history.Happened;
@@ -44,8 +45,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -106,20 +105,22 @@ public final class ConsoleResource implements Resource {
         page(routes, "/", context -> new Draft<>("overview", "Overview", "overview",
                 (state, layout) -> Optional.of(Overview.of(state, api.store().status().leader(), layout, past)),
                 page -> page.with(agents.everywhere(), latest())));
+        page(routes, "/console/models", this::models);
+        page(routes, "/console/rollouts", this::rollouts);
         page(routes, "/console/rollouts/:rollout", context -> {
             RolloutId id = Problems.parse("rollout", context.pathParam("rollout"), RolloutId::new);
-            return new Draft<>("rollout", "Rollout", "overview", (state, layout) -> RolloutPage.of(state, id, layout),
+            return new Draft<>("rollout", "Rollout", "rollouts", (state, layout) -> RolloutPage.of(state, id, layout),
                     this::told);
         });
         page(routes, "/console/rollouts/:rollout/postmortem", context -> {
             RolloutId id = Problems.parse("rollout", context.pathParam("rollout"), RolloutId::new);
-            return new Draft<>("postmortem", "Postmortem", "overview",
+            return new Draft<>("postmortem", "Postmortem", "rollouts",
                     (state, layout) -> RolloutRows.of(state, id).map(rows -> Map.entry(layout, rows)),
                     page -> new PostmortemPage(page.getKey(), history.postmortem(page.getValue())));
         });
         page(routes, "/console/models/:model", context -> {
             ModelName model = Problems.parse("model", context.pathParam("model"), ModelName::new);
-            return new Draft<>("model", model.value(), "overview",
+            return new Draft<>("model", model.value(), "models",
                     (state, layout) -> ModelPage.of(state, model, layout),
                     this::withHistory);
         });
@@ -156,12 +157,12 @@ public final class ConsoleResource implements Resource {
                 story.reversed().stream().limit(STORY).map(Happened::of).toList());
     }
 
-    private List<Happened> latest() {
+    private List<StoryLine> latest() {
         try {
-            return withModels(search.find(
+            return lines(search.find(
                     new AuditSearch.Query(EntryFilter.ALL, AuditSearch.Order.NEWEST_FIRST, Optional.empty(), RECENT)));
         } catch (ColdStoreFault away) {
-            return unread(away);
+            return StoryLine.bare(unread(away));
         }
     }
 
@@ -171,10 +172,13 @@ public final class ConsoleResource implements Resource {
                 List.of("The history up to this entry cannot be read: " + away.getMessage())));
     }
 
-    /** For lists in which the entries of all models stand together. */
-    private List<Happened> withModels(AuditSearch.Page found) {
-        return found.entries().stream().map(entry -> Happened.of(new LogEntry(entry.index(), codec.read(entry.bytes())))
-                .about(entry.fields(subjects).getOrDefault(EntryField.MODEL, Set.of()))).toList();
+    private List<StoryLine> lines(AuditSearch.Page found) {
+        return found.entries().stream().map(this::line).toList();
+    }
+
+    private StoryLine line(EntryRecord entry) {
+        return StoryLine.of(Happened.of(new LogEntry(entry.index(), codec.read(entry.bytes()))), entry.fields(subjects),
+                subjects);
     }
 
     /** The page has the emergency rollback, so it does not depend on a cold store. */
@@ -207,42 +211,42 @@ public final class ConsoleResource implements Resource {
                 names.size() > NEWEST)).join().value();
     }
 
-    private Draft<AuditPage> audit(RoutingContext context) {
-        Map<String, String> wanted = new TreeMap<>();
-        EntryFilter filter = EntryFilter.ALL;
-        for (String field : AuditPage.FIELDS) {
-            String value = context.request().getParam(field, "").strip();
-            if (!value.isEmpty()) {
-                wanted.put(field, value);
-                filter = filter.with(EntryField.ofLabel(field).orElseThrow(), value);
-            }
-        }
-        Optional<Long> from = Optional.ofNullable(context.request().getParam("from"))
-                .map(text -> Problems.parse("from", text, Long::parseLong));
-        var query = new AuditSearch.Query(filter, AuditSearch.Order.NEWEST_FIRST, from, 50);
-        return new Draft<>("audit", "Audit log", "audit",
-                (state, layout) -> Optional.of(new AuditPage(layout, wanted, List.of(), Optional.empty())), page -> {
-                    AuditSearch.Page found = search.find(query);
-                    return new AuditPage(page.layout(), wanted, withModels(found),
-                            found.next().map(next -> address(wanted, next)));
-                });
+    private static Search wanted(RoutingContext context, String path, List<String> fields) {
+        return Search.of(path, fields, name -> context.request().getParam(name, ""));
     }
 
-    private static String address(Map<String, String> wanted, long from) {
-        var address = new StringBuilder("/console/audit?from=" + from);
-        wanted.forEach((name, value) -> address.append('&').append(name).append('=')
-                .append(URLEncoder.encode(value, StandardCharsets.UTF_8)));
-        return address.toString();
+    private Draft<ModelList> models(RoutingContext context) {
+        Search wanted = wanted(context, "/console/models", ModelList.FIELDS);
+        return new Draft<>("models", "Models", "models",
+                (state, layout) -> Optional.of(ModelList.of(state, wanted, layout)), UnaryOperator.identity());
     }
 
-    private Draft<EntryPage> entry(RoutingContext context) {
+    private Draft<RolloutList> rollouts(RoutingContext context) {
+        Search wanted = wanted(context, "/console/rollouts", RolloutList.FIELDS);
+        AuditSearch.Query query = RolloutList.query(wanted);
+        return new Draft<>("rollouts", "Rollouts", "rollouts",
+                (state, layout) -> Optional.of(RolloutList.of(state, wanted, layout)),
+                page -> page.filled(query, search, api.store()));
+    }
+
+    private Draft<PageLayout> audit(RoutingContext context) {
+        Search wanted = wanted(context, "/console/audit", AuditPage.FIELDS);
+        AuditSearch.Query query = AuditPage.query(wanted);
+        return new Draft<>("audit", "Audit log", "audit", (state, layout) -> Optional.of(layout), layout -> {
+            AuditSearch.Page found = search.find(query);
+            return new AuditPage(layout, wanted, lines(found), found.next().map(wanted::next));
+        });
+    }
+
+    private Draft<PageLayout> entry(RoutingContext context) {
         long index = Problems.parse("index", context.pathParam("index"), Long::parseLong);
-        return new Draft<>("entry", "Audit entry " + index, "audit", (state, layout) -> {
-            List<byte[]> found = index < 0 ? List.of() : api.store().audit().entries(index, 1);
-            return found.stream().findFirst()
-                    .map(bytes -> new EntryPage(layout, Happened.of(new LogEntry(index, codec.read(bytes))),
-                            new String(bytes, StandardCharsets.UTF_8)));
-        }, UnaryOperator.identity());
+        return new Draft<>("entry", "Audit entry " + index, "audit",
+                (state, layout) -> Optional.of(layout).filter(any -> index >= 0 && index < api.store().audit().size()),
+                layout -> {
+                    byte[] bytes = api.store().audit().entries(index, 1).getFirst();
+                    return new EntryPage(layout, line(EntryRecord.of(index, bytes)),
+                            new String(bytes, StandardCharsets.UTF_8));
+                });
     }
 
     private <T> void page(Routes routes, String path, Function<RoutingContext, Draft<T>> draft) {

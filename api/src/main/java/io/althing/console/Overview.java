@@ -1,7 +1,6 @@
 package io.althing.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.althing.history.Happened;
 import io.althing.registry.Alias;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Clock;
@@ -35,7 +34,7 @@ import java.util.stream.Stream;
 
 /** The first page: what needs a person, what each region serves, and what is under way. */
 public record Overview(PageLayout layout, List<Need> needs, List<Lane> lanes, List<Journey> rollouts, boolean models,
-        List<Happened> latest) {
+        List<StoryLine> latest) {
     public Overview {
         needs = List.copyOf(needs);
         lanes = List.copyOf(lanes);
@@ -101,7 +100,7 @@ public record Overview(PageLayout layout, List<Need> needs, List<Lane> lanes, Li
         return new Overview(layout, needs.stream().distinct().toList(), lanes, journeys, !models.isEmpty(), List.of());
     }
 
-    Overview with(List<JsonNode> agents, List<Happened> happened) {
+    Overview with(List<JsonNode> agents, List<StoryLine> happened) {
         return new Overview(layout, needs, lanes.stream().map(lane -> new Lane(lane.region(), lane.leads(),
                 Stream.of(lane.health(), health(agents, lane.region())).filter(words -> !words.isEmpty())
                         .collect(Collectors.joining("; ")),

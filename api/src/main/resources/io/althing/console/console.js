@@ -15,7 +15,7 @@ let answered = Date.now();
 
 // A button that is replaced while it is held down gets no click.
 function still() {
-  return document.hidden || dialog.open || content.querySelector('input:focus, button:active, a:active') || content.dataset.still;
+  return document.hidden || dialog.open || content.querySelector('input:focus, select:focus, button:active, a:active') || content.dataset.still;
 }
 
 // The same for a link, a field or a button in every version of the page, and another for a button that does something else.
@@ -39,10 +39,10 @@ function replace(fresh) {
   const subject = details => details.closest('tr, section').querySelector('b, h2').firstChild.textContent;
   const opened = [...content.querySelectorAll('details[open]')].map(subject);
   for (const details of fresh.querySelectorAll('details')) details.open = opened.includes(subject(details));
-  const typed = new Map([...content.querySelectorAll('input')].map(input => [input.name, input.value]));
+  const typed = new Map([...content.querySelectorAll('input, select')].map(input => [input.name, input.value]));
   const focused = document.activeElement;
   patch(content, fresh);
-  for (const input of content.querySelectorAll('input')) input.value = typed.get(input.name) ?? input.value;
+  for (const input of content.querySelectorAll('input, select')) input.value = typed.get(input.name) ?? input.value;
   if (focused.isConnected) return;
   [...content.querySelectorAll('[id], a, button, input')].find(each => identity(each) === identity(focused))?.focus({preventScroll: true});
 }

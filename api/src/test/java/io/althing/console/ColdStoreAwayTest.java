@@ -63,6 +63,8 @@ class ColdStoreAwayTest {
             away = true;
             assertThat(region.as(Town.OPERATOR).get("/console/rollouts/" + FIRST).body()).contains("/abort",
                     "tile/entries/000 is not there");
+            assertThat(region.as(Town.OPERATOR).get("/console/rollouts").body())
+                    .contains("tile/entries/000 is not there").doesNotContain("No rollout yet");
             assertThat(region.as(Town.OPERATOR).get("/").body()).contains("/console/rollouts/" + FIRST,
                     "tile/entries/000 is not there");
         }

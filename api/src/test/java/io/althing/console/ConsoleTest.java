@@ -92,6 +92,14 @@ class ConsoleTest {
         browser.open(region.base().resolve(path).toString());
     }
 
+    private static void follow(String link) throws Exception {
+        String path = browser
+                .value("(a => { a.click(); return a.pathname; })([...document.links].find(a => a.textContent === '"
+                        + link + "'))")
+                .asText();
+        browser.await("location.pathname === '" + path + "' && document.readyState === 'complete'");
+    }
+
     /** Nobody is kept out by colours, names or order: the rules of WCAG 2.2 AA that a program can check. */
     private static void requireAccessible(String where) throws Exception {
         browser.value(Page.resource(ConsoleTest.class, "/axe.min.js") + "; true");
@@ -126,7 +134,9 @@ class ConsoleTest {
         assertThat(browser.text()).as("without a reload").doesNotContain("No model yet");
 
         Moves.agreeOnPoliciesThatAskForApproval(region);
-        open("/console/models/digits");
+        follow("models");
+        requireAccessible("models");
+        follow("digits");
         requireAccessible("model");
         browser.press("Roll out");
         browser.type("#ask-words", "it is better");
@@ -166,6 +176,14 @@ class ConsoleTest {
         browser.window(390, 800, false);
         assertThat(browser.value("[...document.querySelectorAll('.wide')].map(t => t.scrollWidth - t.clientWidth)"))
                 .as("on a phone, no column is out of sight").isNotEmpty().allMatch(hidden -> hidden.asInt() == 0);
+
+        follow("rollouts");
+        browser.value("document.querySelector('select[name=state]').value = 'rolled back'");
+        browser.press("Search");
+        browser.await("location.search.includes('state=rolled+back') && document.readyState === 'complete'");
+        assertThat(browser.text()).contains("digits v2").doesNotContain("digits v1");
+        assertThat(browser.value("document.documentElement.scrollWidth").asInt()).as("on a phone").isLessThan(391);
+        requireAccessible("rollouts");
 
         open("/console/audit?model=digi");
         assertThat(browser.text()).contains("No entry matches. Each field takes a whole name");

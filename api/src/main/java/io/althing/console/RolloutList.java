@@ -1,0 +1,140 @@
+package io.althing.console;
+
+import io.althing.audit.entry.EntryField;
+import io.althing.audit.entry.EntryFilter;
+import io.althing.audit.entry.EntryRecord;
+import io.althing.codec.AuditEntryCodec;
+import io.althing.codec.RecordJson;
+import io.althing.history.LogEntry;
+import io.althing.page.Words;
+import io.althing.registry.Event;
+import io.althing.registry.Region;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
+import io.althing.registry.Rollout.State;
+import io.althing.registry.Table;
+import io.althing.search.AuditSearch;
+import io.althing.store.ColdStoreFault;
+import io.althing.store.Consistency;
+import io.althing.store.RegistryStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * All rollouts, newest first. The state has them by id, which says nothing of their time, so the audit log gives the order.
+ *
+ * @param regions the choices of the filter
+ * @param next the address of the next page; a page looks at a bounded number of rollouts, so it may be short and still have one
+ * @param unread why older rollouts cannot be listed; empty if they can
+ */
+public record RolloutList(PageLayout layout, Search search, List<String> regions, List<Rollout> rollouts,
+        Optional<String> next, String unread) {
+    static final List<String> FIELDS = List.of("q", "model", "region", "state", "owner", "since", "until");
+    private static final int PAGE = 50;
+    private static final int SCAN = 500;
+    private static final AuditEntryCodec CODEC = new AuditEntryCodec(new RecordJson());
+
+    public RolloutList {
+        regions = List.copyOf(regions);
+        rollouts = List.copyOf(rollouts);
+    }
+
+    /** What one can filter by. A rollback goes through several states, and whoever looks for it should not have to know the last. */
+    public enum Standing {
+        UNDER_WAY(State.AWAITING_APPROVAL, State.RUNNING, State.PAUSED, State.MONITORING,
+                State.ROLLING_BACK), AWAITING_APPROVAL(State.AWAITING_APPROVAL), PAUSED(State.PAUSED), SUCCEEDED(
+                        State.SUCCEEDED, State.SUCCEEDED_PARTLY), ROLLED_BACK(State.ROLLING_BACK, State.ROLLED_BACK,
+                                State.RECOVERED, State.ESCALATED), ESCALATED(State.ESCALATED), ABORTED(State.ABORTED);
+
+        @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable
+        private final Set<State> states;
+
+        Standing(State... states) {
+            this.states = Set.of(states);
+        }
+    }
+
+    /** The choices of the filter by state. */
+    public List<String> states() {
+        return Stream.of(Standing.values()).map(Words::of).toList();
+    }
+
+    /** What to ask the log for. */
+    static AuditSearch.Query query(Search search) {
+        EntryFilter requests = EntryFilter.ALL.with(EntryField.EVENT, "rollout-requested").between(
+                search.get("since", RolloutList::start),
+                search.get("until", day -> start(day).plus(Duration.ofDays(1))));
+        return new AuditSearch.Query(
+                search.get("model").map(model -> requests.with(EntryField.MODEL, model)).orElse(requests),
+                AuditSearch.Order.NEWEST_FIRST, search.fromIndex(), PAGE + 1);
+    }
+
+    private static Instant start(String day) {
+        try {
+            return LocalDate.parse(day).atStartOfDay(ZoneOffset.UTC).toInstant();
+        } catch (DateTimeParseException e) {
+            throw new IllegalArgumentException("it must be a day like 2026-01-31", e);
+        }
+    }
+
+    /** The form alone. */
+    static RolloutList of(RegistryState state, Search search, PageLayout layout) {
+        return new RolloutList(layout, search, ModelList.regions(state), List.of(), Optional.empty(), "");
+    }
+
+    /** A copy with the rollouts that the query leads to. Blocks. */
+    RolloutList filled(AuditSearch.Query query, AuditSearch log, RegistryStore store) {
+        List<Rollout> found = new ArrayList<>();
+        Optional<Long> start = query.start();
+        try {
+            for (int scanned = 0; scanned < SCAN; scanned += query.limit()) {
+                AuditSearch.Page page = log
+                        .find(new AuditSearch.Query(query.filter(), query.order(), start, query.limit()));
+                for (EntryRecord entry : page.entries()) {
+                    List<Rollout> more = store.read(new Consistency.Local(), state -> wanted(state, entry)).join()
+                            .value();
+                    if (!more.isEmpty() && found.size() >= PAGE) {
+                        return with(found, Optional.of(entry.index()), "");
+                    }
+                    found.addAll(more);
+                }
+                start = page.next();
+                if (start.isEmpty()) {
+                    break;
+                }
+            }
+            return with(found, start, "");
+        } catch (ColdStoreFault away) {
+            return with(found, Optional.empty(), String.valueOf(away.getMessage()));
+        }
+    }
+
+    private RolloutList with(List<Rollout> found, Optional<Long> start, String why) {
+        return new RolloutList(layout, search, regions, found, start.map(search::next), why);
+    }
+
+    private List<Rollout> wanted(RegistryState state, EntryRecord entry) {
+        return new LogEntry(entry.index(), CODEC.read(entry.bytes())).events(Event.RolloutRequested.class)
+                .flatMap(request -> state.get(Table.ROLLOUTS, request.rollout().value()).stream())
+                .filter(rollout -> fits(state, rollout)).toList();
+    }
+
+    private boolean fits(RegistryState state, Rollout rollout) {
+        return search.finds("q", rollout.model().value(), rollout.version().value(), rollout.id().value(),
+                rollout.requestedBy(), rollout.reason(), rollout.why())
+                && search.get("region").stream()
+                        .allMatch(region -> rollout.scope().stream().map(Region::value).anyMatch(region::equals))
+                && search.get("state").stream().allMatch(words -> Stream.of(Standing.values())
+                        .anyMatch(each -> Words.of(each).equals(words) && each.states.contains(rollout.state())))
+                && (search.get("owner").isEmpty() || state.get(Table.MODELS, rollout.model().value())
+                        .filter(model -> search.finds("owner", model.owner())).isPresent());
+    }
+}

@@ -1,0 +1,31 @@
+@import io.althing.console.RolloutList
+@import io.althing.page.Words
+@param RolloutList page
+@template.console.layout(layout = page.layout(), content = @`
+<h1>Rollouts</h1>
+<form class="search" role="search" action="/console/rollouts">
+<label>Search <input name="q" value="${page.search().text("q")}"></label>
+<label>Model, whole name <input name="model" value="${page.search().text("model")}"></label>
+@template.console.choice(label = "Region", name = "region", choices = page.regions(), search = page.search())
+@template.console.choice(label = "State", name = "state", choices = page.states(), search = page.search())
+<label>Model's owner <input name="owner" value="${page.search().text("owner")}"></label>
+<label>First day (UTC) <input type="date" name="since" max="9999-12-31" value="${page.search().text("since")}"></label>
+<label>Last day (UTC) <input type="date" name="until" max="9999-12-31" value="${page.search().text("until")}"></label>
+<button>Search</button></form>
+<section>@if(!page.rollouts().isEmpty())
+<div class="wide"><table class="stacked list"><thead><tr><th scope="col">Rollout</th><th scope="col">State</th><th scope="col">Regions</th><th scope="col">Requested (UTC)</th></tr></thead><tbody>
+@for(var rollout : page.rollouts())
+<tr><td><a href="/console/rollouts/${rollout.id().value()}">${rollout.model().value()} ${rollout.version().value()}</a><div class="note">${rollout.reason()}</div></td>
+<td><span class="state">${Words.of(rollout.state())}</span><div class="note">${rollout.why()}</div></td>
+<td>@for(var region : rollout.scope())<span class="number">${region.value()}</span> @endfor</td>
+<td><span class="number">${Words.time(rollout.requestedAt())}</span><div class="note">by ${rollout.requestedBy()}</div></td></tr>
+@endfor
+</tbody></table></div>
+@elseif(page.next().isPresent() || !page.unread().isEmpty())<p class="empty">None among the rollouts searched so far.</p>
+@elseif(page.search().from().isPresent())<p class="empty">No older rollout.</p>
+@elseif(!page.search().wanted().isEmpty())<p class="empty">No rollout matches.</p>
+@else<p class="empty">No rollout yet. Choose one of the <a href="/console/models">models</a>, and press "Roll out" beside a version.</p>
+@endif
+@if(!page.unread().isEmpty())<p class="band" role="alert">Older rollouts cannot be listed: ${page.unread()}. The overview shows those that are under way.</p>@endif
+@if(page.next().isPresent())<p><a href="${page.next().get()}">Older rollouts</a></p>@endif</section>
+`)

@@ -1,0 +1,142 @@
+package io.althing.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.Command;
+import io.althing.registry.ModelName;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Town;
+import io.althing.resource.Reply;
+import io.althing.resource.TestRegion;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** "Models" and "Rollouts", as CONSOLE.md describes them. */
+class ListsTest {
+    private static final String FIRST = id(999);
+    private static final Pattern LINE = Pattern.compile("<tr><td><a href=\"/console/\\w+/([^\"]+)\"");
+    private static final Pattern NEXT = Pattern.compile("href=\"([^\"]+)\">(More models|Older rollouts)<");
+
+    @AutoClose
+    private TestRegion region;
+
+    @BeforeEach
+    void serveV1(@TempDir Path data) {
+        region = TestRegion.start(data);
+        region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "Small pictures", "olga"));
+        region.propose(Town.OPERATOR, new Command.CreateModel(new ModelName("churn"), "<who> leaves", "Ben & Ada"));
+        Stream.of(Town.V1, Town.V2).forEach(version -> Moves.register(region, version));
+        region.propose(Town.OPERATOR,
+                new Command.RequestRollout(new RolloutId(FIRST), Town.DIGITS, Town.V1, List.of(Town.AP), "the start"));
+        Moves.moved(region, FIRST, Town.AP, 0);
+    }
+
+    private static String id(int number) {
+        return String.format(Locale.ROOT, "01J%023d", number);
+    }
+
+    private String aborted(int number) {
+        var id = new RolloutId(id(number));
+        region.propose(Town.OPERATOR,
+                new Command.RequestRollout(id, Town.DIGITS, Town.V2, List.of(Town.EU), "nightly"));
+        region.propose(Town.OPERATOR, new Command.AbortRollout(id, "too early"));
+        return id.value();
+    }
+
+    private String page(String address) {
+        Reply reply = region.as(Town.OPERATOR).get(address);
+        assertThat(reply.status()).as(address).isEqualTo(200);
+        return reply.body();
+    }
+
+    /** What the lines of this page and of all that follow lead to. */
+    private List<String> listed(String first) {
+        List<String> all = new ArrayList<>();
+        Optional<String> address = Optional.of(first);
+        while (address.isPresent()) {
+            String page = page(address.get());
+            List<String> lines = LINE.matcher(page).results().map(line -> line.group(1)).toList();
+            assertThat(lines).hasSizeLessThan(51);
+            all.addAll(lines);
+            address = NEXT.matcher(page).results().findFirst().map(next -> next.group(1).replace("&amp;", "&"));
+        }
+        return all;
+    }
+
+    @Test
+    void a_model_is_listed_whether_it_is_served_or_not() {
+        assertThat(page("/console/models")).containsSubsequence(">churn<", "&lt;who&gt; leaves", "served nowhere",
+                ">digits<", "ap-south: v1", "/console/rollouts/" + FIRST);
+    }
+
+    @Test
+    void models_are_found_by_parts_of_words_in_any_case_and_by_region() {
+        assertThat(listed("/console/models?q=+PICT+small+dig")).containsExactly("digits");
+        assertThat(listed("/console/models?owner=ada")).containsExactly("churn");
+        assertThat(listed("/console/models?q=&owner=&region=ap-south")).containsExactly("digits");
+        assertThat(page("/console/models?q=churn&region=ap-south")).contains("No model matches");
+    }
+
+    @Test
+    void pages_of_models_join_without_gap_or_repetition_and_keep_the_search() {
+        List<String> names = IntStream.range(100, 201).mapToObj(i -> "a-" + i).toList();
+        names.forEach(name -> region.propose(Town.OPERATOR, new Command.CreateModel(new ModelName(name), "", "r&d")));
+
+        assertThat(listed("/console/models?owner=r%26d")).isEqualTo(names);
+        assertThat(listed("/console/models?owner=olga")).containsExactly("digits");
+    }
+
+    @Test
+    void rollouts_are_listed_newest_first_whatever_their_ids_and_an_old_one_is_found_behind_many() {
+        List<String> nightly = IntStream.range(0, 101).mapToObj(i -> aborted(i * 37 % 101)).toList().reversed();
+
+        assertThat(listed("/console/rollouts")).isEqualTo(Stream.concat(nightly.stream(), Stream.of(FIRST)).toList());
+        assertThat(listed("/console/rollouts?q=nightly")).isEqualTo(nightly);
+        assertThat(page("/console/rollouts?q=v1+START")).contains(FIRST);
+    }
+
+    @Test
+    void rollouts_are_filtered_by_model_region_state_and_owner() {
+        String second = aborted(1);
+
+        assertThat(listed("/console/rollouts?model=digits&owner=OLG")).containsExactly(second, FIRST);
+        assertThat(listed("/console/rollouts?region=eu-west")).containsExactly(second);
+        assertThat(listed("/console/rollouts?state=succeeded")).containsExactly(FIRST);
+        assertThat(listed("/console/rollouts?q=too+early&state=aborted")).containsExactly(second);
+        for (String none : List.of("model=churn", "owner=ben", "state=rolled+back", "region=moon")) {
+            assertThat(page("/console/rollouts?" + none)).as(none).contains("No rollout matches");
+        }
+    }
+
+    @Test
+    void the_first_and_the_last_day_are_included() {
+        LocalDate day = LocalDate.parse(
+                region.as(Town.OPERATOR).get("/v1/rollouts").json().getJsonArray("items").getJsonObject(0)
+                        .getString("requestedAt").substring(0, 10));
+
+        assertThat(listed("/console/rollouts?since=" + day + "&until=" + day)).containsExactly(FIRST);
+        assertThat(listed("/console/rollouts?since=" + day.plusDays(1))).isEmpty();
+        assertThat(listed("/console/rollouts?until=" + day.minusDays(1))).isEmpty();
+    }
+
+    @Test
+    void history_leads_to_the_model_and_to_a_rollout_that_has_ended() {
+        String entry = "/console/audit/" + (region.store().audit().size() - 1);
+        for (String address : List.of("/", "/console/audit", entry)) {
+            assertThat(page(address)).as(address).contains("<a href=\"/console/models/digits\">digits</a>",
+                    "<a href=\"/console/rollouts/" + FIRST + "\">rollout of v1</a>");
+        }
+        assertThat(page("/console/models/digits")).contains("/console/rollouts?model=digits");
+    }
+}
