@@ -7,6 +7,7 @@ import io.althing.audit.json.Json;
 import io.althing.audit.proof.AuditLog;
 import io.althing.cli.AuditCommandsTest.Site;
 import io.althing.client.ExitCode;
+import io.althing.client.JsonNodes;
 import io.althing.registry.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -98,6 +100,29 @@ class AuditOfRegionsTest extends AuditRegionsSetUp {
 
         assertThat(audit("entries", "--limit", "3")).as(said.toString()).isZero();
         assertThat(asked).hasValue(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"json", "yaml"})
+    void a_search_prints_each_page_before_it_asks_for_the_next_and_all_as_one_list(String format) throws IOException {
+        var printed = new CopyOnWriteArrayList<String>();
+        var item = Map.of("entry", Map.of("events", List.of(Map.of("type", "tag-set"))));
+        region("us-east", entries(3, "digits")).server().createContext("/v1/audit/entries", exchange -> {
+            try (exchange) {
+                printed.add(said.toString());
+                exchange.getResponseHeaders().set("Content-Type", "application/json");
+                exchange.sendResponseHeaders(200, 0);
+                JsonNodes.mapper().writeValue(exchange.getResponseBody(), printed.size() == 1
+                        ? Map.of("items", List.of(item, item), "nextPageToken", "more")
+                        : Map.of("items", List.of(item)));
+            }
+        });
+
+        assertThat(audit("entries", "-o", format)).isZero();
+        assertThat(printed.getLast()).contains("tag-set");
+        var all = List.of(item, item, item);
+        assertThat(said.toString().strip())
+                .isEqualTo(format.equals("json") ? JsonNodes.pretty(all) : JsonNodes.yaml(all));
     }
 
     @Test

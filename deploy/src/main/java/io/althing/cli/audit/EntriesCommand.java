@@ -1,13 +1,11 @@
 package io.althing.cli.audit;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ExitCode;
-import io.althing.client.JsonNodes;
 import io.althing.client.TextTable;
 import io.althing.client.UserError;
 import java.net.URLEncoder;
@@ -43,17 +41,25 @@ final class EntriesCommand implements Callable<Integer> {
         }
         filter.warnOfUnknown(cluster.err());
         ApiClient client = cluster.reader();
-        ArrayNode found = JsonNodes.mapper().createArrayNode();
+        var table = new TextTable("INDEX", "TIME", "WHO", "ACTION", "WHAT");
+        int found = 0;
         Optional<String> next = Optional.empty();
         do {
-            JsonNode page = client.need(ApiRequest.get(path(limit - found.size(), next))).json();
-            page.path("items").forEach(found::add);
+            JsonNode page = client.need(ApiRequest.get(path(limit - found, next))).json();
+            for (JsonNode item : page.path("items")) {
+                if (cluster.json()) {
+                    cluster.writeItem(item, found == 0);
+                } else {
+                    row(table, item);
+                }
+                found++;
+            }
             next = Optional.ofNullable(page.get("nextPageToken")).map(JsonNode::asText);
-        } while (next.isPresent() && found.size() < limit);
+        } while (next.isPresent() && found < limit);
         if (cluster.json()) {
-            cluster.write(found);
+            cluster.endList(found == 0);
         } else {
-            print(found);
+            table.print(cluster.out(), "no entry fits");
         }
         cluster.out().flush();
         if (next.isPresent()) {
@@ -74,15 +80,11 @@ final class EntriesCommand implements Callable<Integer> {
         return path.toString();
     }
 
-    private void print(ArrayNode found) {
-        TextTable table = new TextTable("INDEX", "TIME", "WHO", "ACTION", "WHAT");
-        for (JsonNode item : found) {
-            JsonNode entry = item.path("entry");
-            String what = StreamSupport.stream(entry.path("events").spliterator(), false)
-                    .map(event -> event.path("type").asText()).distinct().collect(Collectors.joining(", "));
-            table.row(item.path("auditIndex").asText(), entry.path("time").asText(),
-                    entry.path("actor").path("id").asText(), entry.path("action").asText(), what);
-        }
-        table.print(cluster.out(), "no entry fits");
+    private static void row(TextTable table, JsonNode item) {
+        JsonNode entry = item.path("entry");
+        String what = StreamSupport.stream(entry.path("events").spliterator(), false)
+                .map(event -> event.path("type").asText()).distinct().collect(Collectors.joining(", "));
+        table.row(item.path("auditIndex").asText(), entry.path("time").asText(),
+                entry.path("actor").path("id").asText(), entry.path("action").asText(), what);
     }
 }

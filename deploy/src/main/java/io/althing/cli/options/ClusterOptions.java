@@ -17,6 +17,7 @@ import io.althing.web.SharedSecret;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -260,6 +261,23 @@ public final class ClusterOptions {
     /** Prints a value for a program. */
     public void write(Object value) {
         out().println(format.write(value));
+    }
+
+    /** Prints one item of a list that may not fit into memory. After {@link #endList} the output is that of {@link #write}. */
+    public void writeItem(JsonNode item, boolean first) {
+        if (format == Format.yaml) {
+            write(List.of(item));
+        } else {
+            out().print((first ? "[ " : ", ") + format.write(item));
+        }
+    }
+
+    public void endList(boolean empty) {
+        if (empty) {
+            write(List.of());
+        } else if (format != Format.yaml) {
+            out().println(" ]");
+        }
     }
 
     /** Prints one of many values for a program that reads them as they come: a line of JSON each, or a document of YAML. */
