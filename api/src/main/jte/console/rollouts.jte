@@ -13,12 +13,12 @@
 <label>Last day (UTC) <input type="date" name="until" max="9999-12-31" value="${page.search().text("until")}"></label>
 <button>Search</button></form>
 <section>@if(!page.rollouts().isEmpty())
-<div class="wide"><table class="stacked list"><thead><tr><th scope="col">Rollout</th><th scope="col">State</th><th scope="col">Regions</th><th scope="col">Requested (UTC)</th></tr></thead><tbody>
+<div class="wide"><table class="stacked list"><thead><tr><th scope="col">Rollout</th><th scope="col">State</th><th scope="col">Regions</th><th scope="col">Requested</th></tr></thead><tbody>
 @for(var rollout : page.rollouts())
 <tr><td><a href="/console/rollouts/${rollout.id().value()}">${rollout.model().value()} ${rollout.version().value()}</a><div class="note">${rollout.reason()}</div></td>
 <td><span class="state">${Words.of(rollout.state())}</span><div class="note">${rollout.why()}</div></td>
 <td>@for(var region : rollout.scope())<span class="number">${region.value()}</span> @endfor</td>
-<td><span class="number">${Words.time(rollout.requestedAt())}</span><div class="note">by ${rollout.requestedBy()}</div></td></tr>
+<td><span class="number">${Words.time(rollout.requestedAt())} UTC</span><div class="note">by ${rollout.requestedBy()}</div></td></tr>
 @endfor
 </tbody></table></div>
 @elseif(page.next().isPresent() || !page.unread().isEmpty())<p class="empty">None among the rollouts searched so far.</p>
