@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.cli.options.ClusterOptions;
 import io.althing.cli.options.TimeOption;
 import io.althing.client.ApiClient;
+import io.althing.client.ApiProblemException;
 import io.althing.client.ApiRequest;
 import io.althing.client.JsonNodes;
 import io.althing.client.Listing;
@@ -14,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,13 +26,26 @@ final class ModelCommands {
     @Command(description = "Create a model.")
     int create(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
             @Option(names = "--description", defaultValue = "", description = "what it is, for people") String description,
-            @Option(names = "--owner", defaultValue = "", description = "who answers for it") String owner) {
+            @Option(names = "--owner", defaultValue = "", description = "who answers for it") String owner,
+            @Option(names = "--if-missing", description = "if the model exists, leave it as it is and end with exit code 0") boolean ifMissing) {
         ObjectNode body = JsonNodes.object().put("model", model.value()).put("description", description);
         if (!owner.isEmpty()) {
             body.put("owner", owner);
         }
         ApiRequest call = ApiRequest.post("/v1/models", body).withKey(UUID.randomUUID().toString());
-        return cluster.print(cluster.client("operator").need(call), Views::model);
+        ApiClient client = cluster.client("operator");
+        try {
+            return cluster.print(client.need(call), Views::model);
+        } catch (ApiProblemException e) {
+            if (!ifMissing || !e.problem().type().equals("already-exists")) {
+                throw e;
+            }
+        }
+        JsonNode known = client.need(ApiRequest.get("/v1/models/" + model)).json();
+        Stream.of("owner", "description")
+                .filter(field -> !body.path(field).asText().isEmpty() && !body.get(field).equals(known.get(field)))
+                .forEach(field -> cluster.progress("warning: " + model + " exists, and keeps its " + field));
+        return cluster.print(known, Views::model);
     }
 
     @Command(description = "List the models.")

@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,6 +48,7 @@ final class VersionCommands {
     private static final String ONNX = "onnx";
     private static final List<String> JSON_FILES = List.of(ReferenceBlob.NAME, Examples.NAME);
     private static final Set<Integer> HOPELESS = Set.of(401, 404);
+    private static final int WAIT_SECONDS = 3600;
 
     /** What a registration says beside the file. */
     static final class About {
@@ -150,7 +152,14 @@ final class VersionCommands {
     int register(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
             @Parameters(paramLabel = "VERSION") VersionId version,
             @Parameters(paramLabel = "FILE", description = "the model, in ONNX form; with another --format or --untried also a directory") Path file,
-            @Mixin About about) {
+            @Mixin About about,
+            @Option(names = "--wait", description = "end only when a majority of the regions has the files, so that the version can be rolled out") boolean waits,
+            @Option(names = "--timeout", paramLabel = "SECONDS", description = "with --wait: give up after so long (default: "
+                    + WAIT_SECONDS + ")") Optional<Integer> timeout)
+            throws InterruptedException {
+        if (timeout.filter(seconds -> !waits || seconds < 0).isPresent()) {
+            throw UserError.usage("--timeout needs --wait, and 0 or more seconds");
+        }
         SortedMap<String, ArtifactFile> files = about.files(file, cluster::progress);
         if (!about.tried()) {
             files.values().forEach(part -> RegisteredModel.warnOfPointer(part.file(), cluster::progress));
@@ -184,7 +193,10 @@ final class VersionCommands {
                 .withKey(UUID.randomUUID().toString());
         ApiResponse registered = client.need(call);
         gather(holders, registered.region(), client, cluster::progress);
-        return cluster.print(registered, Views::version);
+        return cluster.print(waits
+                ? ReadyVersion.await(client, registered.json(), Duration.ofSeconds(timeout.orElse(WAIT_SECONDS)),
+                        cluster::progress)
+                : registered.json(), Views::version);
     }
 
     /** Sends the files to the region that took the registration: one that was lost meanwhile cannot pass them on. */

@@ -245,7 +245,7 @@ final class Views {
         return text.isEmpty() ? "-" : text;
     }
 
-    private static String orNone(String text) {
+    static String orNone(String text) {
         return text.isEmpty() ? "no region yet" : text;
     }
 

@@ -1,0 +1,57 @@
+package io.althing.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.client.ApiClient;
+import io.althing.client.ApiRequest;
+import io.althing.client.ExitCode;
+import io.althing.client.UserError;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** Waits until a version that was just registered can be rolled out. */
+final class ReadyVersion {
+    private static final Duration PAUSE = Duration.ofMillis(250);
+
+    private ReadyVersion() {}
+
+    /**
+     * The version once it is ready. A cluster that does not answer is asked again.
+     *
+     * @throws UserError if the time is up or the token is refused; never with the code that says that nothing was changed
+     */
+    static JsonNode await(ApiClient client, JsonNode registered, Duration patience, Consumer<String> progress)
+            throws InterruptedException {
+        String model = Views.text(registered, "model");
+        String name = model + " " + Views.text(registered, "version");
+        ApiRequest read = ApiRequest.get("/v1/models/" + model + "/versions/" + Views.text(registered, "version"));
+        long start = System.nanoTime();
+        JsonNode version = registered;
+        String told = "";
+        String trouble = "";
+        while (!version.path("ready").asBoolean()) {
+            String holders = "verified in " + Views.orNone(Views.join(version.path("verifiedIn")));
+            if (Duration.ofNanos(System.nanoTime() - start).compareTo(patience) >= 0) {
+                throw new UserError(ExitCode.REFUSED, name + " is registered, but not ready after "
+                        + patience.toSeconds() + " s: " + holders + trouble
+                        + ". The regions go on fetching its files; see `althing status` and `althing version show "
+                        + name + "`");
+            }
+            if (!holders.equals(told)) {
+                progress.accept("waiting for a majority of the regions to fetch " + name + "; " + holders);
+                told = holders;
+            }
+            Thread.sleep(PAUSE);
+            try {
+                version = client.need(read).json();
+                trouble = "";
+            } catch (UserError e) {
+                if (e.exitCode() != ExitCode.UNREACHABLE) {
+                    throw new UserError(ExitCode.REFUSED,
+                            name + " is registered, but whether it is ready cannot be read: " + e.text(), e);
+                }
+                trouble = ", when a region last answered (" + e.text() + ")";
+            }
+        }
+        return version;
+    }
+}

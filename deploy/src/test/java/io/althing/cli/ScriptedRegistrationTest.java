@@ -1,0 +1,102 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.client.ArtifactFile;
+import io.althing.client.JsonNodes;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code model create --if-missing} and {@code version register --wait}, as COMMANDS.md describes them. */
+class ScriptedRegistrationTest {
+    private static final String VERSION = "GET /v1/models/m/versions/v1";
+    private static final String PENDING = """
+            {"model": "m", "version": "v1", "ready": false, "verifiedIn": ["us"]}""";
+    private static final String EXISTS = """
+            {"type": "https://althing.io/problems/already-exists", "title": "Already exists"}""";
+
+    @AutoClose
+    private final FakeRegion region = new FakeRegion("us");
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+    private final Path home;
+
+    ScriptedRegistrationTest(@TempDir Path home) throws IOException {
+        this.home = home;
+        FakeRegion.endpoints(region).write(home.resolve("endpoints.json"));
+    }
+
+    private int run(Stream<String> words) {
+        return Cli.run(out, err,
+                Stream.concat(words, Stream.of("--token=secret", "--target=" + home.resolve("endpoints.json")))
+                        .toArray(String[]::new));
+    }
+
+    private int create(String... options) {
+        return run(Stream.concat(Stream.of("model", "create", "m", "--owner=ben"), Stream.of(options)));
+    }
+
+    private int register(String... options) throws IOException {
+        Path model = Files.writeString(home.resolve("model.bin"), "weights");
+        Path schema = Files.writeString(home.resolve("schema.json"), "{\"inputs\": [], \"outputs\": []}");
+        region.answer("PUT /v1/artifacts/" + ArtifactFile.of(model).digest(), 201, "{}")
+                .answer("POST /v1/models/m/versions", 201, PENDING);
+        return run(Stream.concat(
+                Stream.of("version", "register", "m", "v1", model.toString(), "--untried", "--io-schema=" + schema),
+                Stream.of(options)));
+    }
+
+    @Test
+    void a_model_that_exists_is_printed_as_it_is_and_the_difference_is_named() {
+        region.answer("POST /v1/models", 409, EXISTS).answer("GET /v1/models/m", 200,
+                "{\"name\": \"m\", \"owner\": \"olga\", \"description\": \"old\"}");
+
+        assertThat(create()).isEqualTo(1);
+        assertThat(create("--if-missing")).isZero();
+        assertThat(out.toString()).contains("m, owner olga: old");
+        assertThat(err.toString()).contains("keeps its owner").doesNotContain("description");
+    }
+
+    @Test
+    void a_missing_model_is_created_and_another_refusal_stays_one() {
+        region.answerOnce("POST /v1/models", 201, "{\"name\": \"m\", \"owner\": \"ben\"}").answer("POST /v1/models",
+                403, "{\"title\": \"Not permitted\"}");
+
+        assertThat(create("--if-missing")).isZero();
+        assertThat(create("--if-missing")).isEqualTo(1);
+        assertThat(err.toString()).contains("Not permitted");
+    }
+
+    @Test
+    void the_wait_outlasts_a_lost_quorum_and_prints_the_ready_version_once() throws IOException {
+        region.answerOnce(VERSION, 503, "{\"title\": \"No quorum\"}").answer(VERSION, 200,
+                PENDING.replace("false", "true"));
+
+        assertThat(register("--wait", "-o", "json")).as(err.toString()).isZero();
+        assertThat(JsonNodes.mapper().readTree(out.toString()).path("ready").asBoolean()).isTrue();
+        assertThat(out.toString()).containsOnlyOnce("\"version\"");
+    }
+
+    @Test
+    void a_wait_in_vain_says_that_the_version_is_registered() throws IOException {
+        assertThat(register("--wait", "--timeout=0")).isEqualTo(1);
+        assertThat(err.toString()).contains("m v1 is registered, but not ready after 0 s: verified in us");
+
+        region.answer(VERSION, 401, "{\"title\": \"The token has expired\"}");
+        assertThat(register("--wait")).isEqualTo(1);
+        assertThat(err.toString()).containsSubsequence("is registered, but whether it is ready", "has expired");
+    }
+
+    @Test
+    void a_timeout_without_a_wait_is_refused_before_anything_is_sent() throws IOException {
+        assertThat(register("--timeout=5")).isEqualTo(2);
+        assertThat(register("--wait", "--timeout=-1")).isEqualTo(2);
+        assertThat(region.asked).isEmpty();
+    }
+}
