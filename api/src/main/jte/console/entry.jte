@@ -1,11 +1,10 @@
 @import io.althing.console.Assets
 @import io.althing.console.EntryPage
-@import io.althing.page.Words
 @param EntryPage page
 @template.console.layout(layout = page.layout(), content = @`
 <h1>Audit entry ${page.line().entry().auditIndex()}</h1>
 @for(String words : page.line().entry().what())<p class="lead">${words}</p>@endfor
-<p>${page.line().entry().who()}, ${Words.time(page.line().entry().time())} UTC</p>
+<p>${page.line().entry().who()}, @template.console.time(at = page.line().entry().time())</p>
 @template.console.links(links = page.line().links())
 <section aria-labelledby="proof"><h2 id="proof">Proof</h2>
 <p>Your browser computes that this entry is in the log, and that the regions have signed for the log.</p>

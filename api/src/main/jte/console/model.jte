@@ -1,12 +1,12 @@
 @import io.althing.console.ModelPage
-@import io.althing.page.Words
 @param ModelPage page
 @template.console.layout(layout = page.layout(), content = @`
 <h1>${page.model().name().value()}</h1>
 <p class="lead">${page.model().description()}</p>
-<p>Owner ${page.model().owner()}, since ${Words.time(page.model().createdAt())} UTC.
+<p>Owner ${page.model().owner()}, since @template.console.time(at = page.model().createdAt()).
 <span class="links"><a href="/console/rollouts?model=${page.model().name().value()}">Its rollouts</a> <a href="/console/audit?model=${page.model().name().value()}">Its audit entries</a></span></p>
 <div class="actions"><button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/rollback" data-field="reason" data-required data-body="${page.recall().body()}" data-what="${page.recall().words()}" disabled="${!page.recall().allowed()}">Emergency rollback</button></div>
+@if(!page.layout().operates())<p class="note">"Roll out" needs the role operator for this model in all regions.@if(!page.recall().allowed()) A rollback needs that role in at least one region.@endif</p>@endif
 @if(!page.unread().isEmpty())
 <p class="band" role="alert">The history cannot be read, so only the versions that regions serve are shown: ${page.unread()}</p>
 @endif
@@ -27,7 +27,7 @@
 <div class="wide"><table><thead><tr><th scope="col">Version</th><th scope="col">State</th><th scope="col">Serves in</th>
 @for(String metric : page.metrics())<th scope="col">@for(String part : metric.split("(?<=_)"))${part}<wbr>@endfor</th>@endfor<th scope="col">Made from</th></tr></thead><tbody>
 @for(var version : page.versions())
-<tr><td><b>${version.version().value()}</b><div class="note">${version.description()}</div><div class="note">since ${Words.time(version.createdAt())}</div></td>
+<tr><td><b>${version.version().value()}</b><div class="note">${version.description()}</div><div class="note">since @template.console.time(at = version.createdAt())</div></td>
 <td>@if(version.quarantine().isPresent())<span class="bad">quarantined</span><div class="note">${version.quarantine().get()}</div>@elseif(version.ready())<span class="good">ready</span>@else<span class="doubtful">not in enough regions yet</span>@endif
 <div><button type="button" data-post="/v1/rollouts" data-field="reason" data-body="${page.request(version)}" data-what="${page.trial(version)}" disabled="${!page.layout().operates() || !version.ready()}">Roll out</button>
 @if(!page.where(version.version()).isEmpty())<button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/rollback" data-field="reason" data-required data-body="${page.recall().body(version.version())}" data-what="${page.recall().words(version.version())}" disabled="${!page.recall().allowed()}">Roll back</button>@endif</div></td>

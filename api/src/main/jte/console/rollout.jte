@@ -5,7 +5,7 @@
 @template.console.layout(layout = page.layout(), content = @`
 <h1><a href="/console/models/${rollout.model().value()}">${rollout.model().value()}</a> ${rollout.version().value()} <span class="state">${Words.of(rollout.state())}</span></h1>
 <p class="lead">${rollout.why()}</p>
-<p>Requested by ${rollout.requestedBy()} at ${Words.time(rollout.requestedAt())} UTC@if(rollout.commit().isPresent()) by commit <code>${rollout.commit().get().brief()}</code>@endif@if(!rollout.reason().isEmpty()): ${rollout.reason()}@endif.
+<p>Requested by ${rollout.requestedBy()} at @template.console.time(at = rollout.requestedAt())@if(rollout.commit().isPresent()) by commit <code>${rollout.commit().get().brief()}</code>@endif@if(!rollout.reason().isEmpty()): ${rollout.reason()}@endif.
 @for(var approval : rollout.approvals()) Approved by ${approval.by()}@if(!approval.comment().isEmpty()): ${approval.comment()}@endif.@endfor
 <a href="/console/rollouts/${rollout.id().value()}/postmortem">Postmortem</a></p>
 <div class="actions">
@@ -14,6 +14,7 @@
 @endfor
 <button type="button" class="stop" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.recall().body(rollout.version())}" data-what="${page.recall().words(rollout.version())}" disabled="${!page.recall().allowed()}">Emergency rollback</button>
 </div>
+@for(String words : page.whoMay())<p class="note">${words}</p>@endfor
 <section aria-labelledby="regions"><h2 id="regions">Regions</h2>@template.console.journey(journey = page.journey())
 @if(!page.shares().isEmpty())
 <h3>Share of the traffic that ${rollout.version().value()} had</h3>
@@ -41,7 +42,7 @@
 @if(page.ballot().isPresent())
 !{var ballot = page.ballot().get();}
 <section aria-labelledby="vote"><h2 id="vote">Rollback vote <span class="state">${Words.of(ballot.vote().result())}</span></h2>
-<p>Opened by ${ballot.vote().openedBy()} at ${Words.time(ballot.vote().openedAt())} UTC.
+<p>Opened by ${ballot.vote().openedBy()} at @template.console.time(at = ballot.vote().openedAt()).
 @if(ballot.vote().counts().isPresent()) ${ballot.vote().counts().get().rollback()} for rollback, ${ballot.vote().counts().get().keep()} against, ${ballot.vote().counts().get().abstain()} abstain, ${ballot.vote().counts().get().silent()} silent; ${ballot.vote().counts().get().needed()} needed. ${ballot.vote().counts().get().rule()}@endif</p>
 <div class="wide"><table><thead><tr><th scope="col">Region</th><th scope="col">Vote</th><th scope="col">By what</th></tr></thead><tbody>
 @for(var vote : ballot.votes())<tr><td class="number">${vote.region().value()}</td><td>${Words.of(vote.choice())}</td><td>${vote.basis()}</td></tr>@endfor

@@ -18,7 +18,7 @@
 <tr><td><a href="/console/rollouts/${rollout.id().value()}">${rollout.model().value()} ${rollout.version().value()}</a><div class="note">${rollout.reason()}</div></td>
 <td><span class="state">${Words.of(rollout.state())}</span><div class="note">${rollout.why()}</div></td>
 <td>@for(var region : rollout.scope())<span class="number">${region.value()}</span> @endfor</td>
-<td><span class="number">${Words.time(rollout.requestedAt())} UTC</span><div class="note">by ${rollout.requestedBy()}</div></td></tr>
+<td><span class="number">@template.console.time(at = rollout.requestedAt())</span><div class="note">by ${rollout.requestedBy()}</div></td></tr>
 @endfor
 </tbody></table></div>
 @elseif(page.next().isPresent() || !page.unread().isEmpty())<p class="empty">None among the rollouts searched so far.</p>

@@ -2,6 +2,8 @@ package io.althing.console;
 
 import io.althing.history.Difference;
 import io.althing.history.Happened;
+import io.althing.page.Words;
+import io.althing.registry.Actor;
 import io.althing.registry.Clock;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVote;
@@ -12,19 +14,24 @@ import io.althing.registry.Vote;
 import io.althing.registry.rules.Approvals;
 import io.althing.registry.rules.StepGates;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * One rollout: where it stands in each region and why, what the analyses say, the votes, and its story.
  *
  * @param approvable whether it waits for the approval of people with the reader's roles, and the reader has neither requested nor approved it
+ * @param approvers the roles whose approval it waits for
  */
-public record RolloutPage(PageLayout layout, Recall recall, Journey journey, boolean approvable, Promotion promotion,
+public record RolloutPage(PageLayout layout, Recall recall, Journey journey, boolean approvable,
+        List<Actor.Role> approvers, Promotion promotion,
         List<Figures> figures, Optional<Ballot> ballot,
         Optional<Difference> difference, List<Shares> shares, List<Happened> story) {
     public RolloutPage {
+        approvers = List.copyOf(approvers);
         figures = List.copyOf(figures);
         shares = List.copyOf(shares);
         story = List.copyOf(story);
@@ -63,6 +70,21 @@ public record RolloutPage(PageLayout layout, Recall recall, Journey journey, boo
         };
     }
 
+    /** Who may press the buttons that the reader may not. */
+    public List<String> whoMay() {
+        Rollout rollout = journey.rollout();
+        List<String> notes = new ArrayList<>();
+        if (!approvable && !approvers.isEmpty()) {
+            notes.add("Approval needs the role " + approvers.stream().map(Words::of).collect(Collectors.joining(" or "))
+                    + " for this model and its regions, and somebody who has neither requested nor approved this rollout.");
+        }
+        if (!recall.allowed() || (!layout.operates(rollout) && !actions().isEmpty())) {
+            notes.add("Steering this rollout needs the role operator for " + rollout.model() + " in "
+                    + rollout.scope().stream().map(Object::toString).collect(Collectors.joining(", ")) + ".");
+        }
+        return notes;
+    }
+
     /** The revision on the page, for what a person decides by what it shows; empty for what stops the rollout whatever it does by now. */
     public String seen(Action action) {
         return action.path().endsWith("/abort") || action.path().endsWith("/pause")
@@ -90,6 +112,7 @@ public record RolloutPage(PageLayout layout, Recall recall, Journey journey, boo
                         && Stream.concat(rollout.requesters().stream(),
                                 rollout.approvals().stream().flatMap(approval -> approval.people().stream()))
                                 .noneMatch(layout.actor().people()::contains),
+                rollout.state() == Rollout.State.AWAITING_APPROVAL ? Approvals.wanted(state, rollout) : List.of(),
                 Promotion.of(state, rollout, now.time()), List.of(), rollout.rollbackVote()
                         .flatMap(vote -> state.get(Table.ROLLBACK_VOTES, vote.value()))
                         .map(vote -> new Ballot(vote, state.all(Table.VOTES, vote.id() + "/"))),
@@ -97,7 +120,8 @@ public record RolloutPage(PageLayout layout, Recall recall, Journey journey, boo
     }
 
     RolloutPage with(List<Figures> live, List<Shares> traffic, List<Happened> happened) {
-        return new RolloutPage(layout, recall, journey, approvable, promotion, live, ballot, difference, traffic,
+        return new RolloutPage(layout, recall, journey, approvable, approvers, promotion, live, ballot, difference,
+                traffic,
                 happened);
     }
 }

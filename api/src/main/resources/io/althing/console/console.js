@@ -34,7 +34,20 @@ function patch(old, fresh) {
   });
 }
 
+// The node writes UTC, which stays beside the reader's time, since logs and commands have it.
+function localize(page) {
+  for (const time of page.querySelectorAll('time')) {
+    const at = new Date(time.dateTime);
+    if (at.getTimezoneOffset() === 0) continue;
+    const local = new Date(at - at.getTimezoneOffset() * 60_000).toISOString();
+    const utc = document.createElement('small');
+    utc.textContent = `(${local.startsWith(time.dateTime.slice(0, 10)) ? time.textContent.slice(11) : time.textContent})`;
+    time.replaceChildren(`${local.slice(0, 10)} ${local.slice(11, 19)} `, utc);
+  }
+}
+
 function replace(fresh) {
+  localize(fresh);
   // a version's name or a policy's region, without the state beside it
   const subject = details => details.closest('tr, section').querySelector('b, h2').firstChild.textContent;
   const opened = [...content.querySelectorAll('details[open]')].map(subject);
@@ -99,6 +112,7 @@ async function show() {
 }
 
 if (content) {
+  localize(content);
   document.addEventListener('visibilitychange', show);
   setInterval(show, PAUSE);
 }

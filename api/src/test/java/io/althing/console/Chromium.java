@@ -136,6 +136,19 @@ final class Chromium implements AutoCloseable {
         await("document.readyState === 'complete'");
     }
 
+    /** @param name such as Asia/Kolkata */
+    void zone(String name) throws Exception {
+        ask("Emulation.setTimezoneOverride", Map.of("timezoneId", name));
+    }
+
+    /** Clicks the first link with this text. */
+    void follow(String link) throws Exception {
+        String path = value("(a => { a.click(); return a.pathname; })([...document.links].find(a => a.textContent === '"
+                + link + "'))")
+                .asText();
+        await("location.pathname === '" + path + "' && document.readyState === 'complete'");
+    }
+
     /** Signs out everywhere. */
     void forgetCookies() throws Exception {
         ask("Network.clearBrowserCookies", Map.of());

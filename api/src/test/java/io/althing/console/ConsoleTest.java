@@ -92,14 +92,6 @@ class ConsoleTest {
         browser.open(region.base().resolve(path).toString());
     }
 
-    private static void follow(String link) throws Exception {
-        String path = browser
-                .value("(a => { a.click(); return a.pathname; })([...document.links].find(a => a.textContent === '"
-                        + link + "'))")
-                .asText();
-        browser.await("location.pathname === '" + path + "' && document.readyState === 'complete'");
-    }
-
     /** Nobody is kept out by colours, names or order: the rules of WCAG 2.2 AA that a program can check. */
     private static void requireAccessible(String where) throws Exception {
         browser.value(Page.resource(ConsoleTest.class, "/axe.min.js") + "; true");
@@ -134,9 +126,9 @@ class ConsoleTest {
         assertThat(browser.text()).as("without a reload").doesNotContain("No model yet");
 
         Moves.agreeOnPoliciesThatAskForApproval(region);
-        follow("models");
+        browser.follow("models");
         requireAccessible("models");
-        follow("digits");
+        browser.follow("digits");
         requireAccessible("model");
         browser.press("Roll out");
         browser.type("#ask-words", "it is better");
@@ -177,7 +169,7 @@ class ConsoleTest {
         assertThat(browser.value("[...document.querySelectorAll('.wide')].map(t => t.scrollWidth - t.clientWidth)"))
                 .as("on a phone, no column is out of sight").isNotEmpty().allMatch(hidden -> hidden.asInt() == 0);
 
-        follow("rollouts");
+        browser.follow("rollouts");
         browser.value("document.querySelector('select[name=state]').value = 'rolled back'");
         browser.press("Search");
         browser.await("location.search.includes('state=rolled+back') && document.readyState === 'complete'");

@@ -70,9 +70,14 @@ class OpenPageTest {
             String page = "/console/rollouts/" + tabs.getFirst()
                     .post("/v1/rollouts", "{\"model\": \"digits\", \"version\": \"v1\"}").json().getString("id");
             Reply requesters = tabs.getFirst().get(page);
-            assertThat(requesters.body()).containsPattern(" disabled[^>]*>Approve<");
+            assertThat(requesters.body()).containsPattern(" disabled[^>]*>Approve<")
+                    .contains("Approval needs the role approver").doesNotContain("Steering");
             assertThat(tabs.getLast().with("If-None-Match", requesters.header("ETag").orElseThrow()).get(page).body())
-                    .contains(">Approve<").doesNotContain(" disabled");
+                    .contains(">Approve<").doesNotContain(" disabled", "needs the role");
+            assertThat(region.as(Town.APPROVER).get(page).body())
+                    .contains("Steering this rollout needs the role operator");
+            assertThat(region.as(Town.APPROVER).get("/console/models/digits").body())
+                    .contains("needs the role operator");
         }
     }
 
