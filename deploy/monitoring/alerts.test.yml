@@ -75,7 +75,7 @@ tests:
             exp_annotations:
               summary: digits refuses 100% of its requests at a
               runbook: "docs/MONITORING.md#althingmodelrefusescallers"
-  - name: feedback that is all lost beside a canary, lost at one of two agents, and lost without a canary
+  - name: feedback that is all lost beside a canary, lost at one of two agents, lost without a canary, and left out by busy agents
     interval: 15s
     input_series:
       - {series: 'althing_feedback_total{instance="a", model="digits", status="unknown"}', values: '0x8 500x52'}
@@ -86,6 +86,19 @@ tests:
       - {series: 'althing_gateway_requests_total{instance="a", model="chat", version="v2", arm="canary"}', values: '0+10x60'}
       - {series: 'althing_feedback_total{instance="a", model="idle", status="unknown"}', values: '0+10x60'}
       - {series: 'althing_gateway_requests_total{instance="a", model="idle", version="v2", arm="canary"}', values: '7x60'}
+      - {series: 'althing_counted_labels{instance="a"}', values: '1x60'}
+      - {series: 'althing_counted_labels{instance="busy"}', values: '0.0078125x60'}
+      - {series: 'althing_feedback_total{instance="busy", model="shop", status="unknown"}', values: '0+1270x60'}
+      - {series: 'althing_feedback_total{instance="busy", model="shop", status="joined"}', values: '0+10x60'}
+      - {series: 'althing_gateway_requests_total{instance="busy", model="shop", version="v2", arm="canary"}', values: '0+10x60'}
+      - {series: 'althing_counted_labels{instance="busy-few"}', values: '0.0078125x60'}
+      - {series: 'althing_feedback_total{instance="busy-few", model="shop", status="unknown"}', values: '0+5x60'}
+      - {series: 'althing_feedback_total{instance="busy-few", model="shop", status="joined"}', values: '0x60'}
+      - {series: 'althing_gateway_requests_total{instance="busy-few", model="shop", version="v2", arm="canary"}', values: '0+10x60'}
+      - {series: 'althing_counted_labels{instance="busy-lost"}', values: '0.0078125x60'}
+      - {series: 'althing_feedback_total{instance="busy-lost", model="shop", status="unknown"}', values: '0+1280x60'}
+      - {series: 'althing_feedback_total{instance="busy-lost", model="shop", status="joined"}', values: '0x60'}
+      - {series: 'althing_gateway_requests_total{instance="busy-lost", model="shop", version="v2", arm="canary"}', values: '0+10x60'}
     alert_rule_test:
       - {eval_time: 4m, alertname: AlthingFeedbackIsLost, exp_alerts: []}
       - eval_time: 10m
@@ -94,6 +107,10 @@ tests:
           - exp_labels: {severity: warning, instance: a, model: digits}
             exp_annotations:
               summary: nearly all feedback on digits at a names no request or comes too late, while a canary runs
+              runbook: "docs/MONITORING.md#althingfeedbackislost"
+          - exp_labels: {severity: warning, instance: busy-lost, model: shop}
+            exp_annotations:
+              summary: nearly all feedback on shop at busy-lost names no request or comes too late, while a canary runs
               runbook: "docs/MONITORING.md#althingfeedbackislost"
   - name: models that are busy for all, not loaded, busy for a few, and loaded after three minutes
     interval: 15s

@@ -43,10 +43,11 @@ groups:
         annotations:
           summary: "{{ $labels.model }} refuses {{ $value | humanizePercentage }} of its requests at {{ $labels.instance }}"
           runbook: "docs/MONITORING.md#althingmodelrefusescallers"
+      # A busy agent awaits feedback for only a share of the users and answers the rest with `unknown`, hence `althing_counted_labels`.
       - alert: AlthingFeedbackIsLost
         expr: >-
-          sum by (job, instance, model) (increase(althing_feedback_total{status=~"unknown|late"}[15m]))
-          / (sum by (job, instance, model) (increase(althing_feedback_total[15m])) > 20) > 0.99
+          sum by (job, instance, model) (increase(althing_feedback_total{status!~"unknown|late"}[15m]))
+          / (sum by (job, instance, model) (increase(althing_feedback_total[15m])) * on (job, instance) group_left () althing_counted_labels > 20) < 0.01
           and on (job, instance, model) rate(althing_gateway_requests_total{arm="canary"}[5m]) > 0
         for: 5m
         labels: {severity: warning}
