@@ -167,6 +167,18 @@ class RecoveryTest {
     }
 
     @Test
+    void the_latency_of_a_few_users_of_a_holdback_is_no_baseline() {
+        RegionPolicy policy = JudgedUsers.subject("{abTest: {}}",
+                "{name: latency_p95, kind: quantile, quantile: 0.95, bad: increase}", "30s").policy();
+        var analysis = new CanaryAnalysis(AnalysisSettings.settings(policy));
+        analysis.record(Arm.STABLE, "latency_p95", 9.0, 7);
+        analysis.record(Arm.CANARY, "latency_p95", 9.0, 400);
+        List<MetricCounts> before = analysis.closeCheck(Instant.EPOCH).totals().cumulative();
+
+        assertThat(new Recovery(0, before, waited(28_000)).result(policy).orElseThrow().recovered()).isTrue();
+    }
+
+    @Test
     void a_millisecond_more_than_before_calls_no_person() {
         RegionPolicy policy = JudgedUsers.subject("{abTest: {}}",
                 "{name: latency_p95, kind: quantile, quantile: 0.95, bad: increase}", "30s").policy();

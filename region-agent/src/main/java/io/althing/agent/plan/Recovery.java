@@ -65,7 +65,8 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
     /**
      * Compares each metric with its baseline. A rate is well if it is no worse than the baseline by more than {@code promoteWithin}, or five points
      * without it; a latency or a mean if it is within {@code promoteWithin}, or half again as much.
-     * Three standard errors of the difference are added to each. A metric of which the analysis had seen nothing yet is left out; if nobody remembers any
+     * Three standard errors of the difference are added to each. A metric of which the analysis had seen nothing yet is left out, and so is a
+     * quantile or mean of fewer than {@value #ENOUGH} users, whose spread is unknown; if nobody remembers any
      * whose labels come within the window, errors are compared with none, and nothing else is judged. Users are not well while more than one in twenty finds no room or gives up in the queue.
      *
      * @return nothing while too few requests came to tell
@@ -212,7 +213,8 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
     }
 
     private Optional<ArmCounts> before(MetricRule rule) {
-        return baseline.stream().filter(c -> c.metric().equals(rule.name()) && c.stable().n() > 0).findFirst()
+        long least = rule.kind() == MetricRule.Kind.RATE ? 1 : ENOUGH;
+        return baseline.stream().filter(c -> c.metric().equals(rule.name()) && c.stable().n() >= least).findFirst()
                 .map(MetricCounts::stable);
     }
 
