@@ -49,6 +49,7 @@ public final class PolicyDoubts {
         Stream<String> intervals = policies.stream().map(RegionPolicy::analysis).flatMap(PolicyDoubts::tooRare);
         return Stream.of(required, metrics, intervals, overrides, windows,
                 policies.stream().flatMap(PolicyDoubts::withoutCanary),
+                policies.stream().flatMap(PolicyDoubts::unwatched),
                 twice(file, "models", RegionPolicy.Selector::models),
                 twice(file, "tags", RegionPolicy.Selector::tags)).flatMap(Function.identity()).distinct().toList();
     }
@@ -77,6 +78,15 @@ public final class PolicyDoubts {
                 .flatMap(Function.identity())
                 .map(field -> field + " can have no effect, since the rollout ends as soon as everybody has the"
                         + " version; add monitoring, or a step below 100");
+    }
+
+    private static Stream<String> unwatched(RegionPolicy policy) {
+        boolean bounded = policy.analysis().metrics().stream().anyMatch(rule -> rule.slo().isPresent()
+                && MetricNames.source(rule) == MetricNames.Source.REQUESTS && AnalysisSettings.decides(policy, rule));
+        return policy.monitoring().stream()
+                .filter(monitoring -> monitoring.holdbackBasisPoints() == 0 && policy.steps().size() == 1 && !bounded)
+                .map(monitoring -> "a version that fails every request is not rolled back, since nobody gets the"
+                        + " previous one to compare with; give error_rate an slo, or add a monitoring with a holdback");
     }
 
     private static Stream<String> beyondCap(MetricRule rule) {

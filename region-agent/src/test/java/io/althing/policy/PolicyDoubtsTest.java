@@ -60,6 +60,18 @@ class PolicyDoubtsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            profile: standard | 1
+            profile: pattern | 0
+            monitoring: {holdback: 2, duration: 1h} | 0
+            analysis: {metrics: [{name: error_rate, kind: rate, bad: increase, slo: 0.01}]} | 0
+            """)
+    void blue_green_that_cannot_notice_failures_gets_a_warning(String field, int warnings) {
+        assertThat(doubts("{strategy: {blueGreen: {}}, " + field + "}")).hasSize(warnings)
+                .allMatch(doubt -> doubt.contains("give error_rate an slo"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             analysis: {metrics: [{name: error_rate, kind: rate, bad: increase, slo: 0.01}]} | the slo of error_rate
             signals: {drift: pause} | signals
             overrides: [{header: x-team, value: qa, arm: stable}] | overrides
