@@ -2,6 +2,7 @@ package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiClient;
+import io.althing.client.ApiProblemException;
 import io.althing.client.ApiRequest;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
@@ -15,7 +16,7 @@ final class ReadyVersion {
     private ReadyVersion() {}
 
     /**
-     * The version once it is ready. A cluster that does not answer is asked again.
+     * The version once it is ready. A cluster that is busy or does not answer is asked again.
      *
      * @throws UserError if the time is up or the token is refused; never with the code that says that nothing was changed
      */
@@ -45,7 +46,8 @@ final class ReadyVersion {
                 version = client.need(read).json();
                 trouble = "";
             } catch (UserError e) {
-                if (e.exitCode() != ExitCode.UNREACHABLE) {
+                if (e.exitCode() != ExitCode.UNREACHABLE
+                        && !(e instanceof ApiProblemException said && said.problem().temporary())) {
                     throw new UserError(ExitCode.REFUSED,
                             name + " is registered, but whether it is ready cannot be read: " + e.text(), e);
                 }

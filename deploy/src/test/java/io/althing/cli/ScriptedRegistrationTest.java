@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code model create --if-missing} and {@code version register --wait}, as COMMANDS.md describes them. */
 class ScriptedRegistrationTest {
@@ -73,9 +75,10 @@ class ScriptedRegistrationTest {
         assertThat(err.toString()).contains("Not permitted");
     }
 
-    @Test
-    void the_wait_outlasts_a_lost_quorum_and_prints_the_ready_version_once() throws IOException {
-        region.answerOnce(VERSION, 503, "{\"title\": \"No quorum\"}").answer(VERSION, 200,
+    @ParameterizedTest
+    @ValueSource(ints = {503, 429, 500})
+    void the_wait_outlasts_a_passing_fault_and_prints_the_ready_version_once(int status) throws IOException {
+        region.answerOnce(VERSION, status, "{\"title\": \"Not now\"}").answer(VERSION, 200,
                 PENDING.replace("false", "true"));
 
         assertThat(register("--wait", "-o", "json")).as(err.toString()).isZero();
