@@ -6,7 +6,7 @@
 <p>Owner ${page.model().owner()}, since @template.console.time(at = page.model().createdAt()).
 <span class="links"><a href="/console/rollouts?model=${page.model().name().value()}">Its rollouts</a> <a href="/console/audit?model=${page.model().name().value()}">Its audit entries</a></span></p>
 <div class="actions"><button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/rollback" data-field="reason" data-required data-body="${page.recall().body()}" data-what="${page.recall().words()}" disabled="${!page.recall().allowed()}">Emergency rollback</button></div>
-@if(!page.layout().operates())<p class="note">"Roll out" needs the role operator for this model in all regions.@if(!page.recall().allowed()) A rollback needs that role in at least one region.@endif</p>@endif
+@if(!page.layout().operates())<p class="note">"Roll out" needs the role operator for this model, and a token that is not limited to regions.@if(!page.recall().allowed()) A rollback needs that role in at least one region.@endif</p>@endif
 @if(!page.unread().isEmpty())
 <p class="band" role="alert">The history cannot be read, so only the versions that regions serve are shown: ${page.unread()}</p>
 @endif

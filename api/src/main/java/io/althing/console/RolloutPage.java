@@ -78,9 +78,12 @@ public record RolloutPage(PageLayout layout, Recall recall, Journey journey, boo
             notes.add("Approval needs the role " + approvers.stream().map(Words::of).collect(Collectors.joining(" or "))
                     + " for this model and its regions, and somebody who has neither requested nor approved this rollout.");
         }
-        if (!recall.allowed() || (!layout.operates(rollout) && !actions().isEmpty())) {
+        if (!layout.operates(rollout) && !actions().isEmpty()) {
             notes.add("Steering this rollout needs the role operator for " + rollout.model() + " in "
                     + rollout.scope().stream().map(Object::toString).collect(Collectors.joining(", ")) + ".");
+        }
+        if (!recall.allowed()) {
+            notes.add("A rollback needs the role operator for " + rollout.model() + " in at least one region.");
         }
         return notes;
     }

@@ -75,9 +75,9 @@ class OpenPageTest {
             assertThat(tabs.getLast().with("If-None-Match", requesters.header("ETag").orElseThrow()).get(page).body())
                     .contains(">Approve<").doesNotContain(" disabled", "needs the role");
             assertThat(region.as(Town.APPROVER).get(page).body())
-                    .contains("Steering this rollout needs the role operator");
+                    .contains("Steering this rollout needs the role operator", "in at least one region");
             assertThat(region.as(Town.APPROVER).get("/console/models/digits").body())
-                    .contains("needs the role operator");
+                    .contains("needs the role operator", "not limited to regions");
         }
     }
 
@@ -91,6 +91,8 @@ class OpenPageTest {
             region.as(Town.OPERATOR).post("/v1/models/digits/stop", "{\"reason\": \"wrong answers\"}");
             assertThat(region.as(Town.OPERATOR).get(page).body())
                     .contains("digits is no longer served in ap-south: wrong answers");
+            assertThat(region.as(Town.APPROVER).get(page).body()).contains("in at least one region")
+                    .doesNotContain("Steering");
         }
     }
 
