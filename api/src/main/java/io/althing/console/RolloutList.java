@@ -92,6 +92,14 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
 
     /** A copy with the rollouts that the query leads to. Blocks. */
     RolloutList filled(AuditSearch.Query query, AuditSearch log, RegistryStore store) {
+        RolloutList list = searched(query, log, store);
+        // a page of the search fails as a whole, with the newer entries that it had found
+        return list.unread.isEmpty()
+                ? list
+                : searched(new AuditSearch.Query(query.filter(), query.order(), query.start(), 1), log, store);
+    }
+
+    private RolloutList searched(AuditSearch.Query query, AuditSearch log, RegistryStore store) {
         List<Rollout> found = new ArrayList<>();
         Optional<Long> start = query.start();
         try {

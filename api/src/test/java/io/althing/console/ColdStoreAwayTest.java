@@ -2,9 +2,11 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.audit.Tile;
 import io.althing.history.OldEntries;
 import io.althing.http.Settings;
 import io.althing.registry.Command;
+import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
 import io.althing.resource.Reply;
@@ -21,12 +23,13 @@ class ColdStoreAwayTest {
     private static final RolloutId FIRST = new RolloutId("01JDEMXAMP0000000000000000");
 
     private volatile boolean away;
+    private volatile long firstAtHand = Long.MAX_VALUE;
 
     private RegistryStore cold(RegistryStore store) {
         return new ForwardingStore(store) {
             @Override
             public AuditReader audit() {
-                return new OldEntries(store, from -> away);
+                return new OldEntries(store, from -> away && from < firstAtHand);
             }
         };
     }
@@ -49,6 +52,24 @@ class ColdStoreAwayTest {
             away = false;
             assertThat(region.as(Town.OPERATOR).get("/console/models/digits").body()).contains("What served where")
                     .doesNotContain("cannot be read");
+        }
+    }
+
+    @Test
+    void recent_rollouts_are_listed_while_older_ones_cannot_be_read(@TempDir Path data) {
+        try (TestRegion region = TestRegion.start(data, this::cold, Settings.on("127.0.0.1", 0))) {
+            region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
+            Moves.register(region, Town.V1);
+            for (int i = 0; i < Tile.FULL; i++) {
+                region.propose(Town.OPERATOR, new Command.CreateModel(new ModelName("m" + i), "", "olga"));
+            }
+            region.propose(Town.OPERATOR,
+                    new Command.RequestRollout(FIRST, Town.DIGITS, Town.V1, List.of(Town.AP), ""));
+
+            firstAtHand = Tile.FULL;
+            away = true;
+            assertThat(region.as(Town.OPERATOR).get("/console/rollouts").body())
+                    .containsSubsequence("/console/rollouts/" + FIRST, "Older rollouts cannot be listed");
         }
     }
 
