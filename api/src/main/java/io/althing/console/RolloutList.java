@@ -137,7 +137,7 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
 
     private boolean fits(RegistryState state, Rollout rollout) {
         return search.finds("q", rollout.model().value(), rollout.version().value(), rollout.id().value(),
-                rollout.requestedBy(), rollout.reason(), rollout.why())
+                rollout.requestedBy(), String.join(" ", rollout.requesters()), rollout.reason(), rollout.why())
                 && search.get("region").stream()
                         .allMatch(region -> rollout.scope().stream().map(Region::value).anyMatch(region::equals))
                 && search.get("state").stream().allMatch(words -> Stream.of(Standing.values())

@@ -120,6 +120,14 @@ class ListsTest {
     }
 
     @Test
+    void a_rollout_is_found_by_the_person_for_whom_a_service_has_requested_it() {
+        region.propose(Town.OPERATOR.actingFor("Maria"),
+                new Command.RequestRollout(new RolloutId(id(1)), Town.DIGITS, Town.V2, List.of(Town.EU), ""));
+
+        assertThat(listed("/console/rollouts?q=Maria")).containsExactly(id(1));
+    }
+
+    @Test
     void the_first_and_the_last_day_are_included() {
         LocalDate day = LocalDate.parse(
                 region.as(Town.OPERATOR).get("/v1/rollouts").json().getJsonArray("items").getJsonObject(0)
