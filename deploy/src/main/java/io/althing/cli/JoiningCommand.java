@@ -68,11 +68,7 @@ abstract class JoiningCommand extends GuidedCommand {
         return new Genesis.Member(new NodeId(parts.group(1)), region, address.toString());
     }
 
-    /**
-     * Whether an earlier run wrote the machine's directory.
-     *
-     * @throws UserError if its name or address is taken
-     */
+    /** Whether an earlier run wrote the machine's directory. Throws a {@link UserError} if its name or address is taken. */
     boolean isWritten(Members members, Genesis.Member member, Optional<NodeId> replaces) throws ConfigException {
         ClusterHome home = cluster.directory();
         Path directory = home.machine(member.node());
