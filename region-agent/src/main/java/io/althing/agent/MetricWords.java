@@ -18,7 +18,8 @@ final class MetricWords {
     /** What each metric shows and how sure that is, then what else was seen; as many as fit after the caveat. */
     static String figures(Optional<String> caveat, List<AgentStatus.Metric> metrics, Optional<String> more) {
         Stream<String> seen = metrics.stream()
-                .flatMap(metric -> metric.effect().stream().map(effect -> difference(metric.rule(), effect)));
+                .flatMap(metric -> metric.effect().stream().map(effect -> difference(metric.rule(), effect)
+                        + (Signals.unsettled(metric) ? ", too few users to tell" : "")));
         String all = Stream.concat(caveat.stream(), Stream.concat(seen, more.stream()))
                 .collect(Collectors.joining("; "));
         return all.length() <= LONGEST ? all : all.substring(0, all.lastIndexOf("; ", LONGEST));
@@ -35,8 +36,9 @@ final class MetricWords {
         double most = rate ? 1 : Double.POSITIVE_INFINITY;
         String number = "%+." + (rate ? 2 : decimals(effect)) + "f";
         return String.format(Locale.ROOT, "%s " + number + "%s (" + number + " to " + number + ")", rule.name(),
-                scale * effect.estimateValue(), rate ? " points" : "", scale * Math.max(-most, effect.lowValue()),
-                scale * Math.min(most, effect.highValue()));
+                scale * Math.clamp(effect.estimateValue(), -most, most), rate ? " points" : "",
+                scale * Math.clamp(effect.lowValue(), -most, most),
+                scale * Math.clamp(effect.highValue(), -most, most));
     }
 
     /** Two, or as many as give a small mean's interval two digits. */

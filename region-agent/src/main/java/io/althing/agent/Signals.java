@@ -111,6 +111,15 @@ final class Signals {
                 || metric.rule().promoteWithin().filter(margin -> beyond(metric, allowed(metric, margin))).isPresent();
     }
 
+    /** Whether the estimate is a loss beyond the margins, or of a tenth where there are none, while its interval allows that nothing is lost. */
+    static boolean unsettled(AgentStatus.Metric metric) {
+        double margin = Math.max(allowed(metric),
+                metric.rule().promoteWithin().map(within -> allowed(metric, within)).orElse(0.0));
+        double large = margin > 0 ? margin : Math.abs(stable(metric)) / 10;
+        return !beyond(metric, 0)
+                && metric.effect().filter(effect -> loss(metric.rule(), effect.estimateValue()) > large).isPresent();
+    }
+
     private static boolean beyond(AgentStatus.Metric metric, double loss) {
         return metric.effect().filter(effect -> loss(metric.rule(), surest(metric.rule(), effect)) > loss).isPresent();
     }

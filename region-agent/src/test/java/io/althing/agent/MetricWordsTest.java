@@ -2,9 +2,12 @@ package io.althing.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.canary.ArmCounts;
 import io.althing.canary.Effect;
+import io.althing.canary.MetricCounts;
 import io.althing.registry.MetricRule;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,5 +20,20 @@ class MetricWordsTest {
                 Optional.empty(), Optional.empty(), BigDecimal.ONE, Optional.empty(), MetricRule.Mode.MINOR);
 
         assertThat(MetricWords.difference(rule, new Effect(0, -1_120_000_000, 1_120_000_000))).isEqualTo(words);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1200, -5070, 3290, 'accuracy -100.00 points (-100.00 to +100.00), too few users to tell'",
+            "-300, -400, -200, accuracy -30.00 points (-40.00 to -20.00)",
+            "-10, -30, 10, accuracy -1.00 points (-3.00 to +1.00)"})
+    void a_large_loss_that_may_be_chance_is_called_so(long estimate, long low, long high, String words) {
+        var rule = new MetricRule("accuracy", MetricRule.Kind.RATE, Optional.empty(), MetricRule.Bad.DECREASE,
+                Optional.empty(), Optional.empty(), Optional.empty(), BigDecimal.ONE, Optional.empty(),
+                MetricRule.Mode.MINOR);
+        var metric = new AgentStatus.Metric(rule,
+                new MetricCounts("accuracy", ArmCounts.rate(20, 8), ArmCounts.rate(200, 10)),
+                Optional.of(new Effect(estimate * 1_000_000, low * 1_000_000, high * 1_000_000)));
+
+        assertThat(MetricWords.figures(Optional.empty(), List.of(metric), Optional.empty())).isEqualTo(words);
     }
 }
