@@ -124,9 +124,15 @@ public final class Words {
                     ? " promoted"
                     : (e.phase() == RegionRollout.Phase.MONITORING ? ": all traffic, monitored at " : ": canary at ")
                             + share(e.weightBasisPoints())));
-            case Event.StepPassed e -> Optional.of(e.region() + ": no harm seen at this share"
+            case Event.StepPassed e -> Optional.of(e.region() + " passed this step"
                     + (e.promotable() ? ", and promotion needs no more evidence" : "") + because(e.basis()));
             case Event.FindingReported e -> Optional.of(e.region() + ", " + e.finding() + because(e.basis()));
+            case Event.AnalysisExtended e -> Optional.of(e.region() + " goes on measuring");
+            case Event.EvidenceWaived e -> Optional.of(e.region() + " goes on without evidence");
+            case Event.RolloutsFrozen e -> Optional.of("rollouts of " + e.freeze().scope() + " are frozen until "
+                    + time(e.freeze().until()) + " UTC" + because(e.freeze().reason()));
+            case Event.RolloutsUnfrozen e -> Optional.of("freeze " + e.freeze() + " is lifted"
+                    + (e.models().isEmpty() ? "" : " for " + String.join(", ", e.models())) + because(e.why()));
             case Event.WindowPassed e -> Optional.of(e.region() + " goes on outside its windows" + because(e.why()));
             case Event.PauseLifted e -> Optional.of(e.region() + ": a person ended the pause");
             case Event.RegionRolledBack e when e.gradual() -> Optional.of(

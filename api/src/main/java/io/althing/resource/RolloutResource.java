@@ -29,6 +29,9 @@ import java.util.function.BiPredicate;
 final class RolloutResource implements Resource {
     private static final Map<String, Json> NO_REASON = Map.of("reason", Json.string(""));
 
+    /** What a caller says who resumes a rollout. */
+    record Resumption(RolloutId rollout, String reason, boolean withoutEvidence) {}
+
     private record Whole(Rollout rollout, List<RegionRollout> parts, Map<Region, StepGates.Wait> waits) {}
 
     @Override
@@ -39,7 +42,7 @@ final class RolloutResource implements Resource {
         routes.operation("approveRollout", call -> act(call, Command.ApproveRollout.class,
                 Map.of("meaning", Json.string("approve"), "comment", Json.string(""))));
         routes.operation("pauseRollout", call -> act(call, Command.PauseRollout.class, NO_REASON));
-        routes.operation("resumeRollout", call -> act(call, Command.ResumeRollout.class, NO_REASON));
+        routes.operation("resumeRollout", this::resume);
         routes.operation("promoteRollout", call -> act(call, Command.PromoteRollout.class, NO_REASON));
         routes.operation("abortRollout", call -> act(call, Command.AbortRollout.class, NO_REASON));
         routes.operation("reportStepPassed", call -> report(call, Command.ReportStepPassed.class));
@@ -74,6 +77,15 @@ final class RolloutResource implements Resource {
                 Map.of("rollout", Json.string(Ulids.derived(call.actor().id() + "\n" + call.requestId())),
                         "regions", Json.array(List.of()), "reason", Json.string("")));
         return call.propose(command).compose(receipt -> row(command.rollout()).after(call, receipt, 201));
+    }
+
+    private Future<Answer> resume(Call call) {
+        RolloutId id = call.path("rollout", RolloutId::new);
+        Resumption wanted = call.wire().read(Resumption.class, call.json(), Map.of("rollout", id.value()),
+                Map.of("reason", Json.string(""), "withoutEvidence", Json.bool(false)));
+        return call.propose(wanted.withoutEvidence()
+                ? new Command.ResumeWithoutEvidence(id, wanted.reason())
+                : new Command.ResumeRollout(id, wanted.reason())).compose(receipt -> row(id).after(call, receipt, 200));
     }
 
     private <T extends Command> Future<Answer> act(Call call, Class<T> type, Map<String, Json> defaults) {

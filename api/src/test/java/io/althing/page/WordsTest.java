@@ -60,10 +60,10 @@ class WordsTest {
         RolloutId rollout = town.rollout(Town.V2);
         town.advance(rollout, Town.AP);
         town.passed(rollout, Town.AP, false);
-        assertThat(Words.of(town.last())).containsExactly("ap-south: no harm seen at this share");
+        assertThat(Words.of(town.last())).containsExactly("ap-south passed this step");
         town.passed(rollout, Town.AP, true);
         assertThat(Words.of(town.last()))
-                .containsExactly("ap-south: no harm seen at this share, and promotion needs no more evidence");
+                .containsExactly("ap-south passed this step, and promotion needs no more evidence");
     }
 
     @Test

@@ -7,6 +7,8 @@ import io.althing.history.SuccessRate;
 import io.althing.registry.Alias;
 import io.althing.registry.Command;
 import io.althing.registry.Conflict;
+import io.althing.registry.Freeze;
+import io.althing.registry.FreezeRollouts;
 import io.althing.registry.Genesis;
 import io.althing.registry.GlobalPolicyFile;
 import io.althing.registry.Model;
@@ -19,6 +21,7 @@ import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Tag;
+import io.althing.registry.UnfreezeRollouts;
 import io.althing.registry.Vote;
 import io.althing.registry.rules.ActivePolicies;
 import io.althing.registry.rules.RegionView;
@@ -42,7 +45,7 @@ final class DocumentShapes {
                 SuccessRate.class, RegionView.class,
                 RegionPolicyFile.class, GlobalPolicyFile.class, PolicySet.class, Rollout.class, RegionRollout.class,
                 RollbackVote.class, Vote.class, ServingTarget.class, RegionRecord.class, StepGates.Wait.class,
-                ActivePolicies.class, Conflict.class)
+                ActivePolicies.class, Conflict.class, Freeze.class)
                 .forEach(records::add);
         var all = new TreeMap<String, JsonObject>();
         requests(records, all);
@@ -81,6 +84,10 @@ final class DocumentShapes {
         all.put("ApproveRolloutRequest",
                 records.object(Command.ApproveRollout.class, Set.of("rollout"), Set.of("meaning", "comment")));
         all.put("ReasonRequest", records.object(Command.PauseRollout.class, Set.of("rollout"), Set.of("reason")));
+        all.put("ResumeRolloutRequest", records.object(RolloutResource.Resumption.class, Set.of("rollout"),
+                Set.of("reason", "withoutEvidence")));
+        all.put("FreezeRolloutsRequest", records.object(FreezeRollouts.class, Set.of("freeze"), NONE));
+        all.put("UnfreezeRolloutsRequest", records.object(UnfreezeRollouts.class, Set.of("freeze"), Set.of("reason")));
         all.put("ReportStepPassedRequest",
                 records.object(Command.ReportStepPassed.class, Set.of("rollout", "region"), NONE));
         all.put("ReportFindingRequest",

@@ -27,6 +27,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.openapi.contract.Operation;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -171,6 +172,10 @@ class EveryOperationTest {
     private String startCanary() {
         String id = request("v2");
         advance(id, Town.AP);
+        Reply frozen = ok(olga().post("/v1/freezes",
+                "{\"until\": \"" + Instant.now().plus(Duration.ofDays(3)) + "\", \"reason\": \"weekend\"}"), 201);
+        assertThat(ok(olga().get("/v1/freezes"), 200).json().getJsonArray("items")).hasSize(1);
+        ok(olga().post("/v1/freezes/" + frozen.json().getString("id") + "/lift", "{}"), 204);
         Reply paused = ok(olga().post("/v1/rollouts/" + id + "/pause", "{\"reason\": \"lunch\"}"), 200);
         Reply resumed = ok(olga().with("If-Match", paused.etag()).post("/v1/rollouts/" + id + "/resume", "{}"), 200);
         ok(olga().with("If-Match", resumed.etag()).post("/v1/rollouts/" + id + "/promote", "{}"), 200);

@@ -218,12 +218,14 @@ final class RolloutCommands {
                 Views::rolloutHead);
     }
 
-    @Command(description = "Let a paused rollout go on.")
+    @Command(description = "Let a paused rollout go on. An analysis that ran out of time goes on measuring.")
     int resume(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
+            @Option(names = "--without-evidence", description = "a region whose analysis ran out of time takes its remaining steps without a result, up to all its users; proven harm still rolls back") boolean withoutEvidence,
             @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason,
             @Option(names = "--revision", paramLabel = "N", description = REVISION) Optional<Long> seen) {
-        return act(cluster, cluster.client("operator"), rollout, "resume", JsonNodes.object().put("reason", reason),
-                seen);
+        ObjectNode body = JsonNodes.object().put("reason", reason);
+        return act(cluster, cluster.client("operator"), rollout, "resume",
+                withoutEvidence ? body.put("withoutEvidence", true) : body, seen);
     }
 
     @Command(description = "Pass the pauses in which a rollout waits for a person, and, with a reason, closed windows.")

@@ -58,6 +58,7 @@ final class StatusCommand implements Callable<Integer> {
                 throw new UserError(ExitCode.UNREACHABLE, "no region can be reached; is the cluster running?");
             }
             serving(client.asking(answered));
+            freezes(client.asking(answered));
         }
         cluster.out().flush();
         return answered.isEmpty() ? ExitCode.UNREACHABLE : well ? ExitCode.OK : ExitCode.REFUSED;
@@ -157,6 +158,15 @@ final class StatusCommand implements Callable<Integer> {
             return "leader";
         }
         return status.hasNonNull("leader") ? "follower" : "no leader";
+    }
+
+    private void freezes(ApiClient client) {
+        try {
+            FreezeCommand.print(client.need(ApiRequest.get(FreezeCommand.PATH + "?consistency=local")).json(),
+                    cluster.out());
+        } catch (ApiProblemException e) {
+            // a node of an earlier build has no freezes, and any other refusal has just been told
+        }
     }
 
     private void serving(ApiClient client) {

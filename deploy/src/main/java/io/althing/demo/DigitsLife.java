@@ -27,7 +27,7 @@ public final class DigitsLife {
     private static final long SEED = 20_240_501;
     private static final Traffic.Plan TRAFFIC = new Traffic.Plan(50, 20_000, Duration.ofMillis(300), 7);
     /** The waits of a rollout that last until a person acts or a window opens. */
-    private static final Set<String> HELD = Set.of("approval", "window", "region-paused", "not-running");
+    private static final Set<String> HELD = Set.of("approval", "window", "frozen", "region-paused", "not-running");
 
     private DigitsLife() {}
 

@@ -19,7 +19,8 @@ public record Plan(List<Due> due, List<Reason> reasons, boolean clock) {
 
     /** Whether something waits for the wall clock alone, so that a later plan may be another although nothing changed. */
     public boolean watch() {
-        return reasons.stream().anyMatch(reason -> reason.rule().equals(StepGates.WINDOW));
+        return reasons.stream()
+                .anyMatch(reason -> reason.rule().equals(StepGates.WINDOW) || reason.rule().equals(StepGates.FROZEN));
     }
 
     /**

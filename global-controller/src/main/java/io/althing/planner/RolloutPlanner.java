@@ -112,7 +112,8 @@ public final class RolloutPlanner {
                 Optional<StepGates.Wait> wait = StepGates.next(state, rollout.id(), region, now);
                 if (wait.isPresent()) {
                     String rule = wait.get().rule();
-                    clock |= rule.equals("pause") || rule.equals("bake") || rule.equals(StepGates.WINDOW);
+                    clock |= rule.equals("pause") || rule.equals("bake") || rule.equals(StepGates.WINDOW)
+                            || rule.equals(StepGates.FROZEN);
                     reasons.add(new Plan.Reason(Table.key(rollout.id(), region), rule, wait.get().detail()));
                 } else {
                     advance(rollout, region);

@@ -31,11 +31,10 @@ public sealed interface Command {
     /** What regions agree on before any rollout. */
     sealed interface OfPolicies extends Command {}
 
-    /**
-     * The cluster's first act.
-     *
-     * @param level the {@link FeatureLevel} that the builds of all seeds know; the first if it is absent
-     */
+    /** What holds up the rollouts of many models. */
+    sealed interface OfFreezes extends Command permits FreezeRollouts, UnfreezeRollouts {}
+
+    /** The cluster's first act, at the {@link FeatureLevel} that the builds of all seeds know; at the first if none is given. */
     @CommandRule(by = By.FOUNDER, effect = Effect.SAFE)
     record FormCluster(Genesis genesis, Optional<Integer> level) implements OfCluster {
         /** A cluster whose seeds all run this build. */
@@ -252,6 +251,10 @@ public sealed interface Command {
     @CommandRule(by = By.OPERATOR, effect = Effect.FORWARD)
     record ResumeRollout(RolloutId rollout, @MaxSize(1000) String reason) implements Command, OnRollout {}
 
+    /** Resumes a rollout, and lets regions whose analysis ran out of time go on without its result. */
+    @CommandRule(by = By.OPERATOR, effect = Effect.FORWARD, since = FeatureLevel.FREEZES)
+    record ResumeWithoutEvidence(RolloutId rollout, @MaxSize(1000) String reason) implements Command, OnRollout {}
+
     /** A person passes the untimed pauses in which regions of the rollout wait. */
     @CommandRule(by = By.OPERATOR, effect = Effect.FORWARD)
     record PromoteRollout(RolloutId rollout, @MaxSize(1000) String reason) implements Command, OnRollout {}
@@ -271,11 +274,7 @@ public sealed interface Command {
     record RollbackModel(ModelName model, Optional<VersionId> version, Optional<VersionId> to, List<Region> regions,
             @MaxSize(1000) String reason) implements Command, OnModel, InRegions {}
 
-    /**
-     * Serves nothing of the model any more, until a version is rolled out again.
-     *
-     * @param regions empty for every region
-     */
+    /** Serves nothing of the model any more, until a version is rolled out again. */
     @CommandRule(by = By.OPERATOR, effect = Effect.SAFE)
     record StopServing(ModelName model, List<Region> regions,
             @MaxSize(1000) String reason) implements Command, OnModel, InRegions {}

@@ -181,7 +181,9 @@ public sealed interface Event {
         /** The region may go on without further evidence. */
         LET_GO,
         /** The region has to pass its step again, and to report the finding again once the rollout goes on. */
-        POSTPONED
+        POSTPONED,
+        /** A person decides whether the region goes on measuring: see {@link Question}. */
+        ASKED
     }
 
     /**
@@ -192,6 +194,17 @@ public sealed interface Event {
             Signature signature)
             implements
                 Event {}
+
+    /** @param until agreed time, milliseconds, before which the region does not ask a person again */
+    record AnalysisExtended(RolloutId rollout, Region region, long until) implements Event {}
+
+    /** A person lets the region go on without a result of its analysis. */
+    record EvidenceWaived(RolloutId rollout, Region region) implements Event {}
+
+    record RolloutsFrozen(Freeze freeze) implements Event {}
+
+    /** @param models those for which the freeze is lifted; empty if it ends */
+    record RolloutsUnfrozen(FreezeId freeze, List<String> models, String why) implements Event {}
 
     record PauseLifted(RolloutId rollout, Region region, int step, String why) implements Event {}
 

@@ -134,7 +134,13 @@ public final class FeatureLevel {
     /** From this level on, a canary that the region served before is its last way back once one of its agents has rolled it back. */
     public static final int SECOND_TRY = 20;
 
-    private static final int OF_BUILD = Math.max(SECOND_TRY, CommandRules.newest(Command.class));
+    /**
+     * From this level on, people freeze rollouts, a resumed analysis goes on measuring, and the first versions of several models roll out at once
+     * before any policies are agreed. A vote gives its combined evidence as "1 in N".
+     */
+    public static final int FREEZES = 21;
+
+    private static final int OF_BUILD = Math.max(FREEZES, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

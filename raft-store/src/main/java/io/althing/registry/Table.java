@@ -45,6 +45,8 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
     public static final Table<Leftover> LEFTOVERS = audited("leftover", Leftover.class);
     public static final Table<LastRollback> LAST_ROLLBACKS = audited("last-rollback", LastRollback.class);
     public static final Table<Excuse> EXCUSES = audited("excuse", Excuse.class);
+    public static final Table<Freeze> FREEZES = audited("freeze", Freeze.class);
+    public static final Table<Question> QUESTIONS = audited("question", Question.class);
     public static final Table<Heartbeat> HEARTBEATS = housekeeping("heartbeat", Heartbeat.class);
     public static final Table<RegionAgents> AGENTS = housekeeping("agents", RegionAgents.class);
     public static final Table<Blob> BLOBS = audited("blob", Blob.class);
@@ -64,12 +66,12 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
         return List.of(ACTIVE_ROLLOUTS, AGENTS, ALIASES, ROLLBACK_VOTES, BLOBS, CLOCK, DELIVERIES, DEADLINES,
                 DEADLINE_OF,
                 POLICY_SETS,
-                EXCUSES, FEATURE_LEVEL,
+                EXCUSES, FEATURE_LEVEL, FREEZES,
                 GENESIS,
                 GLOBAL_POLICIES, HEARTBEATS,
                 JOURNAL_MARKS, LAST_ROLLBACKS, LATEST_ROLLOUTS, LEFTOVERS, MEMBERS, MODELS, OPEN_ROLLBACK_VOTES,
                 PINNED_GLOBALS, PINNED_POLICIES,
-                POLICY_STATE, REGIONS, REGION_POLICIES,
+                POLICY_STATE, QUESTIONS, REGIONS, REGION_POLICIES,
                 REGION_ROLLOUTS, REPORTED_JOURNALS, REQUESTS, REQUEST_BOUNDS, REQUEST_QUEUE, ROLLOUTS, SERVED, TAGS,
                 TARGETS, TOKENS,
                 VERSIONS,

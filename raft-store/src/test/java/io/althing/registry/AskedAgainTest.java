@@ -6,13 +6,19 @@ import org.junit.jupiter.api.Test;
 
 /** A person's word at one step does not leave a later step waiting without a question. */
 class AskedAgainTest {
+    private static void goesOn(Town town, RolloutId id) {
+        town.doesAt(Town.OPERATOR, town.rollout(id).revision(), FeatureLevel.agreed(town.state()) < FeatureLevel.FREEZES
+                ? new Command.ResumeRollout(id, "we know")
+                : new Command.ResumeWithoutEvidence(id, "we know"));
+    }
+
     private static Command.ReportFinding askedAtTheStepBefore(Town town) {
         RolloutId id = town.rollout(Town.V2, Town.AP);
         town.advance(id, Town.AP);
         town.confirmAll();
         var held = new Command.ReportFinding(id, Town.AP, Finding.INCONCLUSIVE, "overloaded", Town.signed(Town.AP));
         town.does(Town.agent(Town.AP), held);
-        town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.ResumeRollout(id, "we know"));
+        goesOn(town, id);
         town.passes(2_000);
         town.advance(id, Town.AP);
         town.confirmAll();
@@ -27,9 +33,26 @@ class AskedAgainTest {
         town.passes(Papers.regionPolicy(Town.AP).analysis().maxDurationMillis());
         town.does(Town.agent(Town.AP), held);
         assertThat(town.rollout(held.rollout()).state()).isEqualTo(Rollout.State.PAUSED);
-        town.doesAt(Town.OPERATOR, town.rollout(held.rollout()).revision(),
-                new Command.ResumeRollout(held.rollout(), "we know"));
+        goesOn(town, held.rollout());
         assertThat(town.refused(Town.agent(Town.AP), held).detail()).contains("already");
+    }
+
+    @Test
+    void a_plain_resume_passes_no_step_and_gives_the_analysis_its_time_again() {
+        Town town = Town.serving();
+        RolloutId id = town.rollout(Town.V2, Town.AP);
+        town.advance(id, Town.AP);
+        town.confirmAll();
+        var undecided = new Command.ReportFinding(id, Town.AP, Finding.INCONCLUSIVE, "few", Town.signed(Town.AP));
+        town.does(Town.agent(Town.AP), undecided);
+        town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.ResumeRollout(id, ""));
+        town.passes(2_000);
+        assertThat(town.waits(id, Town.AP)).isEqualTo("evidence");
+        assertThat(town.refused(Town.agent(Town.AP), undecided).detail()).contains("more time");
+
+        town.passes(Papers.regionPolicy(Town.AP).analysis().maxDurationMillis());
+        town.does(Town.agent(Town.AP), undecided);
+        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.PAUSED);
     }
 
     @Test

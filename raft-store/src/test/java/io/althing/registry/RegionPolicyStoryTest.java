@@ -227,8 +227,7 @@ class RegionPolicyStoryTest {
             town.does(Town.agent(Town.AP), finding(id, Town.AP, Finding.INCONCLUSIVE));
             RegionRollout part = town.part(id, Town.AP);
             assertThat(part.phase() == Phase.ROLLED_BACK).isEqualTo(then == RegionPolicy.OnInconclusive.ROLLBACK);
-            assertThat(part.promotable()).isEqualTo(
-                    then == RegionPolicy.OnInconclusive.PROMOTE || then == RegionPolicy.OnInconclusive.PAUSE);
+            assertThat(part.promotable()).isEqualTo(then == RegionPolicy.OnInconclusive.PROMOTE);
             assertThat(town.rollout(id).state()).isEqualTo(then == RegionPolicy.OnInconclusive.PAUSE
                     ? Rollout.State.PAUSED
                     : Rollout.State.RUNNING);

@@ -95,7 +95,7 @@ class RollbackVoteStoryTest {
         town.does(Town.agent(Town.US),
                 Papers.vote(rollbackVote, Town.US, Vote.Choice.ABSTAIN, Papers.evidence(1, 8.5)));
         assertThat(town.rollbackVote(rollbackVote).counts().orElseThrow().rule())
-                .isEqualTo("combined evidence reached 1000 to 1");
+                .isEqualTo("combined evidence reached 1 in 1000");
     }
 
     /** Why a region takes no step while a vote is open in which everybody voted and no side has enough. */

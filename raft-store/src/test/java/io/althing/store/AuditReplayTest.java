@@ -14,6 +14,8 @@ import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Finding;
+import io.althing.registry.FreezeId;
+import io.althing.registry.FreezeRollouts;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.NodeId;
 import io.althing.registry.Papers;
@@ -26,6 +28,7 @@ import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
+import io.althing.registry.UnfreezeRollouts;
 import io.althing.registry.Vote;
 import io.althing.registry.Window;
 import io.althing.registry.rules.PolicyRules;
@@ -207,7 +210,24 @@ class AuditReplayTest {
     static List<Town> stories() {
         return List.of(aGoodVersion(), aBadVersion(), anUndecidedRollbackVoteAndTheRedButton(),
                 policiesRefusedAndPausesPassed(), aVersionThatCannotBeLoadedAndOneThatFailedAndServesAgain(),
-                aClosedWindowAndAnAnalysisWithoutResult(), anUpgrade(), regionsThatComeAndGo(), aRestore());
+                aClosedWindowAndAnAnalysisWithoutResult(), anUpgrade(), regionsThatComeAndGo(), aRestore(),
+                aFreezeAndTwoAnswers());
+    }
+
+    private static Town aFreezeAndTwoAnswers() {
+        Town town = Town.serving();
+        RolloutId id = town.rollout(Town.V2, Town.AP);
+        town.advance(id, Town.AP);
+        var freeze = new FreezeId(town.ulid());
+        town.does(Town.OPERATOR, new FreezeRollouts(freeze, Town.NOON, List.of(Town.AP), List.of(), "a sale"));
+        town.does(Town.OPERATOR, new UnfreezeRollouts(freeze, List.of("digits"), "a fix"));
+        town.does(Town.OPERATOR, new UnfreezeRollouts(freeze, List.of(), ""));
+        town.does(Town.agent(Town.AP),
+                new Command.ReportFinding(id, Town.AP, Finding.INCONCLUSIVE, "few users", Town.signed(Town.AP)));
+        town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.ResumeRollout(id, ""));
+        town.does(Town.OPERATOR, new Command.PauseRollout(id, ""));
+        town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.ResumeWithoutEvidence(id, "we know"));
+        return town;
     }
 
     private static Town aRestore() {

@@ -6,7 +6,6 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -100,7 +99,7 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
                 : "";
         String reason = its.name() + " is worse than allowed (" + seen + scope
                 + "); were the canary harmless, evidence like this would turn up in fewer than 1 of "
-                + oneIn(evidence.peak()) + " rollouts";
+                + evidence.peak().oneIn() + " rollouts";
         return new Verdict.Rollback(reason, its.name(), its.standing().role() == Standing.Role.CRITICAL);
     }
 
@@ -119,7 +118,7 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
     }
 
     private String missing(List<String> open, boolean enough) {
-        String harm = "evidence of harm: 1 in " + oneIn(evidence.peak()) + ", needs 1 in "
+        String harm = "evidence of harm: 1 in " + evidence.peak().oneIn() + ", needs 1 in "
                 + inverse(settings.alpha().rollback());
         String safety = open.isEmpty() ? "" : "; not yet shown to be within the margin: " + String.join(", ", open);
         String samples = enough
@@ -127,14 +126,6 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
                 : "; this step has " + totals.stepCanary() + " and " + totals.stepStable() + " observations of the "
                         + settings.minSampleSize() + " each arm needs";
         return harm + safety + samples;
-    }
-
-    private static String oneIn(LogWealth wealth) {
-        double e = Math.exp(wealth.toDouble());
-        if (e >= 1e9) {
-            return "a billion";
-        }
-        return e < 100 ? String.format(Locale.ROOT, "%.1f", e) : Long.toString((long) e);
     }
 
     private static String inverse(BigDecimal alpha) {

@@ -2,7 +2,7 @@
 spec:
   barrier: waves
   bakeTime: 0s
-  maxConcurrentRollouts: 1
+  maxConcurrentRollouts: 100
   policyQuorum: majority
   regionLostAfter: 5m
   rollbackVote:

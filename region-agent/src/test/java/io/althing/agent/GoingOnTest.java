@@ -37,7 +37,7 @@ class GoingOnTest extends UsersStory {
         RolloutId id = world.rollout(V2, AP);
         world.until("a person is asked", () -> world.state(id) == Rollout.State.PAUSED);
         users.turnedAway = 1;
-        world.resume(id);
+        world.resumeWithoutEvidence(id);
         world.passes(24_000);
         assertThat(world.weight(AP)).isEqualTo(5_000);
     }
@@ -48,14 +48,14 @@ class GoingOnTest extends UsersStory {
         RolloutId id = world.rollout(V2, AP);
         world.until("a person is asked", () -> world.state(id) == Rollout.State.PAUSED);
         users.turnedAway = 0.9;
-        world.resume(id);
+        world.resumeWithoutEvidence(id);
         world.passes(15_000);
         assertThat(world.state(id)).isEqualTo(Rollout.State.RUNNING);
         world.passes(9_000);
         assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);
         assertThat(world.rollout(id).why()).contains("the canary is overloaded");
 
-        world.resume(id);
+        world.resumeWithoutEvidence(id);
         world.until("promoted", () -> world.serves(AP, V2));
     }
 
@@ -64,7 +64,7 @@ class GoingOnTest extends UsersStory {
         policy(steps("{setWeight: 25}, {pause: {duration: 5s}}, {setWeight: 50}, {pause: {}}"), TOO_MANY, ERRORS);
         RolloutId id = world.rollout(V2, AP);
         world.until("a person is asked", () -> world.state(id) == Rollout.State.PAUSED);
-        world.resume(id);
+        world.resumeWithoutEvidence(id);
         world.passes(24_000);
         assertThat(world.state(id)).isEqualTo(Rollout.State.RUNNING);
         assertThat(world.weight(AP)).isEqualTo(5_000);

@@ -5,10 +5,13 @@ import static io.althing.agent.World.V1;
 import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.FreezeId;
+import io.althing.registry.FreezeRollouts;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,7 +71,36 @@ class TimeIsUpTest extends UsersStory {
     void a_later_step_with_too_few_users_asks_a_person() {
         RolloutId id = usersLeaveInTheSecondStep("", 300);
         assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);
+        world.resumeWithoutEvidence(id);
+        world.until("promoted", () -> world.serves(AP, V2));
+    }
+
+    @Test
+    void a_resumed_step_goes_on_measuring_and_asks_again() {
+        RolloutId id = usersLeaveInTheSecondStep("", 300);
         world.resume(id);
+        world.passes(8_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.RUNNING);
+        world.until("asked again", () -> world.state(id) == Rollout.State.PAUSED);
+        assertThat(world.weight(AP)).isEqualTo(5_000);
+
+        world.resume(id);
+        users.perTick = 40;
+        world.until("promoted", () -> world.serves(AP, V2));
+    }
+
+    @Test
+    void a_freeze_takes_no_time_from_an_analysis() {
+        policy(QUARTER, BRISK + ", onNoData: rollback, onInconclusive: rollback", ERRORS);
+        users.perTick = 0;
+        RolloutId id = world.rollout(V2, AP);
+        world.until("a quarter", () -> world.weight(AP) == 2_500);
+        world.does(World.ADMIN, new FreezeRollouts(new FreezeId(id.value()),
+                world.rollout(id).requestedAt().plusSeconds(40), List.of(), List.of(), "weekend"));
+        world.passes(30_000);
+        assertThat(world.weight(AP)).isEqualTo(2_500);
+
+        users.perTick = 40;
         world.until("promoted", () -> world.serves(AP, V2));
     }
 

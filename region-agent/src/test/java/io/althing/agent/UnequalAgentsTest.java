@@ -114,7 +114,7 @@ class UnequalAgentsTest {
         RolloutId id = world.rollout(World.V2, World.AP);
         doubts(standby);
         assertThat(end(id)).isEqualTo(Rollout.State.PAUSED);
-        world.resume(id);
+        world.resumeWithoutEvidence(id);
         assertThat(end(id)).isEqualTo(Rollout.State.SUCCEEDED);
     }
 

@@ -287,6 +287,11 @@ public final class World implements AutoCloseable {
                 .isTrue();
     }
 
+    void resumeWithoutEvidence(RolloutId id) {
+        assertThat(asks(ADMIN, Optional.of(rollout(id).revision()), new Command.ResumeWithoutEvidence(id, "we know")))
+                .isTrue();
+    }
+
     void promote(RolloutId id) {
         assertThat(asks(ADMIN, Optional.of(rollout(id).revision()), new Command.PromoteRollout(id, ""))).isTrue();
     }

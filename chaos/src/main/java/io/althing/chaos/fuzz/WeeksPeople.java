@@ -5,6 +5,10 @@ import io.althing.chaos.sim.time.Dice;
 import io.althing.registry.Actor;
 import io.althing.registry.Command;
 import io.althing.registry.CommandScope;
+import io.althing.registry.FeatureLevel;
+import io.althing.registry.Freeze;
+import io.althing.registry.FreezeId;
+import io.althing.registry.FreezeRollouts;
 import io.althing.registry.GlobalPolicyFile;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
@@ -15,10 +19,13 @@ import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.UnfreezeRollouts;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.StepGates;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -32,6 +39,7 @@ final class WeeksPeople {
     private final Dice dice;
     private final Theme theme;
     private final Dice names;
+    private final Dice calendar;
     private final double busy;
     private final List<ModelName> models;
     private final WeeksPolicies policies;
@@ -41,6 +49,7 @@ final class WeeksPeople {
         this.theme = theme;
         this.dice = dice;
         this.names = dice.of("names");
+        this.calendar = dice.of("calendar");
         this.busy = dice.pick(List.of(0.05, 0.15, 0.3));
         this.policies = new WeeksPolicies(dice.of("policies"), theme);
         var first = new ModelName(dice.chance(0.1) ? "a".repeat(60) : "model-0");
@@ -100,11 +109,16 @@ final class WeeksPeople {
 
     /** What people do who want rollouts to go on. */
     Optional<Ask> willing(RegistryState state) {
+        Optional<Freeze> frozen = state.all(Table.FREEZES, "").stream()
+                .filter(freeze -> freeze.until().isAfter(now(state).plusSeconds(1))).findFirst();
+        if (frozen.isPresent() && calendar.chance(0.5)) {
+            return frozen.map(freeze -> Ask.of(Callers.ADMIN, new UnfreezeRollouts(freeze.id(), List.of(), "")));
+        }
         for (ModelName model : models) {
             Optional<Rollout> latest = latest(state, model).filter(r -> r.state().active());
             Optional<Command> helps = latest.flatMap(rollout -> switch (rollout.state()) {
                 case AWAITING_APPROVAL -> Optional.of(approval(rollout, Command.ApprovalMeaning.APPROVE));
-                case PAUSED -> Optional.of(new Command.ResumeRollout(rollout.id(), "go on"));
+                case PAUSED -> Optional.of(resume(state, rollout));
                 default -> dice.chance(0.1)
                         ? Optional.of(without(state, rollout)
                                 .orElseGet(() -> new Command.PromoteRollout(rollout.id(), "well")))
@@ -175,6 +189,11 @@ final class WeeksPeople {
         if (luck < 17) {
             return new Command.LiftQuarantine(model, any(state, model), "the labels were wrong");
         }
+        if (luck < 18 && FeatureLevel.agreed(state) >= FeatureLevel.FREEZES && calendar.chance(0.7)) {
+            return new FreezeRollouts(new FreezeId(id().value()), now(state).plusSeconds(calendar.between(2, 600)),
+                    calendar.chance(0.5) ? List.of() : List.of(calendar.pick(Callers.REGIONS)),
+                    calendar.chance(0.5) ? List.of() : List.of(model.value()), "a sale");
+        }
         if (luck < 18) {
             return new Command.SetTag(model, "tag" + dice.below(3), "" + dice.below(3));
         }
@@ -187,10 +206,20 @@ final class WeeksPeople {
             case RUNNING -> luck < 45
                     ? new Command.PauseRollout(rollout.id(), "lunch")
                     : new Command.PromoteRollout(rollout.id(), "well");
-            case PAUSED -> new Command.ResumeRollout(rollout.id(), "go on");
+            case PAUSED -> resume(state, rollout);
             case MONITORING, SUCCEEDED, SUCCEEDED_PARTLY, ROLLING_BACK, ROLLED_BACK, RECOVERED, ESCALATED, ABORTED ->
                 request(state, model);
         };
+    }
+
+    private static Instant now(RegistryState state) {
+        return StepGates.clock(state, Instant.EPOCH).time();
+    }
+
+    private Command resume(RegistryState state, Rollout rollout) {
+        return state.all(Table.QUESTIONS, rollout.id() + "/").isEmpty() || calendar.chance(0.3)
+                ? new Command.ResumeRollout(rollout.id(), "go on")
+                : new Command.ResumeWithoutEvidence(rollout.id(), "go on");
     }
 
     private static Command approval(Rollout rollout, Command.ApprovalMeaning meaning) {

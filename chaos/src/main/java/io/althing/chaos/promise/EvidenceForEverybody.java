@@ -1,6 +1,7 @@
 package io.althing.chaos.promise;
 
 import io.althing.registry.Event;
+import io.althing.registry.FeatureLevel;
 import io.althing.registry.Finding;
 import io.althing.registry.MetricRule;
 import io.althing.registry.RegionPolicy;
@@ -34,9 +35,12 @@ final class EvidenceForEverybody implements Promise {
         });
         moment.each(Event.FindingReported.class, e -> found(moment, e));
         moment.each(Event.RolloutMoved.class, e -> {
-            boolean resumed = moment.action().equals("ResumeRollout") || moment.action().equals("resume-rollout");
+            boolean resumed = (FeatureLevel.agreed(moment.state()) < FeatureLevel.FREEZES
+                    ? Set.of("ResumeRollout", "resume-rollout")
+                    : Set.of("ResumeWithoutEvidence", "resume-without-evidence")).contains(moment.action());
+            boolean measuresOn = !resumed && moment.has(Event.AnalysisExtended.class);
             asked.removeIf(key -> key.startsWith(e.rollout() + "/") && e.state() == Rollout.State.RUNNING
-                    && (!resumed || proven.add(key)));
+                    && !measuresOn && (!resumed || proven.add(key)));
         });
         moment.each(Event.RegionAdvanced.class, e -> moment.past().part(e.rollout(), e.region())
                 .filter(p -> p.phase() == RegionRollout.Phase.CANARY && e.phase() != RegionRollout.Phase.CANARY)

@@ -30,7 +30,9 @@ final class FailedStaysAway implements Promise {
     public void after(Moment moment, Consumer<String> wrong) {
         var now = new HashSet<String>();
         moment.each(Event.RolloutRequested.class, e -> failed.remove(Table.key(e.model(), e.version())));
-        if (moment.command().filter(Command.ResumeRollout.class::isInstance).isPresent()) {
+        if (moment.command()
+                .filter(c -> c instanceof Command.ResumeRollout || c instanceof Command.ResumeWithoutEvidence)
+                .isPresent()) {
             moment.each(Event.RolloutMoved.class, e -> moment.state().get(Table.ROLLOUTS, e.rollout().value())
                     .ifPresent(r -> failed.remove(Table.key(r.model(), r.version()))));
         }

@@ -21,7 +21,8 @@ public interface Promise {
         return List.of(new OwnPolicies(), new FailedStaysAway(), new BackToWhatWasServed(), new CondemnsWhatItNames(),
                 new VotesAreCounted(), new NobodyDecidesAlone(), new OthersApprove(), new NothingWaitsForNobody(),
                 new RolledBackServesNobody(), new NoStepWhileHalted(), new PoliciesNeedVotes(),
-                new TriedBeforeTraffic(), new WindowsHold(), new LockstepHolds(), new SomebodyIsAwaited());
+                new TriedBeforeTraffic(), new WindowsHold(), new FreezesHold(), new LockstepHolds(),
+                new SomebodyIsAwaited());
     }
 
     /** Those of {@link #always}, and those that need every command and tick of a log in which nobody tampers with commands. */

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * its regions never wait for nothing but each other.
  */
 final class SomebodyIsAwaited implements Promise {
-    private static final Set<String> TIMES = Set.of("pause", "bake", StepGates.WINDOW);
+    private static final Set<String> TIMES = Set.of("pause", "bake", StepGates.WINDOW, StepGates.FROZEN);
     private static final Set<String> REPORTS = Set.of("unconfirmed", "evidence", "promote-evidence", "validation",
             "agent-rolled-back", "monitoring");
 

@@ -80,7 +80,7 @@ final class Operator {
                     town.agenda().after(slowness, "command", () -> {
                         typing = false;
                         types(named.group(1).equals("resume")
-                                ? new Command.ResumeRollout(id, "it looks well")
+                                ? new Command.ResumeWithoutEvidence(id, "it looks well")
                                 : new Command.PromoteRollout(id, "it looks well"));
                     });
                 }

@@ -1,5 +1,7 @@
 package io.althing.registry.evidence;
 
+import java.util.Locale;
+
 /**
  * The natural logarithm of an e-process, in billionths (1 nat = 1,000,000,000). Zero is a wealth of one: no evidence
  * either way. Values that do not fit saturate; the least value stands for a wealth of zero.
@@ -56,5 +58,14 @@ public record LogWealth(long nanoNats) implements Comparable<LogWealth> {
     @Override
     public int compareTo(LogWealth other) {
         return Long.compare(nanoNats, other.nanoNats);
+    }
+
+    /** For people, the N of "1 in N": so rarely would chance alone give this much evidence. */
+    public String oneIn() {
+        double e = Math.exp(toDouble());
+        if (e >= 1e9) {
+            return "a billion";
+        }
+        return e < 100 ? String.format(Locale.ROOT, "%.1f", e) : Long.toString((long) e);
     }
 }

@@ -99,6 +99,10 @@ final class Evolution {
             case Event.StepPassed e -> RolloutEvolution.part(draft, e.rollout(), e.region(),
                     p -> p.passed(e.step(), e.promotable(), e.evidence().check(), at.index()));
             case Event.FindingReported e -> RolloutEvolution.found(draft, e, at);
+            case Event.AnalysisExtended e -> Questions.extended(draft, e);
+            case Event.EvidenceWaived e -> Questions.waived(draft, e, at);
+            case Event.RolloutsFrozen e -> Freezes.frozen(draft, e, at);
+            case Event.RolloutsUnfrozen e -> Freezes.unfrozen(draft, e, at);
             case Event.WindowPassed e ->
                 RolloutEvolution.step(draft, e.rollout(), e.region(), p -> p.let(e.until(), at.index()), at);
             case Event.PauseLifted e -> RolloutEvolution.step(draft, e.rollout(), e.region(),

@@ -112,10 +112,23 @@ final class Findings {
             case EXTEND -> found(context, command, Event.FindingEffect.NONE).accepted();
             case PROMOTE -> found(context, command, Event.FindingEffect.LET_GO).accepted();
             case ROLLBACK -> leaves(context, place, command, what);
-            case PAUSE -> pause(context, place, command, Event.FindingEffect.LET_GO,
-                    what + "; to go on without further evidence: althing rollout resume " + place.rollout().id()
-                            + ", to end it: althing rollout abort " + place.rollout().id());
+            case PAUSE -> context.follows(FeatureLevel.FREEZES)
+                    ? ask(context, place, command, what)
+                    : pause(context, place, command, Event.FindingEffect.LET_GO,
+                            what + "; to go on without further evidence: althing rollout resume " + place.rollout().id()
+                                    + ", to end it: althing rollout abort " + place.rollout().id());
         };
+    }
+
+    private static Outcome ask(DecisionContext context, RolloutSteps.Place place, Command.ReportFinding command,
+            String what) {
+        if (Questions.measuring(context.state(), place, context.at().time())) {
+            return DecisionContext.notNow("reported",
+                    command.region() + " has reported this already, and a person has given its analysis more time");
+        }
+        return pause(context, place, command, Event.FindingEffect.ASKED,
+                what + "; to go on measuring: althing rollout resume " + place.rollout().id()
+                        + " (or add --without-evidence), to end it: althing rollout abort " + place.rollout().id());
     }
 
     private static Outcome reaction(DecisionContext context, RolloutSteps.Place place, Command.ReportFinding command,

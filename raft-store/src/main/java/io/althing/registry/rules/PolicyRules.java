@@ -25,9 +25,13 @@ public final class PolicyRules {
 
     private PolicyRules() {}
 
-    /** How strong evidence is that a harmless version shows with this probability at most, as odds: 0.01 is "100 to 1". */
+    /** How strong evidence is that a harmless version shows with this probability at most, for people: 0.01 is "1 in 100". */
     public static String odds(BigDecimal alpha) {
-        return BigDecimal.ONE.divide(alpha, 0, RoundingMode.HALF_UP).toPlainString() + " to 1";
+        return "1 in " + inverse(alpha);
+    }
+
+    static String inverse(BigDecimal alpha) {
+        return BigDecimal.ONE.divide(alpha, 0, RoundingMode.HALF_UP).toPlainString();
     }
 
     /** What is wrong with a region's file taken alone, its policies for certain models included; empty if nothing. */

@@ -4,6 +4,8 @@ import io.althing.registry.Blob;
 import io.althing.registry.Clock;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Finding;
+import io.althing.registry.Freeze;
+import io.althing.registry.FreezeId;
 import io.althing.registry.Genesis;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.JournalMark;
@@ -22,6 +24,7 @@ import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import io.althing.registry.Vote;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -78,11 +81,14 @@ public record RegionView(Region region, String clusterId, long index, long agree
      * A rollout as it concerns the region, with the policy it is pinned to.
      *
      * @param again a finding that was reported at an earlier step, and counts once more in this one
+     * @param extendedUntil agreed time, milliseconds, while a person gives the analysis more time than its policy does
+     * @param frozen the freeze that holds the region up
      */
-    public record Part(Rollout rollout, RegionRollout part, RegionPolicy policy, Optional<Finding> again) {
-        /** A part in which no finding counts twice. */
+    public record Part(Rollout rollout, RegionRollout part, RegionPolicy policy, Optional<Finding> again,
+            Optional<Long> extendedUntil, Optional<FreezeId> frozen) {
+        /** A part that follows its policy alone. */
         public Part(Rollout rollout, RegionRollout part, RegionPolicy policy) {
-            this(rollout, part, policy, Optional.empty());
+            this(rollout, part, policy, Optional.empty(), Optional.empty(), Optional.empty());
         }
 
         /** Log index of the last change to either: what was refused before it may be accepted after it. */
@@ -149,11 +155,14 @@ public record RegionView(Region region, String clusterId, long index, long agree
     }
 
     private static List<Part> parts(RegistryState state, Region region) {
+        Instant now = state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).time();
         return state.all(Table.MODELS, "").stream()
                 .flatMap(m -> state.get(Table.LATEST_ROLLOUTS, m.name().value()).stream())
                 .flatMap(latest -> RolloutSteps.place(state, latest.rollout(), region).stream())
                 .map(place -> new Part(place.rollout(), place.part(), place.policy(),
-                        Optional.of(Finding.INCONCLUSIVE).filter(finding -> Findings.asksAgain(state, place))))
+                        Optional.of(Finding.INCONCLUSIVE).filter(finding -> Findings.asksAgain(state, place)),
+                        Questions.extendedUntil(state, place, now),
+                        Freezes.holding(state, place.rollout(), place.part(), now).map(Freeze::id)))
                 .toList();
     }
 

@@ -118,13 +118,17 @@ public final class Registry {
             case Command.OfModel c -> ModelDecisions.decide(context, c);
             case Command.OfPolicies c -> PolicyDecisions.decide(context, c);
             case Command.OfPresence c -> RegionDecisions.decide(context, c);
+            case Command.OfFreezes c -> Freezes.decide(context, c);
             case Command.RequestRollout c -> RolloutRequests.request(context, c);
             case Command.ApproveRollout c -> Approvals.approve(context, c);
             case Command.AdvanceRegion c -> RolloutSteps.advance(context, c);
             case Command.ReportStepPassed c ->
                 AgentLeases.fenced(context, c.region()).orElseGet(() -> RolloutSteps.passed(context, c));
             case Command.PauseRollout c -> RolloutSteps.pause(context, c);
-            case Command.ResumeRollout c -> RolloutSteps.resume(context, c);
+            case Command.ResumeRollout c ->
+                RolloutSteps.resume(context, c.rollout(), c.reason(), Questions::measureOn);
+            case Command.ResumeWithoutEvidence c ->
+                RolloutSteps.resume(context, c.rollout(), c.reason(), Questions::waive);
             case Command.PromoteRollout c -> RolloutSteps.promote(context, c);
             case Command.AbortRollout c -> Rollbacks.abort(context, c);
             case Command.RollbackModel c -> EmergencyRollback.rollback(context, c);

@@ -2,7 +2,6 @@ package io.althing.registry.rules;
 
 import io.althing.registry.ActiveRollout;
 import io.althing.registry.Applied;
-import io.althing.registry.RollbackVote;
 import io.althing.registry.Deadline;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
@@ -11,8 +10,10 @@ import io.althing.registry.JournalMark;
 import io.althing.registry.LastRollback;
 import io.althing.registry.ModelName;
 import io.althing.registry.OpenRollbackVoteRef;
+import io.althing.registry.Question;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
+import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Served;
@@ -172,11 +173,14 @@ final class RolloutEvolution {
     }
 
     static void found(Draft draft, Event.FindingReported e, Applied at) {
-        if (e.effect() != Event.FindingEffect.POSTPONED) {
+        if (e.effect() == Event.FindingEffect.ASKED) {
+            draft.put(Table.QUESTIONS, Table.key(e.rollout(), e.region()),
+                    new Question(e.rollout(), e.region(), e.finding(), Optional.empty()));
+        } else if (e.effect() != Event.FindingEffect.POSTPONED) {
             part(draft, e.rollout(), e.region(), p -> p.found(e.finding(), at.index()));
         }
         part(draft, e.rollout(), e.region(), p -> switch (e.effect()) {
-            case NONE -> p;
+            case NONE, ASKED -> p;
             case VALIDATED -> p.validated(at.index());
             case SLOWED -> p.slowed(at.index());
             case LET_GO -> p.passed(p.step(), true, p.lastCheck(), at.index());

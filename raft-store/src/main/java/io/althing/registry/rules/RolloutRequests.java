@@ -5,6 +5,7 @@ import io.althing.registry.Artifact;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.GlobalPolicy;
 import io.althing.registry.IoSchema;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Outcome;
@@ -192,11 +193,17 @@ final class RolloutRequests {
                         || context.state().get(Table.ROLLOUTS, row.value().rollout().value())
                                 .filter(r -> r.state() == Rollout.State.AWAITING_APPROVAL).isEmpty())
                 .count();
-        int most = Policies.global(context.state(), context.policyState().active()).maxConcurrentRollouts();
+        long active = context.policyState().active();
+        int most = active == 0 && context.follows(FeatureLevel.FREEZES)
+                ? GlobalPolicy.CONCURRENT_ROLLOUTS
+                : Policies.global(context.state(), active).maxConcurrentRollouts();
+        String remedy = context.follows(FeatureLevel.FREEZES)
+                ? "; wait for one of `althing rollout list --active`, or raise maxConcurrentRollouts"
+                : "";
         return running < most
                 ? Optional.empty()
                 : Optional.of(DecisionContext.notNow("too-many-rollouts",
-                        running + " rollouts are in flight and global.yaml allows " + most));
+                        running + " rollouts are in flight and global.yaml allows " + most + remedy));
     }
 
     private static String waiting(DecisionContext context) {
@@ -243,6 +250,10 @@ final class RolloutRequests {
         List<RegionPolicy.Gates> gates = plan.scope().stream()
                 .map(region -> ModelPolicies.of(context.state(), policySet, region, command.model()).gates()).toList();
         Rollout.State first = Approvals.needed(gates) > 0 ? Rollout.State.AWAITING_APPROVAL : Rollout.State.RUNNING;
+        Optional<Outcome> frozen = Freezes.monitoring(context, command.model());
+        if (first == Rollout.State.RUNNING && frozen.isPresent()) {
+            return frozen.get();
+        }
         var story = new PendingEvents(context);
         if (first == Rollout.State.RUNNING || !context.follows(FeatureLevel.RULES)) {
             Succession.begin(story, context, command.model(), command.rollout());

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** The way forward: each step is a command that may be refused. */
@@ -119,6 +120,7 @@ final class RolloutSteps {
             return DecisionContext.badSignature(command.region(), "report");
         }
         Optional<StepGates.Wait> halted = StepGates.undecided(context.state(), found.get().rollout(), command.region())
+                .or(() -> Freezes.wait(context.state(), found.get().rollout(), part, context.at().time()))
                 .filter(wait -> monitored);
         if (halted.isPresent()) {
             return DecisionContext.notNow(halted.get().rule(), halted.get().detail());
@@ -150,14 +152,18 @@ final class RolloutSteps {
                 .map(r -> why + "; paused before: " + Reasons.ends(state, r.why())).orElse(why));
     }
 
-    static Outcome resume(DecisionContext context, Command.ResumeRollout command) {
-        return withRollout(context, command.rollout(), rollout -> {
+    /** @param answer what follows for regions whose analysis ran out of time */
+    static Outcome resume(DecisionContext context, RolloutId id, String reason,
+            BiFunction<DecisionContext, Rollout, List<Event>> answer) {
+        return withRollout(context, id, rollout -> {
             if (rollout.state() != Rollout.State.PAUSED) {
                 return DecisionContext.notNow("not-paused", "rollout " + rollout.id() + " is " + rollout.state());
             }
-            return context.staleOrBlind("rollout", rollout.id(), rollout.revision())
-                    .orElseGet(() -> DecisionContext.accept(new Event.RolloutMoved(rollout.id(), Rollout.State.RUNNING,
-                            why(context, command.reason()))));
+            var events = new ArrayList<Event>();
+            events.add(new Event.RolloutMoved(id, Rollout.State.RUNNING, why(context, reason)));
+            events.addAll(answer.apply(context, rollout));
+            return context.staleOrBlind("rollout", id, rollout.revision())
+                    .orElseGet(() -> DecisionContext.accept(events));
         });
     }
 
@@ -212,9 +218,15 @@ final class RolloutSteps {
             }
             return lifted.isEmpty()
                     ? DecisionContext.notNow("nothing-to-pass",
-                            "no region of rollout " + rollout.id() + " waits for a person")
+                            "no region of rollout " + rollout.id() + " waits for a person" + frozen(context, rollout))
                     : DecisionContext.accept(lifted);
         });
+    }
+
+    private static String frozen(DecisionContext context, Rollout rollout) {
+        return Rollbacks.parts(context.state(), rollout).stream()
+                .flatMap(part -> Freezes.wait(context.state(), rollout, part, context.at().time()).stream())
+                .findFirst().map(wait -> "; " + wait.detail()).orElse("");
     }
 
     /** A person's word is for the windows that are closed when it is given. */

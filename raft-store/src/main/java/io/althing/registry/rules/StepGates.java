@@ -30,6 +30,8 @@ import java.util.stream.Stream;
 public final class StepGates {
     /** The rule by which a closed window holds a region up. */
     public static final String WINDOW = "window";
+    /** The rule by which a freeze holds a region up. */
+    public static final String FROZEN = "frozen";
     /** The rule of a pause without a duration. */
     public static final String PERSON = "person";
     /** So many closed windows in a row are followed: a month of daily ones. Every plan of the controller pays for them. */
@@ -87,7 +89,13 @@ public final class StepGates {
     }
 
     static Optional<Wait> next(RegistryState state, RolloutSteps.Place place, Clock now) {
-        Optional<Wait> first = standing(state, place).or(() -> validation(place)).or(() -> window(state, place, now));
+        Optional<Wait> first = standing(state, place).or(() -> validation(place));
+        Optional<Wait> frozen = Freezes.wait(state, place.rollout(), place.part(), now.time());
+        if (frozen.isPresent()) {
+            return first.filter(wait -> !wait.rule().equals("monitoring") || !confirmed(state, place))
+                    .or(() -> rolledBackByAgent(state, place)).or(() -> frozen);
+        }
+        first = first.or(() -> window(state, place, now));
         if (first.isPresent()) {
             return first;
         }

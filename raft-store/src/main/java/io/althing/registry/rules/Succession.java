@@ -130,7 +130,8 @@ final class Succession {
         }
         return former.filter(r -> RollbackVoteDecisions.isOpen(context.state(), r)).map(Succession::voting)
                 .or(() -> former.filter(r -> r.state().active()).map(r -> inFlight(next.model(), r.id())))
-                .or(() -> former.flatMap(r -> AgentLeases.rolledBackIn(context.state(), r)));
+                .or(() -> former.flatMap(r -> AgentLeases.rolledBackIn(context.state(), r)))
+                .or(() -> Freezes.monitoring(context, next.model()));
     }
 
     static Outcome voting(Rollout former) {

@@ -82,6 +82,9 @@ final class TokenDecisions {
         if (FeatureLevel.agreed(state) < FeatureLevel.TOO_FEW_REGIONS) {
             return "";
         }
+        if (command instanceof Command.OfFreezes) {
+            return "; they can begin and lift only a freeze whose --models and --regions are within that";
+        }
         if (command instanceof CommandScope.OnRollout on) {
             return state.get(Table.ROLLOUTS, on.rollout().value()).filter(rollout -> limits.include(rollout.model()))
                     .map(rollout -> "; rollout " + rollout.id() + " includes " + RolloutEnd.names(
@@ -125,6 +128,7 @@ final class TokenDecisions {
                 yield rollout.isEmpty() || (limits.include(rollout.get().model())
                         && limits.include(rollout.get().scope()));
             }
+            case Command.OfFreezes freeze -> Freezes.within(state, limits, freeze);
             case Command.ForgetAgent forget -> limits.models().isEmpty() && limits.include(List.of(forget.region()));
             case Command.HoldRegion hold -> limits.models().isEmpty() && limits.include(List.of(hold.region()));
             case Command.ReleaseRegion release ->

@@ -94,7 +94,9 @@ public final class VoteCounting {
             rule = "veto of " + veto.get();
         } else if (combined.filter(c -> c.atLeast(bound(rules.alpha()))).isPresent()) {
             result = RollbackVote.Result.ROLLBACK;
-            rule = "combined evidence reached " + PolicyRules.odds(rules.alpha());
+            rule = "combined evidence reached " + (level < FeatureLevel.FREEZES
+                    ? PolicyRules.inverse(rules.alpha()) + " to 1"
+                    : PolicyRules.odds(rules.alpha()));
         } else if (keep >= needed && enough(rules, votes, Vote.Choice.KEEP)
                 && (last || total - keep < needed || level < FeatureLevel.REGIONS)) {
             result = RollbackVote.Result.KEEP;

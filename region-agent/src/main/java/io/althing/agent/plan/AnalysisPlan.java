@@ -53,7 +53,7 @@ final class AnalysisPlan {
         return Optional.ofNullable(now.local().analyses().get(part.rollout().id()))
                 .filter(state -> state.step() == part.part().step()
                         && state.weightBasisPoints() == part.part().weightBasisPoints())
-                .map(state -> slowed(part, state) ? state.extended() : state)
+                .map(state -> slowed(part, state) || part.extendedUntil().isPresent() ? state.extended() : state)
                 .map(state -> part.part().phase() == RegionRollout.Phase.MONITORING
                         ? monitored(now, part, state)
                         : undecided(now, part, state).orElseGet(() -> passed(now, part, state)))
@@ -192,7 +192,7 @@ final class AnalysisPlan {
 
     static boolean monitoringMayEnd(AgentPlan.Situation now, RegionView.Part part) {
         return part.part().phase() == RegionRollout.Phase.MONITORING && !now.halted(part.rollout())
-                && served(now, part, monitoringMillis(part));
+                && part.frozen().isEmpty() && served(now, part, monitoringMillis(part));
     }
 
     private static long monitoringMillis(RegionView.Part part) {

@@ -79,10 +79,12 @@ final class FindingPlan {
         };
     }
 
-    /** A paused rollout refuses a question to a person, and each refusal is an audit entry. It does take a signal against a step that has passed. */
+    /** A paused rollout refuses a question to a person, and each refusal is an audit entry. It does take a signal against a step that has passed.
+     * An analysis that a person has extended asks nobody meanwhile. */
     private static boolean refused(RegionView.Part part, Finding finding) {
         boolean signal = part.policy().signals().stream().anyMatch(rule -> rule.signal() == finding);
-        return part.rollout().state() == Rollout.State.PAUSED && asksPerson(part.policy(), finding)
+        boolean answered = part.extendedUntil().isPresent() && !finding.signal();
+        return (answered || part.rollout().state() == Rollout.State.PAUSED) && asksPerson(part.policy(), finding)
                 && !(signal && part.part().stepPassed());
     }
 

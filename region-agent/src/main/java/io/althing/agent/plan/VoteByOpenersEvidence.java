@@ -10,6 +10,7 @@ import io.althing.registry.RegionPolicy;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Vote;
 import io.althing.registry.evidence.LogWealth;
+import io.althing.registry.rules.PolicyRules;
 import io.althing.registry.rules.RegionView;
 import io.althing.registry.rules.VoteCounting;
 import java.util.List;
@@ -57,10 +58,9 @@ final class VoteByOpenersEvidence {
         List<String> otherwise = record.countedOtherwise(own);
         boolean harmful = peak.atLeast(VoteCounting.bound(own.analysis().alphaRollback()));
         String basis = String.format(Locale.ROOT,
-                "no checks here; the %d checks of %s give evidence of %.2f under this region's policy, whose bound is %.2f%s",
+                "no checks here; the %d checks of %s give evidence of 1 in %s under this region's policy, which needs %s%s",
                 record.checks().isEmpty() ? 0 : record.checks().getLast().index(), rollbackVote.opener().orElseThrow(),
-                peak.toDouble(),
-                VoteCounting.bound(own.analysis().alphaRollback()).toDouble(),
+                peak.oneIn(), PolicyRules.odds(own.analysis().alphaRollback()),
                 otherwise.isEmpty()
                         ? ""
                         : "; " + otherwise.size() + " of its metrics, such as " + otherwise.getFirst()

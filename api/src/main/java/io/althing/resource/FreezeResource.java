@@ -1,0 +1,67 @@
+package io.althing.resource;
+
+import io.althing.audit.json.Json;
+import io.althing.codec.AuditEntryCodec;
+import io.althing.codec.RecordJson;
+import io.althing.http.Answer;
+import io.althing.http.ApiContext;
+import io.althing.http.Call;
+import io.althing.http.Resource;
+import io.althing.http.Routes;
+import io.althing.http.Ulids;
+import io.althing.registry.Event;
+import io.althing.registry.Freeze;
+import io.althing.registry.FreezeId;
+import io.althing.registry.FreezeRollouts;
+import io.althing.registry.Table;
+import io.althing.registry.UnfreezeRollouts;
+import io.althing.registry.rules.StepGates;
+import io.althing.store.Receipt;
+import io.vertx.core.Future;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+
+/** Freezes: listed, begun and lifted. */
+final class FreezeResource implements Resource {
+    private static final Json ALL = Json.array(List.of());
+
+    private final ApiContext api;
+
+    FreezeResource(ApiContext api) {
+        this.api = api;
+    }
+
+    @Override
+    public void bind(Routes routes) {
+        routes.operation("listFreezes",
+                call -> call.read(state -> Freeze.active(state, StepGates.clock(state, Instant.now()).time()))
+                        .map(read -> call.fresh(read,
+                                Answer.ok(Pages.whole(read.value().stream().map(call.wire()::json).toList())))));
+        routes.operation("freezeRollouts", this::freeze);
+        routes.operation("unfreezeRollouts", call -> call
+                .propose(call.command(UnfreezeRollouts.class,
+                        Map.of("freeze", call.path("freeze", FreezeId::new).value()),
+                        Map.of("models", ALL, "reason", Json.string(""))))
+                .map(receipt -> Call.written(receipt, TagResource.gone())));
+    }
+
+    private Future<Answer> freeze(Call call) {
+        String id = Ulids.derived(call.actor().id() + "\n" + call.requestId());
+        FreezeRollouts asked = call.command(FreezeRollouts.class, Map.of("freeze", id),
+                Map.of("regions", ALL, "models", ALL));
+        var command = new FreezeRollouts(asked.freeze(), asked.until().truncatedTo(ChronoUnit.MILLIS), asked.regions(),
+                asked.models(), asked.reason());
+        Row<Freeze> row = Row.of("freeze", Table.FREEZES, id, Freeze::revision);
+        return call.propose(command)
+                .compose(receipt -> row.after(call, receipt, 201, () -> call.aside(() -> begun(receipt))));
+    }
+
+    private Freeze begun(Receipt receipt) {
+        byte[] entry = api.store().audit().entries(receipt.auditIndex().orElseThrow(), 1).getFirst();
+        return new AuditEntryCodec(new RecordJson()).events(entry).stream()
+                .filter(Event.RolloutsFrozen.class::isInstance).map(event -> ((Event.RolloutsFrozen) event).freeze())
+                .findFirst().orElseThrow();
+    }
+}

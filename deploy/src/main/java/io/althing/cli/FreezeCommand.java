@@ -1,0 +1,106 @@
+package io.althing.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.cli.options.ClusterOptions;
+import io.althing.client.ApiRequest;
+import io.althing.client.JsonNodes;
+import io.althing.client.UserError;
+import io.althing.registry.Region;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+@Command(name = "freeze", description = {"Hold up rollouts until a time, also running ones and those requested later.",
+        "Canaries keep their share and are still judged. Rollbacks work as always."})
+final class FreezeCommand implements Callable<Integer> {
+    static final String PATH = "/v1/freezes";
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("EEE yyyy-MM-dd HH:mm:ss z", Locale.ROOT);
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Mixin
+    private ClusterOptions cluster = new ClusterOptions();
+
+    @Option(names = "--until", paramLabel = "WHEN", description = "monday, 'monday 14:00', tomorrow, 18:00, 2026-01-31, 2026-01-31T12:00Z, or a length such as 12h or 3d. Times are in your zone; a day alone means 09:00")
+    private Optional<String> until = Optional.empty();
+
+    @Option(names = "--reason", description = "why; shown with every rollout that waits, and kept in the audit log")
+    private Optional<String> reason = Optional.empty();
+
+    @Option(names = "--regions", split = ",", paramLabel = "REGION,…", description = "only these (default: every region)")
+    private List<Region> regions = List.of();
+
+    @Option(names = "--models", split = ",", paramLabel = "MODEL,…", description = "only these; 'fraud-*' stands for all that begin so (default: every model)")
+    private List<String> models = List.of();
+
+    @Option(names = "--list", description = "show the freezes, and begin none")
+    private boolean list;
+
+    @Override
+    public Integer call() {
+        if (list) {
+            if (until.isPresent() || reason.isPresent() || !regions.isEmpty() || !models.isEmpty()) {
+                throw UserError.usage("--list shows all freezes and begins none; leave out the other options");
+            }
+            return cluster.print(cluster.reader().need(ApiRequest.get(PATH)), (json, out) -> {
+                print(json, out);
+                if (json.path("items").isEmpty()) {
+                    out.println("no freezes");
+                }
+            });
+        }
+        if (until.isEmpty() || reason.isEmpty()) {
+            throw UserError.usage("say until when and why, as in `althing freeze --until monday --reason weekend`;"
+                    + " --list shows the freezes");
+        }
+        ObjectNode body = JsonNodes.object().put("reason", reason.get()).put("until",
+                FreezeEnd.read(until.get(), ZonedDateTime.now(ZoneId.systemDefault())).toString());
+        names(spec, "--regions", regions).forEach(body.withArray("regions")::add);
+        names(spec, "--models", models).forEach(body.withArray("models")::add);
+        return cluster.print(
+                cluster.client("operator").need(ApiRequest.post(PATH, body).withKey(UUID.randomUUID().toString())),
+                (json, out) -> out
+                        .println(line(json) + "\nto lift it earlier: althing unfreeze " + Views.text(json, "id")));
+    }
+
+    /** An empty list, as from variables that are not set, would mean all. */
+    static List<String> names(CommandSpec spec, String option, List<?> given) {
+        List<String> names = given.stream().map(name -> name.toString().strip()).toList();
+        if (spec.commandLine().getParseResult().hasMatchedOption(option) && (names.isEmpty() || names.contains(""))) {
+            throw UserError.usage(option + " has an empty name; give names, or leave the option out to mean all");
+        }
+        return names;
+    }
+
+    static void print(JsonNode freezes, PrintWriter out) {
+        freezes.path("items").forEach(freeze -> out.println(line(freeze)));
+    }
+
+    static String line(JsonNode freeze) {
+        return "freeze " + Views.text(freeze, "id") + ": " + joined("", freeze.path("models"), "all models")
+                + joined(" in ", freeze.path("regions"), "") + joined(", except ", freeze.path("except"), "")
+                + ", until " + TIME.format(Instant.parse(Views.text(freeze, "until")).atZone(ZoneId.systemDefault()))
+                + ", by " + Views.text(freeze, "by") + ": " + Views.text(freeze, "reason");
+    }
+
+    private static String joined(String before, JsonNode names, String none) {
+        return names.isEmpty()
+                ? none
+                : names.valueStream().map(JsonNode::asText).collect(Collectors.joining(", ", before, ""));
+    }
+}

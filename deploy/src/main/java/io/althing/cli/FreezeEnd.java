@@ -1,0 +1,78 @@
+package io.althing.cli;
+
+import io.althing.client.UserError;
+import java.time.DateTimeException;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.time.temporal.TemporalAdjusters;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The end of a freeze as people say it. Days and times without an offset are in the zone of the caller's clock. */
+final class FreezeEnd {
+    private static final Pattern LENGTH = Pattern.compile("([0-9]{1,6}) ?([smhd])");
+    private static final Pattern DAY_AND_TIME = Pattern
+            .compile("([a-z]+|[0-9]{4}-[0-9]{2}-[0-9]{2})?[ t]?([0-9]{1,2}:[0-9]{2}(?::[0-9]{2})?)?");
+    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("H:mm[:ss]", Locale.ROOT);
+    /** A freeze that ended at midnight would let rollouts go on while nobody watches. */
+    private static final LocalTime MORNING = LocalTime.of(9, 0);
+
+    private FreezeEnd() {}
+
+    /** @throws UserError if the text is no time */
+    static Instant read(String text, ZonedDateTime now) {
+        String said = text.strip().toLowerCase(Locale.ROOT);
+        Matcher length = LENGTH.matcher(said);
+        Matcher named = DAY_AND_TIME.matcher(said);
+        try {
+            if (length.matches()) {
+                return now.toInstant().truncatedTo(ChronoUnit.SECONDS)
+                        .plus(length(Long.parseLong(length.group(1)), length.group(2)));
+            }
+            return !said.isEmpty() && named.matches()
+                    ? at(Optional.ofNullable(named.group(1)), Optional.ofNullable(named.group(2))
+                            .map(time -> LocalTime.parse(time, CLOCK)).orElse(MORNING), now).toInstant()
+                    : OffsetDateTime.parse(said.toUpperCase(Locale.ROOT).replace(' ', 'T')).toInstant();
+        } catch (DateTimeException e) {
+            throw UserError.usage("--until " + text + " is no time: write monday, 'monday 14:00', tomorrow, 18:00,"
+                    + " 2026-01-31, 2026-01-31T12:00Z, or a length such as 90m, 12h or 3d");
+        }
+    }
+
+    private static Duration length(long count, String unit) {
+        return switch (unit) {
+            case "s" -> Duration.ofSeconds(count);
+            case "m" -> Duration.ofMinutes(count);
+            case "h" -> Duration.ofHours(count);
+            default -> Duration.ofDays(count);
+        };
+    }
+
+    /** A weekday or a time alone means the next one that lies ahead. */
+    private static ZonedDateTime at(Optional<String> day, LocalTime time, ZonedDateTime now) {
+        LocalDate today = now.toLocalDate();
+        LocalDate soonest = time.isAfter(now.toLocalTime()) ? today : today.plusDays(1);
+        LocalDate date = day.map(name -> switch (name) {
+            case "today" -> today;
+            case "tomorrow" -> today.plusDays(1);
+            default -> weekday(name).map(weekday -> soonest.with(TemporalAdjusters.nextOrSame(weekday)))
+                    .orElseGet(() -> LocalDate.parse(name));
+        }).orElse(soonest);
+        return ZonedDateTime.of(date, time, now.getZone());
+    }
+
+    private static Optional<DayOfWeek> weekday(String name) {
+        return Arrays.stream(DayOfWeek.values())
+                .filter(day -> name.length() >= 3 && day.name().toLowerCase(Locale.ROOT).startsWith(name)).findFirst();
+    }
+}

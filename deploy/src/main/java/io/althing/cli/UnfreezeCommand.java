@@ -1,0 +1,80 @@
+package io.althing.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.cli.options.ClusterOptions;
+import io.althing.client.ApiClient;
+import io.althing.client.ApiRequest;
+import io.althing.client.ExitCode;
+import io.althing.client.JsonNodes;
+import io.althing.client.UserError;
+import io.althing.registry.FreezeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(name = "unfreeze", description = "Lift a freeze before its end, or lift it for some models. Shows the freezes that remain.")
+final class UnfreezeCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Mixin
+    private ClusterOptions cluster = new ClusterOptions();
+
+    @Parameters(paramLabel = "FREEZE", arity = "0..1", description = "its id; needed if there are several")
+    private Optional<FreezeId> freeze = Optional.empty();
+
+    @Option(names = "--models", split = ",", paramLabel = "MODEL,…", description = "only for these, as for an urgent fix; the other models stay frozen")
+    private List<String> models = List.of();
+
+    @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log")
+    private String reason = "";
+
+    @Override
+    public Integer call() {
+        List<String> names = FreezeCommand.names(spec, "--models", models);
+        ApiClient client = cluster.client("operator");
+        Optional<String> id = freeze.map(FreezeId::value).or(() -> only(client));
+        if (id.isEmpty()) {
+            return cluster.print(remaining(client), (json, out) -> out.println("no freezes"));
+        }
+        ObjectNode body = JsonNodes.object().put("reason", reason);
+        names.forEach(body.withArray("models")::add);
+        client.need(ApiRequest.post(FreezeCommand.PATH + "/" + id.get() + "/lift", body)
+                .withKey(UUID.randomUUID().toString()));
+        String lifted = "freeze " + id.get() + " is lifted"
+                + (names.isEmpty() ? "" : " for " + String.join(", ", names));
+        JsonNode left;
+        try {
+            left = remaining(client);
+        } catch (UserError e) {
+            throw new UserError(ExitCode.OUTCOME_UNKNOWN,
+                    lifted + ", but the freezes that remain cannot be read: " + e.text(), e);
+        }
+        return cluster.print(left, (json, out) -> {
+            out.println(lifted + (json.path("items").isEmpty() ? "; no freeze remains" : ". These remain:"));
+            FreezeCommand.print(json, out);
+        });
+    }
+
+    private static JsonNode remaining(ApiClient client) {
+        return client.need(ApiRequest.get(FreezeCommand.PATH + "?consistency=linearizable")).json();
+    }
+
+    private static Optional<String> only(ApiClient client) {
+        List<JsonNode> all = remaining(client).path("items").valueStream().toList();
+        if (all.size() > 1) {
+            throw UserError.usage("there are " + all.size() + " freezes; name one, as in `althing unfreeze ID`:\n"
+                    + all.stream().map(FreezeCommand::line).collect(Collectors.joining("\n")));
+        }
+        return all.stream().findFirst().map(found -> Views.text(found, "id"));
+    }
+}

@@ -1,0 +1,33 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.althing.client.UserError;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FreezeEndTest {
+    /** Summer time begins on the Sunday after it. */
+    private static final ZonedDateTime FRIDAY = ZonedDateTime.parse("2026-03-27T17:30+01:00[Europe/Berlin]");
+
+    @ParameterizedTest
+    @CsvSource({"MONDAY, 2026-03-30T07:00:00Z", "sat 14:00, 2026-03-28T13:00:00Z", "friday, 2026-04-03T07:00:00Z",
+            "friday 18:00, 2026-03-27T17:00:00Z", "tomorrow, 2026-03-28T08:00:00Z", "6:15, 2026-03-28T05:15:00Z",
+            "2026-04-01, 2026-04-01T07:00:00Z", "2026-04-01T10:00, 2026-04-01T08:00:00Z",
+            "2026-04-01T10:00Z, 2026-04-01T10:00:00Z", "2026-04-01 10:00-05:00, 2026-04-01T15:00:00Z",
+            "90m, 2026-03-27T18:00:00Z", "3d, 2026-03-30T16:30:00Z"})
+    void the_end_is_read_in_the_callers_zone(String text, Instant end) {
+        assertThat(FreezeEnd.read(text, FRIDAY)).isEqualTo(end);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "soon", "mo", "2026-02-30", "monday 25:00", "3", "-2h"})
+    void anything_else_is_refused_with_examples(String text) {
+        assertThatThrownBy(() -> FreezeEnd.read(text, FRIDAY)).isInstanceOf(UserError.class)
+                .hasMessageContaining("write monday");
+    }
+}

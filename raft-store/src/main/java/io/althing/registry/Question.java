@@ -1,0 +1,10 @@
+package io.althing.registry;
+
+import java.util.Optional;
+
+/**
+ * A region's analysis ran out of time, and a person decides what follows.
+ *
+ * @param measuresUntil agreed time, milliseconds, before which the region does not ask again; empty until a person has answered
+ */
+public record Question(RolloutId rollout, Region region, Finding finding, Optional<Long> measuresUntil) {}

@@ -1,0 +1,73 @@
+package io.althing.registry.rules;
+
+import io.althing.registry.Applied;
+import io.althing.registry.Event;
+import io.althing.registry.Question;
+import io.althing.registry.RegionRollout;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
+import io.althing.registry.Table;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A person's answers to an analysis that ran out of time: it goes on measuring, or the region goes on without evidence. */
+final class Questions {
+    private Questions() {}
+
+    /** Whether the region has been told to go on measuring, and its time for that is not over. It does not end in a freeze. */
+    static boolean measuring(RegistryState state, RolloutSteps.Place place, Instant at) {
+        return extendedUntil(state, place, at).isPresent();
+    }
+
+    static Optional<Long> extendedUntil(RegistryState state, RolloutSteps.Place place, Instant at) {
+        return of(state, place.part()).flatMap(Question::measuresUntil).filter(until -> Silence.now(state) < until
+                || Freezes.holding(state, place.rollout(), place.part(), at).isPresent());
+    }
+
+    private static Optional<Question> of(RegistryState state, RegionRollout part) {
+        return part.phase() == RegionRollout.Phase.CANARY
+                ? state.get(Table.QUESTIONS, Table.key(part.rollout(), part.region()))
+                : Optional.empty();
+    }
+
+    /** The regions that wait for an answer, or have time left from an earlier one. */
+    private static Stream<RolloutSteps.Place> undecided(DecisionContext context, Rollout rollout) {
+        RegistryState state = context.state();
+        return Rollbacks.parts(state, rollout).stream()
+                .map(part -> new RolloutSteps.Place(rollout, part, ModelPolicies.of(state, rollout, part)))
+                .filter(place -> asks(state, place.part()) || measuring(state, place, context.at().time()));
+    }
+
+    private static boolean asks(RegistryState state, RegionRollout part) {
+        return of(state, part).filter(question -> question.measuresUntil().isEmpty()).isPresent();
+    }
+
+    /** Each of them gets its policy's {@code maxDuration} again. */
+    static List<Event> measureOn(DecisionContext context, Rollout rollout) {
+        return undecided(context, rollout).<Event>map(place -> new Event.AnalysisExtended(rollout.id(),
+                place.part().region(), context.agreed() + place.policy().analysis().maxDurationMillis())).toList();
+    }
+
+    /** An answer to one region's question is not meant for another region that is still measuring. */
+    static List<Event> waive(DecisionContext context, Rollout rollout) {
+        List<RegionRollout> parts = undecided(context, rollout).map(RolloutSteps.Place::part).toList();
+        List<RegionRollout> asking = parts.stream().filter(part -> asks(context.state(), part)).toList();
+        return (asking.isEmpty() ? parts : asking).stream()
+                .<Event>map(part -> new Event.EvidenceWaived(rollout.id(), part.region())).toList();
+    }
+
+    static void extended(Draft draft, Event.AnalysisExtended event) {
+        draft.update(Table.QUESTIONS, Table.key(event.rollout(), event.region()),
+                q -> new Question(q.rollout(), q.region(), q.finding(), Optional.of(event.until())));
+    }
+
+    static void waived(Draft draft, Event.EvidenceWaived event, Applied at) {
+        String key = Table.key(event.rollout(), event.region());
+        draft.get(Table.QUESTIONS, key).ifPresent(question -> RolloutEvolution.part(draft, event.rollout(),
+                event.region(),
+                p -> p.found(question.finding(), at.index()).passed(p.step(), true, p.lastCheck(), at.index())));
+        draft.delete(Table.QUESTIONS, key);
+    }
+}

@@ -1,0 +1,143 @@
+package io.althing.registry;
+
+import static io.althing.registry.Town.AP;
+import static io.althing.registry.Town.EU;
+import static io.althing.registry.Town.OPERATOR;
+import static io.althing.registry.Town.V1;
+import static io.althing.registry.Town.V2;
+import static io.althing.registry.Town.V3;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What "Freeze" in ROLLOUTS.md promises. */
+class FreezeStoryTest {
+    private static final Instant MONDAY = Town.NOON.plus(Duration.ofDays(3));
+
+    private Town town = Town.serving();
+
+    private FreezeRollouts freeze(List<Region> regions, String... models) {
+        return new FreezeRollouts(new FreezeId(town.ulid()), MONDAY, regions, List.of(models), "weekend");
+    }
+
+    private FreezeId frozen(List<Region> regions, String... models) {
+        FreezeRollouts command = freeze(regions, models);
+        town.does(OPERATOR, command);
+        return command.freeze();
+    }
+
+    private String refusedStep(RolloutId id, Region region, int step) {
+        return town.refused(Town.CONTROLLER, new Command.AdvanceRegion(id, region, step)).detail();
+    }
+
+    @Test
+    void a_running_rollout_takes_no_step_until_the_freeze_ends() {
+        RolloutId id = town.rollout(V2, AP);
+        town.advance(id, AP);
+        town.confirmAll();
+        town.passes(2_000);
+        town.passed(id, AP, true);
+        FreezeId freeze = frozen(List.of());
+
+        assertThat(refusedStep(id, AP, 2)).contains("frozen until " + MONDAY, "weekend", "althing unfreeze " + freeze);
+        assertThat(town.asks(OPERATOR, Optional.of(town.rollout(id).revision()),
+                new Command.PromoteRollout(id, "urgent"))).isInstanceOf(Outcome.Rejected.class);
+        town.at(MONDAY.minusSeconds(60));
+        assertThat(refusedStep(id, AP, 2)).contains("frozen");
+        town.at(MONDAY);
+        assertThat(town.advance(id, AP)).hasAtLeastOneElementOfType(Event.RegionAdvanced.class);
+    }
+
+    @Test
+    void a_rollout_that_is_requested_meanwhile_begins_when_the_freeze_is_lifted() {
+        FreezeId freeze = frozen(List.of());
+        RolloutId id = town.rollout(V2, AP);
+        assertThat(refusedStep(id, AP, 0)).contains("frozen");
+        town.does(OPERATOR, new UnfreezeRollouts(freeze, List.of(), ""));
+        assertThat(town.advance(id, AP)).hasAtLeastOneElementOfType(Event.RegionAdvanced.class);
+    }
+
+    @Test
+    void other_regions_and_models_go_on() {
+        town.does(OPERATOR, new Command.CreateModel(new ModelName("fraud-eu"), "", ""));
+        frozen(List.of(EU));
+        frozen(List.of(), "fraud-*");
+        RolloutId id = town.rollout(V2, AP);
+        assertThat(town.advance(id, AP)).hasAtLeastOneElementOfType(Event.RegionAdvanced.class);
+    }
+
+    @Test
+    void a_freeze_is_lifted_for_one_model_and_holds_for_the_others() {
+        FreezeId freeze = frozen(List.of());
+        town.does(OPERATOR, new UnfreezeRollouts(freeze, List.of("digits"), "a fix"));
+        town.advance(town.rollout(V2, AP), AP);
+        assertThat(Freeze.active(town.state(), Town.NOON)).singleElement()
+                .matches(left -> left.covers(new ModelName("fraud"), AP));
+    }
+
+    @Test
+    void a_rollback_works_in_a_freeze() {
+        town.live(V2);
+        frozen(List.of());
+        town.does(OPERATOR, town.rollback(Optional.of(V2)));
+        assertThat(town.target(EU).stable()).contains(V1);
+    }
+
+    private RolloutId frozenMonitoring(int approvals) {
+        town = Town.serving(p -> p.with(new RegionPolicy.Monitoring(500, 60_000))
+                .with(new RegionPolicy.Gates(approvals, 60_000, List.of())), g -> g);
+        RolloutId id = town.rollout(V2, AP);
+        town.promote(id, AP);
+        town.confirmAll();
+        frozen(List.of(AP));
+        return id;
+    }
+
+    @Test
+    void a_holdback_keeps_its_version() {
+        RolloutId id = frozenMonitoring(0);
+
+        assertThat(town.waits(id, AP)).contains("frozen");
+        assertThat(town.refused(Town.agent(AP), new Command.ReportStepPassed(id, AP,
+                Papers.regionPolicy(AP).steps().size(), Papers.evidence(99, 0), true, Town.signed(AP))).detail())
+                .contains("frozen");
+        assertThat(town.refused(OPERATOR,
+                new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, V3, List.of(AP), "")).detail())
+                .contains("would end the monitoring of v2", "frozen");
+    }
+
+    @Test
+    void the_next_rollouts_approval_ends_no_frozen_monitoring() {
+        frozenMonitoring(1);
+        RolloutId next = town.requests(V3);
+        assertThat(town.asks(Town.APPROVER, Optional.of(town.rollout(next).revision()),
+                new Command.ApproveRollout(next, Command.ApprovalMeaning.APPROVE, ""))).asString()
+                .contains("would end the monitoring of v2");
+    }
+
+    @Test
+    void a_freeze_that_would_hold_nothing_is_refused() {
+        assertThat(town.refused(OPERATOR, freeze(List.of(), "digit")).detail()).contains("no model 'digit'");
+        assertThat(town.refused(OPERATOR, freeze(List.of(), "fraud-*")).detail()).contains("no model 'fraud-*'");
+        assertThat(town.refused(OPERATOR, freeze(List.of(new Region("mars")))).detail()).contains("no region 'mars'");
+        town.at(MONDAY);
+        assertThat(town.refused(OPERATOR, freeze(List.of())).detail()).contains("choose a time after");
+    }
+
+    @Test
+    void a_limited_token_begins_and_lifts_only_freezes_within_its_limits() {
+        var limited = new Actor("eva", Actor.Kind.PERSON, Optional.empty(), List.of(Actor.Role.OPERATOR), "token",
+                Optional.empty(), Optional.of(new Actor.Limits(List.of("digits"), List.of(EU))));
+        for (Command wide : List.of(freeze(List.of(), "digits"), freeze(List.of(EU)), freeze(List.of(EU), "digits*"),
+                new UnfreezeRollouts(frozen(List.of(EU)), List.of("digits"), ""))) {
+            assertThat(town.refused(limited, wide)).isInstanceOf(Rejection.NotPermitted.class);
+        }
+        FreezeRollouts own = freeze(List.of(EU), "digits");
+        town.does(limited, own);
+        town.does(limited, new UnfreezeRollouts(own.freeze(), List.of(), ""));
+    }
+}
