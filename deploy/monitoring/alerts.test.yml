@@ -87,6 +87,8 @@ tests:
       - {series: 'althing_feedback_total{instance="a", model="idle", status="unknown"}', values: '0+10x60'}
       - {series: 'althing_gateway_requests_total{instance="a", model="idle", version="v2", arm="canary"}', values: '7x60'}
       - {series: 'althing_counted_labels{instance="a"}', values: '1x60'}
+      - {series: 'althing_counted_labels{instance="found-twice", service="agent"}', values: '1x60'}
+      - {series: 'althing_counted_labels{instance="found-twice", service="agent-headless"}', values: '1x60'}
       - {series: 'althing_counted_labels{instance="busy"}', values: '0.0078125x60'}
       - {series: 'althing_feedback_total{instance="busy", model="shop", status="unknown"}', values: '0+1270x60'}
       - {series: 'althing_feedback_total{instance="busy", model="shop", status="joined"}', values: '0+10x60'}

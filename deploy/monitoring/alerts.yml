@@ -47,7 +47,8 @@ groups:
       - alert: AlthingFeedbackIsLost
         expr: >-
           sum by (job, instance, model) (increase(althing_feedback_total{status!~"unknown|late"}[15m]))
-          / (sum by (job, instance, model) (increase(althing_feedback_total[15m])) * on (job, instance) group_left () althing_counted_labels > 20) < 0.01
+          / (sum by (job, instance, model) (increase(althing_feedback_total[15m]))
+            * on (job, instance) group_left () min by (job, instance) (althing_counted_labels) > 20) < 0.01
           and on (job, instance, model) rate(althing_gateway_requests_total{arm="canary"}[5m]) > 0
         for: 5m
         labels: {severity: warning}
